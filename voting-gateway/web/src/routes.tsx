@@ -49,6 +49,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/count', access: 'public', page: lazy(() => withTexts('admin', () => withTexts('count', () => import('./pages/count/Count')))) },
   { path: '/app/admin', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/AdminList'))), nav: 'nav.admin' },
   { path: '/app/admin/new', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Wizard'))) },
+  { path: '/app/admin/meetings/:id/:view?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('chair', () => withTexts('paper', () => import('./pages/admin/meetings'))))) },
   { path: '/app/admin/:id', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Overview'))) },
   { path: '/app/admin/:id/letters', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/letters/Letters'))) },
   { path: '/app/admin/:id/paper/:view?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('paper', () => import('./pages/paper/Paper')))) },

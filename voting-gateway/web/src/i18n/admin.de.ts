@@ -1,5 +1,6 @@
 /** German texts for the administration. */
 import type en from './admin.en';
+import meetings from './adminMeetings.de';
 import statutes from './adminStatutes.de';
 import listImport from './import.de';
 import trustees from './trustees.de';
@@ -432,6 +433,7 @@ export default {
   },
   import: listImport,
   statutes,
+  meetings,
   trustees,
   ceremony: {
     next: 'Die Treuhänder machen den Schlüssel der Wahl gemeinsam, alle mit ihrer Schlüsseldatei unter der Adresse unten. Diese Seite folgt ihnen.',
@@ -737,6 +739,7 @@ export default {
       results: 'Wer das Ergebnis sieht',
       revote: 'Noch einmal wählen',
       paper: 'Stimmzettel auf Papier',
+      proxies: 'Vollmachten',
     },
     joined: 'Jemand anderes hat diesen Entwurf auch geändert. Er ist mit beiden Änderungen gespeichert.',
     notPublished: 'Noch ist nichts veröffentlicht. Sehen Sie sich an, was geändert wurde, und veröffentlichen Sie dann.',
@@ -783,6 +786,13 @@ export default {
     },
   },
   problems: {
+    inquorate: 'Die Versammlung ist nicht beschlussfähig, deshalb lässt sich keine Abstimmung eröffnen.',
+    vote_in_progress: 'Eine andere Abstimmung läuft noch. Schließen Sie sie zuerst.',
+    votes_unfinished: 'Zuerst muss jede Abstimmung ausgezählt oder abgebrochen sein.',
+    no_meeting: 'Die Versammlung läuft nicht.',
+    not_present: 'Dieses Mitglied war bei Eröffnung der Abstimmung weder anwesend noch vertreten.',
+    proxy_cap: 'Dieses Mitglied hat die Grenze für Vollmachten erreicht und kann diese nicht übernehmen.',
+    proxy_self: 'Niemand kann sich selbst bevollmächtigen.',
     no_members: 'Es gibt keine Mitgliederliste mehr.',
     unknown_group: 'Eine dieser Gruppen gibt es in der Mitgliederliste nicht mehr. Laden Sie die Seite neu, und wählen Sie noch einmal.',
     unknown_job: 'Der Server hat die Liste nicht zu Ende bearbeitet, vielleicht wegen eines Neustarts. Senden Sie die Liste noch einmal.',

@@ -1,4 +1,5 @@
 /** English texts for the administration. */
+import meetings from './adminMeetings.en';
 import statutes from './adminStatutes.en';
 import listImport from './import.en';
 import trustees from './trustees.en';
@@ -431,6 +432,7 @@ export default {
   },
   import: listImport,
   statutes,
+  meetings,
   trustees,
   ceremony: {
     next: 'The trustees make the key of the election together, each with their key file at the address below. This page follows them.',
@@ -736,6 +738,7 @@ export default {
       results: 'Who sees the result',
       revote: 'Voting again',
       paper: 'Paper ballots',
+      proxies: 'Proxies',
     },
     joined: 'Somebody else has changed this draft too. It is saved with their changes and yours.',
     notPublished: 'Nothing is published yet. Look at what they have changed, then publish.',
@@ -783,6 +786,13 @@ export default {
   },
   /** Preferred in the administration, where some codes mean something else. */
   problems: {
+    inquorate: 'The meeting has no quorum, so no vote can be opened.',
+    vote_in_progress: 'Another vote is still open. Close it first.',
+    votes_unfinished: 'Every vote has to be counted or cancelled first.',
+    no_meeting: 'The meeting is not open.',
+    not_present: 'This member was neither present nor represented when the vote was opened.',
+    proxy_cap: 'That member has reached the limit for proxies, and cannot hold this one.',
+    proxy_self: 'Members cannot hold their own proxy.',
     no_members: 'There is no member list any more.',
     unknown_group: 'The member list no longer has one of these groups. Reload the page and choose again.',
     unknown_job: 'The server stopped working on the list, perhaps because it was restarted. Send the list again.',

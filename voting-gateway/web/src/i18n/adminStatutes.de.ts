@@ -4,6 +4,7 @@ import type en from './adminStatutes.en';
 export default {
   more: 'Mehr: Gruppen, Fotos, Dokumente',
   moreOfMotion: 'Mehr: Gruppen, Befangenheit',
+  moreSettings: 'Weitere Einstellungen',
   duplicate: 'Diese Frage duplizieren',
   text: 'Erläuterung',
   textHint: 'Der Text steht auf dem Stimmzettel. Er wird nicht formatiert, aber Webadressen werden zu Links.',
@@ -20,6 +21,7 @@ export default {
       cast: 'Die abgegebenen Stimmen',
       'with-abstentions': 'Die Stimmen samt Enthaltungen',
       entitled: 'Alle Stimmberechtigten',
+      present: 'Die anwesenden Mitglieder',
     },
     share: { 'at-least': 'mindestens {fraction} der', 'more-than': 'mehr als {fraction} der' },
     all: 'alle',
@@ -27,11 +29,13 @@ export default {
       cast: 'Nötig sind {share} abgegebenen Stimmen, Enthaltungen zählen nicht mit.',
       'with-abstentions': 'Nötig sind {share} Stimmen, Enthaltungen wirken also wie Gegenstimmen.',
       entitled: 'Nötig sind {share} möglichen Stimmen; wer sich enthält oder nicht abstimmt, stimmt also im Ergebnis dagegen.',
+      present: 'Nötig sind {share} Stimmen der anwesenden und vertretenen Mitglieder, Enthaltungen wirken also wie Gegenstimmen.',
     },
     points: {
       cast: 'Nötig sind {share} möglichen Punkte, leere Stimmzettel zählen nicht mit.',
       'with-abstentions': 'Nötig sind {share} möglichen Punkte, leere Stimmzettel zählen als null Punkte.',
       entitled: 'Nötig sind {share} Punkte, die alle Stimmberechtigten vergeben könnten.',
+      present: 'Nötig sind {share} Punkte, die die anwesenden und vertretenen Mitglieder vergeben könnten.',
     },
     example:
       'Nehmen {voted} von {entitled} Mitgliedern teil und enthalten sich {abstained}, {count, plural, one {ist das 1 Stimme} other {sind das # Stimmen}}.',

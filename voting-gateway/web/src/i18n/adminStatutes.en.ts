@@ -2,6 +2,7 @@
 export default {
   more: 'More: groups, photos, documents',
   moreOfMotion: 'More: groups, conflicts of interest',
+  moreSettings: 'More settings',
   duplicate: 'Duplicate this question',
   text: 'Background text',
   textHint: 'Voters see it on the ballot. It is plain text, and web addresses become links.',
@@ -14,18 +15,26 @@ export default {
     denominator: 'Denominator',
     denominatorHint: 'The 5 in 3/5, or 100 for a percentage.',
     base: 'Fraction of',
-    bases: { cast: 'The votes cast', 'with-abstentions': 'The votes cast and abstentions', entitled: 'Everyone entitled to vote' },
+    bases: {
+      cast: 'The votes cast',
+      'with-abstentions': 'The votes cast and abstentions',
+      entitled: 'Everyone entitled to vote',
+      present: 'The members present',
+    },
     share: { 'at-least': 'at least {fraction}', 'more-than': 'more than {fraction}' },
     all: 'all',
     votes: {
       cast: 'It takes {share} of the votes cast, and abstentions do not count.',
       'with-abstentions': 'It takes {share} of the votes, so abstaining has the same effect as voting against.',
       entitled: 'It takes {share} of the possible votes, so abstaining or not voting has the same effect as voting against.',
+      present:
+        'It takes {share} of the votes of the members present or represented, so abstaining has the same effect as voting against.',
     },
     points: {
       cast: 'It takes {share} of the possible points, and blank ballots do not count.',
       'with-abstentions': 'It takes {share} of the possible points, and blank ballots count as no points.',
       entitled: 'It takes {share} of the points that the whole roll could give.',
+      present: 'It takes {share} of the points that the members present or represented could give.',
     },
     example:
       'If {voted} of {entitled} members take part and {abstained} of them abstain, that is {count, plural, one {1 vote} other {# votes}}.',

@@ -8,6 +8,7 @@ export const SECTIONS = {
   access: { en: () => import('./access.en'), de: () => import('./access.de') },
   admin: { en: () => import('./admin.en'), de: () => import('./admin.de') },
   board: { en: () => import('./board.en'), de: () => import('./board.de') },
+  chair: { en: () => import('./chair.en'), de: () => import('./chair.de') },
   check: { en: () => import('./check.en'), de: () => import('./check.de') },
   count: { en: () => import('./count.en'), de: () => import('./count.de') },
   files: { en: () => import('./files.en'), de: () => import('./files.de') },

@@ -18,6 +18,7 @@ import { Grouped } from '../elections/Grouped';
 import { PhaseChip } from '../elections/PhaseChip';
 import { Turnout } from '../elections/Turnout';
 import { CopyNotice } from './CopyNotice';
+import { MeetingList } from './meetings/MeetingList';
 
 const GROUPS = ['drafts', 'running', 'finished'] as const;
 type Group = (typeof GROUPS)[number];
@@ -62,6 +63,7 @@ export default function AdminList() {
           {t('count')}
         </ButtonLink>
       </div>
+      <MeetingList />
       <Loaded query={query}>{(list) => <Groups list={withLive(list, live.data).filter(({ managed }) => managed)} />}</Loaded>
     </Page>
   );

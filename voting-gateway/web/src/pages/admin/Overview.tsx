@@ -2,7 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
-import { useParams } from 'wouter';
+import { Redirect, useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/admin.css';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
@@ -34,6 +34,8 @@ import { hasTrustees, pollInterval } from '../sealed/sealing';
 import { TrusteeMail } from '../trusteeMail';
 import { AdminProblem } from './AdminProblem';
 import { LateVoters } from './LateVoters';
+import { Proxies } from './meetings/Proxies';
+import { ProxyLimits } from './ProxyLimits';
 import { Roll } from './Roll';
 import { RollFreeze } from './RollFreeze';
 import { RunOffs } from './RunOffs';
@@ -46,6 +48,8 @@ export default function Overview() {
   const { id = '' } = useParams();
   const t = useTranslations('admin.overview');
   const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
+  // The pages for letters, mail and paper lead back here, for meetings and their votes too.
+  if (query.data?.meeting) return <Redirect to={`/app/admin/meetings/${query.data.meeting}${location.hash}`} replace />;
   return (
     <LoadedPage query={query} title={t('title')}>
       {(election) => (election.managed ? <Details election={election} /> : <Forbidden />)}
@@ -106,6 +110,7 @@ function Details({ election }: { election: Election }) {
               isChangeable={isDraft(election.phase) && election.frozen_roll === undefined}
             />
           </section>
+          {election.proxies && !isDraft(election.phase) && <Proxies id={election.id} isChangeable={!isOver(election.phase)} />}
         </div>
         <aside className="stack" aria-label={t('election.facts')}>
           <Facts election={election} />
@@ -143,6 +148,14 @@ function Facts({ election }: { election: Election }) {
           <>
             <dt>{t('admin.statutes.paper.both')}</dt>
             <dd>{t(`admin.statutes.paper.wins.${election.paper}.name`)}</dd>
+          </>
+        )}
+        {election.proxies && (
+          <>
+            <dt>{t('admin.meetings.rules.title')}</dt>
+            <dd>
+              <ProxyLimits rules={election.proxies} />
+            </dd>
           </>
         )}
         {!isDraft(phase) && (

@@ -57,7 +57,7 @@ export default function Wizard() {
             {(election) =>
               id === undefined ? (
                 <Editor election={null} template={election} office={office} />
-              ) : isChangeable(election) ? (
+              ) : isChangeable(election) && !election.meeting ? (
                 <Editor election={election} template={null} office={office} />
               ) : (
                 <Redirect to={`/app/admin/${election.id}`} replace />

@@ -122,7 +122,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   if (required === null && draft.majority === 'other') add('fraction', 'required_majority.numerator', MAX_DENOMINATOR);
   if (required === null || found.length > 0) return found;
   // Scores do not express approval, so they cannot give a majority of all who may vote.
-  if (usesScores(contest.method) && required.base === 'entitled') add('majorityScores', 'majority');
+  if (usesScores(contest.method) && (required.base === 'entitled' || required.base === 'present')) add('majorityScores', 'majority');
   else if (!fillsSeats(required, contest.seats, contest.max)) add('majoritySeats', 'majority');
   return found;
 }

@@ -8,7 +8,7 @@ import { replaceElection } from './service';
 const FINAL_STATUSES = [400, 404, 413, 422];
 
 /** `crypto.randomUUID` would need HTTPS. */
-const newKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
+export const newKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** Returns the function that saves one new draft. */
 export function draftCreator(): (body: NewElection) => Promise<Election> {

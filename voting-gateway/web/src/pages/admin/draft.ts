@@ -28,7 +28,7 @@ type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | '
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save.
  */
-type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'sealing' | 'paper'>> & Pick<NewElection, 'sealing' | 'paper'>;
+type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'sealing' | 'paper' | 'proxies'>> & Pick<NewElection, 'sealing' | 'paper' | 'proxies'>;
 type ContestRequest = Required<Omit<NewContest, Settings | Extras>> & Pick<NewContest, Settings> & { [Field in Extras]: NewContest[Field] };
 
 let keys = 0;
@@ -117,6 +117,7 @@ export function newDraft(zone: string, now: number, office?: DefaultTrustees): D
     secrecy: office && !office.areSimulated ? 'guarded' : 'secret',
     ...sealingDraft(office),
     paper: null,
+    proxies: null,
   };
 }
 
@@ -173,6 +174,7 @@ export function draftFrom(election: StoredElection, zone: string, office?: Defau
     revote: revoteOf(election.revote),
     ...secrecyFrom(election, office),
     paper: election.paper ?? null,
+    proxies: election.proxies ?? null,
   };
 }
 
@@ -270,6 +272,10 @@ export function requestOf(question: QuestionDraft): ContestRequest {
   return { ...contest, audience: audienceToApi(question.audience) };
 }
 
+/** Returns the caps in one spelling, so that equal drafts give equal requests. */
+export const proxiesOf = ({ proxies }: Pick<Draft, 'proxies'>): NewElection['proxies'] =>
+  proxies ? { most_held: proxies.most_held, most_percent: proxies.most_percent, either: proxies.either || undefined } : undefined;
+
 /** Returns the request body. An invalid time becomes an empty string, which the API refuses. */
 export function toApi(draft: Draft): ElectionRequest {
   return {
@@ -283,6 +289,7 @@ export function toApi(draft: Draft): ElectionRequest {
     revote: draft.revote,
     ...secrecyOf(draft),
     paper: draft.paper ?? undefined,
+    proxies: proxiesOf(draft),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Three-way merge of two organisers' concurrent changes to a draft. */
-import { requestOf, secrecyOf } from './draft';
+import { proxiesOf, requestOf, secrecyOf } from './draft';
 import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
 import { withNewKeys } from './trustees';
@@ -14,6 +14,7 @@ const FIELDS = {
   results: ['results'],
   revote: ['revote'],
   paper: ['paper'],
+  proxies: ['proxies'],
 } as const satisfies Record<string, readonly (keyof Draft)[]>;
 
 export type Part = keyof typeof FIELDS;
@@ -45,6 +46,8 @@ function normalized(part: Part, draft: Draft): string {
       return JSON.stringify(secrecyOf(draft));
     case 'paper':
       return draft.paper ?? '';
+    case 'proxies':
+      return JSON.stringify(proxiesOf(draft) ?? null);
     default:
       return draft[part];
   }

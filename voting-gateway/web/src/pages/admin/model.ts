@@ -2,6 +2,7 @@
 import type { SecrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Contest, Election, Majority, Method, OptionOrder, QuorumBase, Revote, TieRule, Timing, Visibility } from 'voting-sdk/api/types';
 import type { MemberGroup } from '../../services/members';
+import type { ProxyRules } from '../meeting/api';
 import type { Moment } from './moment';
 import type { SettingValues } from './settings';
 
@@ -24,6 +25,8 @@ export interface Draft {
   minBallots: number | null;
   /** Which ballot counts if somebody votes both ways; null if there are no paper ballots. */
   paper: Precedence | null;
+  /** Null if there are no proxies. */
+  proxies: ProxyRules | null;
 }
 
 export type Precedence = NonNullable<Election['paper']>;

@@ -20,7 +20,7 @@ const STEP_OF_FIELD: readonly [RegExp, Step][] = [
   [/^contests/, 'questions'],
   [/^(title|description)$/, 'basics'],
   [/^(start|end)_date$/, 'dates'],
-  [/^(sealing|secrecy|short_ceremony|key_of|paper)/, 'rules'],
+  [/^(sealing|secrecy|short_ceremony|key_of|paper|proxies)/, 'rules'],
 ];
 
 /** Returns the step where a refusal can be fixed, or null. */

@@ -46,7 +46,7 @@ function Sheets({ election, links }: { election: Election; links: VotingLink[] }
   return (
     <>
       <div className="no-print">
-        <Page title={t('title')} lead={election.title} back={{ to: `/app/admin/${election.id}`, label: t('back') }}>
+        <Page title={t('title')} lead={election.title} back={{ to: `/app/admin/${election.id}`, label: election.meeting ? election.title : t('back') }}>
           <div className="stack">
             <p>{t('lead', { count: unreached.length })}</p>
             <label className="check">
@@ -81,6 +81,7 @@ function Sheets({ election, links }: { election: Election; links: VotingLink[] }
 
 function Sheet({ election, link, more }: { election: Election; link: VotingLink; more?: ReactNode }) {
   const t = useTranslations('admin.letters');
+  const own = useTranslations(election.meeting ? 'admin.meetings.letter' : 'admin.letters');
   const url = link.url ?? `${HOME}/vote/${election.id}#${link.code}`;
   return (
     <article className="stack-wide" aria-label={t('of', { name: link.name || link.label })} style={{ breakAfter: 'page', paddingBlock: '2rem' }}>
@@ -88,7 +89,7 @@ function Sheet({ election, link, more }: { election: Election; link: VotingLink;
         {[link.name, link.postal].filter(Boolean).join('\n') || link.label}
       </address>
       <h2>{election.title}</h2>
-      <p>{t('greeting', { office: election.created_by })}</p>
+      <p>{own('greeting', { office: election.created_by })}</p>
       <ol>
         <li>{t('open', { address: `${new URL(url).host}/vote` })}</li>
         <li>
@@ -104,7 +105,7 @@ function Sheet({ election, link, more }: { election: Election; link: VotingLink;
           {t('until')} <BothZones iso={election.closes_at} />
         </p>
       )}
-      {more || <p className="small">{t('keep')}</p>}
+      {more || <p className="small">{own('keep')}</p>}
     </article>
   );
 }

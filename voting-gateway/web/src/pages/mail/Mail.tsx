@@ -24,7 +24,7 @@ export default function Mail() {
   return (
     <LoadedPage query={mailings} title={t('title')}>
       {(mails) => (
-        <Page title={t('title')} lead={election.data?.title} back={{ to: `/app/admin/${id}`, label: t('back') }}>
+        <Page title={t('title')} lead={election.data?.title} back={{ to: `/app/admin/${id}`, label: election.data?.meeting ? election.data.title : t('back') }}>
           <div className="stack-wide">
             {!mails.can_send && (
               <Notice tone="warning" title={t('noServer.title')}>

@@ -12,8 +12,13 @@ const detectorClass = (): Detector | undefined => (window as { BarcodeDetector?:
 /** Browsers offer cameras only to secure pages. */
 export const hasCamera = (): boolean => detectorClass() !== undefined && 'mediaDevices' in navigator;
 
-/** Films until `isStopped`, and reports each code once, however long it stays in view. */
-async function film(video: HTMLVideoElement, onCode: (code: string) => void, isStopped: () => boolean): Promise<void> {
+/** Films until `isStopped`, and reports a code again only after it has been out of view for `forgetMs`. */
+async function film(
+  video: HTMLVideoElement,
+  onCode: (code: string) => void,
+  isStopped: () => boolean,
+  forgetMs: number,
+): Promise<void> {
   const Detector = detectorClass();
   if (!Detector) return;
   const detector = new Detector({ formats: ['qr_code'] });
@@ -21,11 +26,12 @@ async function film(video: HTMLVideoElement, onCode: (code: string) => void, isS
   try {
     video.srcObject = stream;
     await video.play();
-    const seen = new Set<string>();
+    const seen = new Map<string, number>();
     while (!isStopped()) {
       for (const { rawValue } of await detector.detect(video)) {
-        if (!seen.has(rawValue)) onCode(rawValue);
-        seen.add(rawValue);
+        const last = seen.get(rawValue);
+        if (last === undefined || Date.now() - last > forgetMs) onCode(rawValue);
+        seen.set(rawValue, Date.now());
       }
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     }
@@ -34,7 +40,7 @@ async function film(video: HTMLVideoElement, onCode: (code: string) => void, isS
   }
 }
 
-export function Camera({ onCode }: { onCode: (code: string) => void }) {
+export function Camera({ onCode, forgetMs = Infinity }: { onCode: (code: string) => void; forgetMs?: number }) {
   const t = useTranslations('paper.scan');
   const video = useRef<HTMLVideoElement>(null);
   const latest = useRef(onCode);
@@ -49,11 +55,12 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
         video.current,
         (code) => latest.current(code),
         () => isStopped,
+        forgetMs,
       ).catch(() => isStopped || setHasFailed(true));
     return () => {
       isStopped = true;
     };
-  }, []);
+  }, [forgetMs]);
   if (hasFailed) {
     return (
       <Notice tone="warning" urgent>

@@ -46,17 +46,23 @@ interface DeskProps {
 
 function Desk({ election, status }: DeskProps) {
   const t = useTranslations('paper');
+  const meetings = useTranslations('admin.meetings');
   const { id } = election;
   const { stage, marked, both_ways: bothWays, precedence } = status;
   const isMarking = stage === 'marking' || stage === 'settling';
   const home = `/app/admin/${id}`;
   return (
-    <Page title={t('title')} lead={election.title} back={{ to: home, label: t('back') }} narrow>
+    <Page
+      title={t('title')}
+      lead={election.title}
+      back={{ to: home, label: election.meeting ? meetings('back') : t('back') }}
+      narrow
+    >
       <div className="stack-wide">
         <div className="stack">
           <Notice tone={stage === 'complete' ? 'success' : 'info'}>
             <p>{t(`stages.${stage}`)}</p>
-            {stage === 'complete' && <ButtonLink to={home}>{t('goOn')}</ButtonLink>}
+            {stage === 'complete' && <ButtonLink to={home}>{election.meeting ? meetings('back') : t('goOn')}</ButtonLink>}
           </Notice>
           {stage !== 'not-open' && (
             <p>

@@ -9,13 +9,13 @@ import { Loaded } from '../../ui/Loaded';
 import { AdminProblem } from '../admin/AdminProblem';
 import { helpersQuery, setHelpers, type Team } from './service';
 
-export default function Helpers({ id }: { id: string }) {
+export default function Helpers({ id, title }: { id: string; title?: string }) {
   const t = useTranslations('people.helpers');
   const query = useQuery(helpersQuery(id));
   return (
     <section className="card stack" aria-labelledby="helpers">
       <h2 id="helpers" className="h3">
-        {t('title')}
+        {title ?? t('title')}
       </h2>
       <Loaded query={query} blocks={1}>
         {(team) => <Members id={id} team={team} />}

@@ -18,6 +18,7 @@ import { Fold } from '../fields';
 import { IssueList } from '../IssueList';
 import type { Draft } from '../model';
 import { utcOf } from '../moment';
+import { ProxyLimits } from '../ProxyLimits';
 import { votersQuery } from '../service';
 import { thresholdOf, trusteesOf } from '../trustees';
 import { useAudiences } from '../useAudiences';
@@ -208,6 +209,11 @@ function Summary({ step, draft, onRoll, audiences }: SummaryProps) {
           {draft.paper && (
             <p>
               {t('admin.statutes.summary.paper')}: {t(`admin.statutes.paper.wins.${draft.paper}.name`)}
+            </p>
+          )}
+          {draft.proxies && (
+            <p>
+              <ProxyLimits rules={draft.proxies} />
             </p>
           )}
         </>

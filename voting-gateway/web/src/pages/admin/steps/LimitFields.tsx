@@ -1,3 +1,4 @@
+import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from 'voting-sdk/api/enums';
 import { CheckField, NumberField, SelectField } from '../fields';
@@ -7,7 +8,7 @@ import { EDITABLE } from '../kinds';
 import { maxSeats, supportedRules, defaultMax } from '../methods';
 import { SettingFields } from '../SettingFields';
 import { MajorityFields } from './MajorityFields';
-import type { QuestionFieldsProps } from './questionFields';
+import { InMeeting, type QuestionFieldsProps } from './questionFields';
 
 /** The fields for seats, limits, blank votes and option order. */
 export function LimitFields({ question, place, errorOf, onChange }: QuestionFieldsProps) {
@@ -92,6 +93,7 @@ export function LimitFields({ question, place, errorOf, onChange }: QuestionFiel
 export function WinnerFields({ question, place, errorOf, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
   const takes = supportedRules(question.method);
+  const isInMeeting = useContext(InMeeting);
   const ties = question.ties === 'fail' && !takes.ties ? 'lot' : tiesOf(question);
   const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => takes.ties || rule !== 'fail');
   return (
@@ -100,19 +102,21 @@ export function WinnerFields({ question, place, errorOf, onChange }: QuestionFie
       {takes.thresholds && (
         <>
           <MajorityFields question={question} place={place} errorOf={errorOf} onChange={onChange} />
-          <div className="numbers">
-            <NumberField
-              id={contestField(place, 'quorum_percent')}
-              label={t('quorum')}
-              hint={t('quorumHint')}
-              error={errorOf('quorum')}
-              value={question.quorum}
-              defaultValue={0}
-              min={0}
-              max={100}
-              onChange={(quorum) => onChange({ quorum })}
-            />
-          </div>
+          {!isInMeeting && (
+            <div className="numbers">
+              <NumberField
+                id={contestField(place, 'quorum_percent')}
+                label={t('quorum')}
+                hint={t('quorumHint')}
+                error={errorOf('quorum')}
+                value={question.quorum}
+                defaultValue={0}
+                min={0}
+                max={100}
+                onChange={(quorum) => onChange({ quorum })}
+              />
+            </div>
+          )}
           {(question.quorum ?? 0) > 0 && (
             <SelectField
               label={t('quorumOf')}

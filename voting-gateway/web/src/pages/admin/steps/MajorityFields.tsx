@@ -1,3 +1,4 @@
+import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { ordered } from 'voting-sdk/api/enums';
 import { FieldError } from '../../../ui/Field';
@@ -6,13 +7,13 @@ import { contestField } from '../fieldPath';
 import { NumberField, SelectField } from '../fields';
 import { MAJORITY_CHOICES, MAX_DENOMINATOR, needed, requiredOf } from '../majority';
 import type { FractionDraft, MajorityChoice, QuestionDraft } from '../model';
-import type { QuestionFieldsProps } from './questionFields';
+import { InMeeting, type QuestionFieldsProps } from './questionFields';
 
 const COMPARISONS = ordered<FractionDraft['comparison']>({ 'at-least': 0, 'more-than': 1 });
-const BASES = ordered<FractionDraft['base']>({ cast: 0, 'with-abstentions': 1, entitled: 2 });
+const BASES = ordered<FractionDraft['base']>({ cast: 0, 'with-abstentions': 1, present: 2, entitled: 3 });
 
-/** The bases of the example: 120 may vote, 100 do, and 10 of them abstain. */
-const EXAMPLE: Record<FractionDraft['base'], number> = { entitled: 120, 'with-abstentions': 100, cast: 90 };
+/** The bases of the example: 120 may vote, 100 are present and do, and 10 of them abstain. */
+const EXAMPLE: Record<FractionDraft['base'], number> = { entitled: 120, present: 100, 'with-abstentions': 100, cast: 90 };
 
 /** Chooses a majority by name or as a fraction, and says what it means. */
 export function MajorityFields({ question, place, errorOf, onChange }: QuestionFieldsProps) {
@@ -72,6 +73,7 @@ interface FractionProps {
 
 function FractionFields({ id, fraction, meaning, onChange }: FractionProps) {
   const t = useTranslations('admin');
+  const isInMeeting = useContext(InMeeting);
   return (
     <>
       <SelectField
@@ -98,7 +100,10 @@ function FractionFields({ id, fraction, meaning, onChange }: FractionProps) {
         id={`${id}.base`}
         label={t('statutes.majority.base')}
         value={fraction.base}
-        options={BASES.map((value) => ({ value, label: t(`statutes.majority.bases.${value}`) }))}
+        options={BASES.filter((base) => isInMeeting || base !== 'present').map((value) => ({
+          value,
+          label: t(`statutes.majority.bases.${value}`),
+        }))}
         onChange={(base) => onChange({ ...fraction, base })}
       />
       <div aria-live="polite">

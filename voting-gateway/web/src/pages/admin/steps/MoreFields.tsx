@@ -18,7 +18,7 @@ interface UploadingProps extends QuestionFieldsProps {
 
 interface MoreFieldsProps extends UploadingProps {
   /** Leads to the step where the audience is chosen. */
-  onAudience: () => void;
+  onAudience?: () => void;
   onDuplicate?: () => void;
 }
 
@@ -33,14 +33,21 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
   const hasOwn = hasReopen || options.some(isPresented) || text !== '' || attachments.length > 0;
   const mayReopen = hasReopen || (supportedRules(question.method).reopen && kind !== 'motion' && kind !== 'date');
   return (
-    <Fold title={t(isMotion ? 'moreOfMotion' : 'more')} isUsed={isRestricted(audience) || isByHead || (hasOwn && !isMotion)}>
-      <div className="stack-tight">
-        <p className="field-legend">{t('audience.who')}</p>
-        <AudienceWords question={question} />
-        <div>
-          <Button onClick={onAudience}>{t('audience.choose')}</Button>
+    <Fold
+      title={t(!onAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more')}
+      isUsed={isRestricted(audience) || isByHead || (hasOwn && !isMotion)}
+    >
+      {onAudience ? (
+        <div className="stack-tight">
+          <p className="field-legend">{t('audience.who')}</p>
+          <AudienceWords question={question} />
+          <div>
+            <Button onClick={onAudience}>{t('audience.choose')}</Button>
+          </div>
         </div>
-      </div>
+      ) : (
+        <CheckField label={t('audience.countedBy.head')} checked={isByHead} onChange={(isOn) => onChange({ isByHead: isOn })} />
+      )}
       {!isMotion && (
         <>
           {mayReopen && (

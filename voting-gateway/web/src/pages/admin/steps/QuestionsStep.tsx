@@ -25,11 +25,14 @@ import { RankingNote } from './RankingNote';
 
 const MAX_QUESTIONS = 50;
 
+export type QuestionsState = Pick<DraftState, 'draft' | 'issues' | 'change' | 'changeQuestion'>;
+
 interface QuestionsStepProps {
-  state: DraftState;
+  state: QuestionsState;
   /** Whether the user has visited this step before. On the first visit, only a text that is too long shows its error. */
   isSeen: boolean;
-  onGo: (step: Step, field: string) => void;
+  /** Without it, every question is for the whole roll. */
+  onGo?: (step: Step, field: string) => void;
 }
 
 export function QuestionsStep({ state: { draft, issues, change, changeQuestion }, isSeen, onGo }: QuestionsStepProps) {
@@ -75,7 +78,7 @@ export function QuestionsStep({ state: { draft, issues, change, changeQuestion }
           issues={isSeen ? issues : issues.filter(({ code }) => code.startsWith('long'))}
           onChange={(changes) => set(questions.map((other, at) => (at === place ? { ...other, ...changes } : other)))}
           onUpdate={(changes) => changeQuestion(question.key, changes)}
-          onAudience={() => onGo('voters', contestField(place, 'audience'))}
+          onAudience={onGo && (() => onGo('voters', contestField(place, 'audience')))}
           onDuplicate={questions.length < MAX_QUESTIONS ? () => duplicate(question, place) : undefined}
           onMove={(to, button) => move(place, to, button)}
           onRemove={() => remove(place)}
@@ -101,7 +104,7 @@ interface QuestionCardProps {
   issues: Issue[];
   onChange: (changes: Partial<QuestionDraft>) => void;
   onUpdate: QuestionUpdate;
-  onAudience: () => void;
+  onAudience?: () => void;
   onDuplicate?: () => void;
   onMove: (to: number, button: string) => void;
   onRemove: () => void;

@@ -11,6 +11,7 @@ import { minBallotsOf } from '../trustees';
 import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
 import { MinBallots } from './MinBallots';
+import { ProxyFields } from './ProxyFields';
 import { RankingNote } from './RankingNote';
 import { TrusteesEditor } from './TrusteesEditor';
 
@@ -60,7 +61,10 @@ export function RulesStep({ state }: { state: DraftState }) {
         }))}
         onChange={(revote) => change({ revote })}
       />
-      <PaperFields state={state} />
+      <div className="stack-tight">
+        <PaperFields state={state} />
+        <ProxyFields value={draft.proxies} onChange={(proxies) => change({ proxies })} />
+      </div>
     </div>
   );
 }

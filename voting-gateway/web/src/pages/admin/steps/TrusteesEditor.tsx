@@ -90,7 +90,7 @@ interface NamesProps {
   onChange: (trustees: TrusteeDraft[]) => void;
 }
 
-function Names({ trustees, onChange }: NamesProps) {
+export function Names({ trustees, onChange }: NamesProps) {
   const t = useTranslations('admin.trustees');
   const root = useRef<HTMLDivElement>(null);
   const refocus = useRefocus(root);

@@ -59,7 +59,7 @@ export function VotersStep({ id, state, list, onList, onGo }: VotersStepProps) {
   );
 }
 
-function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (list: VoterList) => void }) {
+export function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (list: VoterList) => void }) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
   const send = async (upload: Upload): Promise<void> => {

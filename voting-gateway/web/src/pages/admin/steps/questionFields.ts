@@ -1,5 +1,9 @@
+import { createContext } from 'react';
 import type { useErrorOf } from '../IssueList';
 import type { QuestionDraft } from '../model';
+
+/** Whether the question is for a meeting. It then has no turnout quorum, and may need a majority of the members present. */
+export const InMeeting = createContext(false);
 
 /** What every group of a question's fields gets. */
 export interface QuestionFieldsProps {

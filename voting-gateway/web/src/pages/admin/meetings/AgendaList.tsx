@@ -1,0 +1,92 @@
+/** The votes that are still to be called. */
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '../../../ui/Button';
+import type { Meeting, MeetingVote } from '../../meeting/api';
+import { ActionDialog } from '../ActionDialog';
+import { AdminProblem } from '../AdminProblem';
+import { agendaOf, canCall } from './agenda';
+import { CancelVote } from './Cancel';
+import { openVote, useAct, useRefresh } from './service';
+import { VoteEditor } from './VoteEditor';
+
+export function AgendaList({ meeting }: { meeting: Meeting }) {
+  const t = useTranslations('chair.agenda');
+  const [isEditing, setIsEditing] = useState(false);
+  const votes = agendaOf(meeting);
+  return (
+    <section className="stack" aria-labelledby="agenda">
+      <h2 id="agenda" className="h3">
+        {t('title')}
+      </h2>
+      {votes.length === 0 && !isEditing && <p className="muted">{t(meeting.phase === 'open' ? 'emptyInSession' : 'empty')}</p>}
+      {votes.length > 0 && (
+        <ol className="stack">
+          {votes.map((vote) => (
+            <Item key={vote.id} meeting={meeting} vote={vote} />
+          ))}
+        </ol>
+      )}
+      {isEditing ? (
+        <VoteEditor meeting={meeting} onLeave={() => setIsEditing(false)} />
+      ) : (
+        <div>
+          <Button onClick={() => setIsEditing(true)}>{t('add')}</Button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Item({ meeting, vote }: { meeting: Meeting; vote: MeetingVote }) {
+  const t = useTranslations('chair');
+  const { id, phase } = meeting;
+  const refresh = useRefresh(id);
+  const calling = useAct(id, () => openVote(id, vote.id, false));
+  const [isAsking, setIsAsking] = useState(false);
+  const leave = (): void => setIsAsking(false);
+  return (
+    <li className="card stack-tight">
+      <div className="spread">
+        <div>
+          <h3 className="check-step">{vote.title}</h3>
+          <p className="small muted">
+            {t(vote.secret ? 'voting.secret' : 'voting.named')}
+            {vote.ahead && ` · ${t('agenda.isAhead', { count: vote.voted })}`}
+          </p>
+        </div>
+        <div className="row">
+          {phase === 'open' && (
+            <Button
+              aria-label={`${t('agenda.open')}: ${vote.title}`}
+              busy={calling.isPending}
+              aria-disabled={!canCall(meeting)}
+              onClick={() => calling.mutate()}
+            >
+              {t('agenda.open')}
+            </Button>
+          )}
+          {phase === 'scheduled' && !vote.ahead && (
+            <Button aria-label={`${t('agenda.ahead')}: ${vote.title}`} onClick={() => setIsAsking(true)}>
+              {t('agenda.ahead')}
+            </Button>
+          )}
+          <CancelVote id={id} vote={vote} />
+        </div>
+      </div>
+      {calling.error && <AdminProblem error={calling.error} />}
+      {isAsking && (
+        <ActionDialog
+          title={t('agenda.aheadAsk')}
+          action={t('agenda.ahead')}
+          run={() => openVote(id, vote.id, true).then(refresh)}
+          onDone={leave}
+          onFailed={refresh}
+          onLeave={leave}
+        >
+          <p>{t('agenda.aheadBody', { title: vote.title })}</p>
+        </ActionDialog>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,73 @@
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '../../../ui/Button';
+import { Field } from '../../../ui/Field';
+import type { Meeting, MeetingVote } from '../../meeting/api';
+import { ActionDialog } from '../ActionDialog';
+import { cancelElection } from '../service';
+import { cancelVote, useRefresh } from './service';
+
+/** Cancels a vote, or takes it off the agenda. */
+export function CancelVote({ id, vote }: { id: string; vote: MeetingVote }) {
+  const kind = vote.called_at === undefined && !vote.ahead ? 'item' : 'vote';
+  return <Cancel id={id} kind={kind} title={vote.title} run={(reason) => cancelVote(id, vote.id, reason)} />;
+}
+
+export function CancelMeeting({ meeting: { id, title } }: { meeting: Meeting }) {
+  return <Cancel id={id} kind="meeting" title={title} run={(reason) => cancelElection(id, reason)} />;
+}
+
+interface CancelProps {
+  id: string;
+  /** Only an item that nobody could vote on yet needs no reason. */
+  kind: 'item' | 'vote' | 'meeting';
+  title: string;
+  run: (reason: string) => Promise<unknown>;
+}
+
+function Cancel({ id, kind, title, run }: CancelProps) {
+  const t = useTranslations('chair.cancel');
+  const refresh = useRefresh(id);
+  const [isAsking, setIsAsking] = useState(false);
+  const [reason, setReason] = useState('');
+  const [isMissing, setIsMissing] = useState(false);
+  const given = kind === 'item' ? t('item.reason') : reason.trim();
+  const leave = (): void => setIsAsking(false);
+  return (
+    <>
+      <Button
+        variant="quiet"
+        className="danger-text"
+        aria-label={`${t(`${kind}.action`)}: ${title}`}
+        onClick={() => setIsAsking(true)}
+      >
+        {t(`${kind}.action`)}
+      </Button>
+      {isAsking && (
+        <ActionDialog
+          title={t(`${kind}.ask`)}
+          action={t(`${kind}.action`)}
+          run={() => run(given).then(refresh)}
+          isReady={() => {
+            setIsMissing(given === '');
+            return given !== '';
+          }}
+          onDone={leave}
+          onFailed={refresh}
+          onLeave={leave}
+        >
+          <p>{t(`${kind}.body`, { title })}</p>
+          {kind !== 'item' && (
+            <Field
+              label={t('reason')}
+              hint={t('reasonHint')}
+              error={isMissing ? t('reasonMissing') : undefined}
+              value={reason}
+              onChange={({ target }) => setReason(target.value)}
+            />
+          )}
+        </ActionDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+/** The organiser's page of a meeting: first for preparing it, then for chairing it, and afterwards for its records. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { lazy } from 'react';
+import { useTranslations } from 'use-intl';
+import { isDraft, isOver } from 'voting-sdk/api/phases';
+import type { Election } from 'voting-sdk/api/types';
+import { withTexts } from '../../../i18n/sections';
+import { getElectionDetails } from '../../../services/elections';
+import { ButtonLink } from '../../../ui/Button';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { Page } from '../../../ui/Page';
+import { TimeText } from '../../../ui/TimeText';
+import { Forbidden } from '../../Forbidden';
+import type { Meeting } from '../../meeting/api';
+import { useMeeting } from '../../meeting/useMeeting';
+import { pollInterval } from '../../sealed/sealing';
+import { Fold } from '../fields';
+import { AgendaList } from './AgendaList';
+import { Attendance } from './Attendance';
+import { CancelMeeting } from './Cancel';
+import { FloorMotion } from './FloorMotion';
+import { MeetingChip } from './MeetingChip';
+import { MeetingPages } from './MeetingPages';
+import { DeleteDraft, Invitations, Members, NextStep } from './Preparation';
+import { CloseMeeting, CurrentVote, EarlierVotes } from './Proceedings';
+import { Proxies } from './Proxies';
+
+const Helpers = lazy(() => withTexts('people', () => import('../../people/Helpers')));
+
+export function Chair({ id }: { id: string }) {
+  const t = useTranslations('chair');
+  const { query, isLost } = useMeeting(id, { turnout: true });
+  const details = useQuery({
+    queryKey: ['election', id, query.data?.phase],
+    queryFn: () => getElectionDetails(id),
+    enabled: query.data !== undefined,
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }) => pollInterval(state.data),
+  });
+  return (
+    <LoadedPage query={query} title={t('title')}>
+      {(meeting) => (
+        <LoadedPage query={details} title={t('title')}>
+          {(election) => (election.managed ? <Desk meeting={meeting} election={election} isLost={isLost} /> : <Forbidden />)}
+        </LoadedPage>
+      )}
+    </LoadedPage>
+  );
+}
+
+function Desk({ meeting, election, isLost }: { meeting: Meeting; election: Election; isLost: boolean }) {
+  const t = useTranslations();
+  const { id, phase, starts_at: start } = meeting;
+  const isInSession = phase === 'open';
+  return (
+    <Page
+      title={meeting.title}
+      lead={isInSession ? undefined : meeting.description}
+      back={{ to: '/app/admin', label: t('admin.list.title') }}
+      over={
+        <div className="row">
+          <MeetingChip phase={phase} />
+          {start && !isInSession && <TimeText iso={start} />}
+        </div>
+      }
+    >
+      {isLost && (
+        <Notice tone="warning" urgent>
+          {t('chair.lost')}
+        </Notice>
+      )}
+      <div className="two-columns">
+        <div className="stack-wide">
+          {isInSession ? (
+            <InSession meeting={meeting} />
+          ) : isOver(phase) ? (
+            <Afterwards meeting={meeting} election={election} />
+          ) : (
+            <Beforehand meeting={meeting} election={election} />
+          )}
+        </div>
+        <aside className="stack" aria-label={t('chair.pages.aside')}>
+          {isDraft(phase) ? (
+            <ButtonLink to={`/app/admin/meetings/${id}/edit`}>{t('chair.new.edit')}</ButtonLink>
+          ) : (
+            <MeetingPages meeting={meeting} />
+          )}
+          {!isOver(phase) && <p className="small muted">{t('chair.takeOver')}</p>}
+          <Helpers id={id} title={t('chair.team')} />
+        </aside>
+      </div>
+    </Page>
+  );
+}
+
+function Beforehand({ meeting, election }: { meeting: Meeting; election: Election }) {
+  const isAnnounced = meeting.phase === 'scheduled';
+  return (
+    <>
+      {isAnnounced && <NextStep meeting={meeting} election={election} />}
+      <Members meeting={meeting} />
+      <AgendaList meeting={meeting} />
+      {isAnnounced && meeting.proxies && <Proxies id={meeting.id} />}
+      {!isAnnounced && <NextStep meeting={meeting} election={election} />}
+      <div>{isAnnounced ? <CancelMeeting meeting={meeting} /> : <DeleteDraft election={election} />}</div>
+    </>
+  );
+}
+
+function InSession({ meeting }: { meeting: Meeting }) {
+  const t = useTranslations('chair.session');
+  return (
+    <>
+      <Attendance meeting={meeting} />
+      <CurrentVote meeting={meeting} />
+      <FloorMotion meeting={meeting} />
+      <AgendaList meeting={meeting} />
+      <EarlierVotes meeting={meeting} except={meeting.current} />
+      <Fold title={t('office')} isUsed={meeting.present.voters === 0}>
+        <Invitations meeting={meeting} />
+        <Members meeting={meeting} />
+      </Fold>
+      <CloseMeeting meeting={meeting} />
+    </>
+  );
+}
+
+function Afterwards({ meeting, election }: { meeting: Meeting; election: Election }) {
+  const t = useTranslations('chair.session');
+  return (
+    <>
+      {meeting.phase === 'published' && <Notice tone="success">{t('over')}</Notice>}
+      {meeting.phase === 'cancelled' && <Notice tone="danger">{t('cancelled', { reason: election.cancel_reason ?? '' })}</Notice>}
+      <EarlierVotes meeting={meeting} />
+      <Members meeting={meeting} />
+    </>
+  );
+}

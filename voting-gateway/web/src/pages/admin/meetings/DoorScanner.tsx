@@ -1,0 +1,106 @@
+/** Checks members in or out by their code: typed, from a scanner that acts as a keyboard, or through the camera. */
+import { useQueryClient } from '@tanstack/react-query';
+import { type FormEvent, useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '../../../ui/Button';
+import { Field } from '../../../ui/Field';
+import { Notice } from '../../../ui/Notice';
+import type { MeetingMember } from '../../meeting/api';
+import { Camera, hasCamera } from '../../paper/Camera';
+import { PaperProblem } from '../../paper/PaperProblem';
+import { nameOf } from './names';
+import { type Direction, passDoor } from './service';
+
+/** How many scans stay in view. */
+const SHOWN_LEN = 3;
+/** Members come and go, so the camera reads a code again once it has been out of view for this long. */
+const FORGET_MS = 5_000;
+
+interface Scan {
+  number: number;
+  /** Missing while the gateway has not answered. */
+  outcome?: { member: MeetingMember } | { error: unknown };
+}
+
+export function DoorScanner({ id }: { id: string }) {
+  const t = useTranslations('chair.door');
+  const camera = useTranslations('paper.scan');
+  const queries = useQueryClient();
+  const input = useRef<HTMLInputElement>(null);
+  const count = useRef(0);
+  const [direction, setDirection] = useState<Direction>('check-in');
+  const [scans, setScans] = useState<Scan[]>([]);
+  const [isFilming, setIsFilming] = useState(false);
+
+  const send = async (code: string): Promise<void> => {
+    const number = ++count.current;
+    setScans((earlier) => [{ number }, ...earlier.filter(({ outcome }, at) => at < SHOWN_LEN - 1 || outcome === undefined)]);
+    const outcome = await passDoor(id, direction, { code }).then(
+      (member) => ({ member }),
+      (error: unknown) => ({ error }),
+    );
+    setScans((all) => all.map((scan) => (scan.number === number ? { number, outcome } : scan)));
+    await queries.invalidateQueries({ queryKey: ['voters', id] });
+  };
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const field = input.current;
+    if (!field) return;
+    // A scanner starts on the next code without waiting, so the field is not controlled, and is emptied at once.
+    const code = field.value.trim();
+    field.value = '';
+    field.focus();
+    if (code !== '') void send(code);
+  };
+  return (
+    <section className="stack" aria-labelledby="by-code">
+      <h2 id="by-code" className="h3">
+        {t('byCode')}
+      </h2>
+      <form className="stack" onSubmit={submit}>
+        <div className="row row-checks" role="radiogroup" aria-label={t('direction')}>
+          {(['check-in', 'check-out'] as const).map((way) => (
+            <label key={way} className="check">
+              <input type="radio" name="direction" checked={way === direction} onChange={() => setDirection(way)} />
+              {t(`directions.${way}`)}
+            </label>
+          ))}
+        </div>
+        <Field
+          label={t('code')}
+          hint={t('codeHint')}
+          inputRef={input}
+          mono
+          autoComplete="off"
+          autoCapitalize="characters"
+          spellCheck={false}
+        />
+        <div className="row">
+          <Button type="submit" variant="primary">
+            {t(direction)}
+          </Button>
+          {hasCamera() && <Button onClick={() => setIsFilming(!isFilming)}>{camera(isFilming ? 'stopCamera' : 'camera')}</Button>}
+        </div>
+      </form>
+      {isFilming && <Camera forgetMs={FORGET_MS} onCode={(code) => void send(code)} />}
+      <div className="stack-tight" role="log" aria-label={camera('log')}>
+        {scans.map(({ number, outcome }) => (
+          <ScanOutcome key={number} outcome={outcome} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function ScanOutcome({ outcome }: Pick<Scan, 'outcome'>) {
+  const t = useTranslations('chair.door');
+  if (outcome === undefined) return <Notice>{t('pending')}</Notice>;
+  if ('error' in outcome) return <PaperProblem error={outcome.error} />;
+  const { member } = outcome;
+  const isIn = member.status === 'present';
+  return (
+    <Notice tone={isIn ? 'success' : 'info'} title={t(isIn ? 'done.check-in' : 'done.check-out', { name: nameOf(member) })}>
+      {member.holds > 0 && <p>{t('holds', { count: member.holds })}</p>}
+    </Notice>
+  );
+}

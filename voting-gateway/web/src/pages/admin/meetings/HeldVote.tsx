@@ -1,0 +1,120 @@
+/** A vote that has been called: its turnout, what it is waiting for, and its result. */
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { getElectionDetails } from '../../../services/elections';
+import { Button, ButtonLink } from '../../../ui/Button';
+import { Loaded } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { Table } from '../../../ui/Table';
+import { Turnout } from '../../elections/Turnout';
+import type { Meeting, MeetingVote } from '../../meeting/api';
+import { VoteResult } from '../../meeting/VoteResult';
+import { SealingCard } from '../../sealed';
+import { pollInterval } from '../../sealed/sealing';
+import { ActionDialog } from '../ActionDialog';
+import { AdminProblem } from '../AdminProblem';
+import { Fold } from '../fields';
+import { isFinished } from './agenda';
+import { CancelVote } from './Cancel';
+import { Repeat } from './Repeat';
+import { closeVote, namesQuery, useAct, useRefresh } from './service';
+
+interface VoteProps {
+  meeting: Meeting;
+  vote: MeetingVote;
+}
+
+export function HeldVote({ meeting, vote }: VoteProps) {
+  const t = useTranslations('chair.vote');
+  if (!isFinished(vote)) return <Unfinished meeting={meeting} vote={vote} />;
+  if (vote.phase !== 'published') return <p>{t('cancelled', { reason: vote.cancel_reason ?? '' })}</p>;
+  return (
+    <>
+      <VoteResult vote={vote.id} />
+      {!vote.secret && (
+        <Fold title={t('names')} isUsed={false}>
+          <Names meeting={meeting} vote={vote} />
+        </Fold>
+      )}
+      {meeting.phase === 'open' && <Repeat meeting={meeting} vote={vote} />}
+    </>
+  );
+}
+
+function Unfinished({ meeting: { id }, vote }: VoteProps) {
+  const t = useTranslations('chair.vote');
+  const { data: election } = useQuery({
+    queryKey: ['election', vote.id, vote.phase, vote.waiting_for],
+    queryFn: () => getElectionDetails(vote.id),
+    refetchInterval: ({ state }) => pollInterval(state.data),
+  });
+  const isOpen = vote.phase === 'open';
+  const isCounted = vote.phase === 'tallied';
+  return (
+    <>
+      <Turnout phase={vote.phase} voted={vote.voted} roll={vote.entitled?.voters ?? 0} />
+      {vote.waiting_for && (
+        <Notice tone={vote.waiting_for === 'ballots' ? 'warning' : 'info'}>{t(`waiting.${vote.waiting_for}`)}</Notice>
+      )}
+      {vote.waiting_for === 'trustees' && election && <SealingCard election={election} />}
+      <div className="row">
+        {!vote.waiting_for && <Close id={id} vote={vote} />}
+        {election?.paper && !isCounted && (
+          <ButtonLink to={`/app/admin/${vote.id}/paper`} variant={vote.waiting_for === 'paper' ? 'primary' : 'secondary'}>
+            {t(isOpen ? 'markPaper' : 'countPaper')}
+          </ButtonLink>
+        )}
+        {!isCounted && <CancelVote id={id} vote={vote} />}
+      </div>
+    </>
+  );
+}
+
+/** Closing again completes a count that was interrupted. */
+function Close({ id, vote }: { id: string; vote: MeetingVote }) {
+  const t = useTranslations('chair.vote');
+  const refresh = useRefresh(id);
+  const closing = useAct(id, () => closeVote(id, vote.id));
+  const [isAsking, setIsAsking] = useState(false);
+  const leave = (): void => setIsAsking(false);
+  const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
+  return (
+    <>
+      <Button variant="primary" large busy={closing.isPending} onClick={() => (missing > 0 ? setIsAsking(true) : closing.mutate())}>
+        {t(closing.isPending ? 'counting' : vote.phase === 'open' ? 'close' : 'count')}
+      </Button>
+      {closing.error && <AdminProblem error={closing.error} />}
+      {isAsking && (
+        <ActionDialog
+          title={t('closeAsk')}
+          action={t('close')}
+          run={() => closeVote(id, vote.id).then(refresh)}
+          onDone={leave}
+          onFailed={refresh}
+          onLeave={leave}
+        >
+          <p>{t('closeBody', { count: missing })}</p>
+        </ActionDialog>
+      )}
+    </>
+  );
+}
+
+function Names({ meeting, vote }: VoteProps) {
+  const t = useTranslations('chair.vote');
+  return (
+    <Loaded query={useQuery(namesQuery(meeting.id, vote.id))} blocks={1}>
+      {(members) => (
+        <Table
+          label={t('names')}
+          columns={[t('member'), t('choice')]}
+          rows={members.map(({ label, name, by_proxy: isByProxy, choices }) => ({
+            key: label,
+            cells: [isByProxy ? t('byProxy', { name: name || label }) : name || label, choices.join('; ') || t('abstained')],
+          }))}
+        />
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,219 @@
+/** The form for a meeting's details and rules. Only its title is required. */
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type FormEvent, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { isDraft } from 'voting-sdk/api/phases';
+import type { Election, Schemas } from 'voting-sdk/api/types';
+import { Redirect, useLocation } from 'wouter';
+import { getElectionDetails } from '../../../services/elections';
+import { Button } from '../../../ui/Button';
+import { Field } from '../../../ui/Field';
+import { localZone } from '../../../ui/format';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { Page } from '../../../ui/Page';
+import type { ProxyRules } from '../../meeting/api';
+import { hasTrustees } from '../../sealed/sealing';
+import { AdminProblem } from '../AdminProblem';
+import { CheckField, Fold, NumberField, SelectField, TextArea } from '../fields';
+import { exactly, NEVER, retyped, utcOf, wallOf } from '../moment';
+import { ProxyFields } from '../steps/ProxyFields';
+import { Names } from '../steps/TrusteesEditor';
+import { defaultThreshold, sealingDraft, trusteesOf } from '../trustees';
+import { type QuorumDraft, quorumFrom, quorumToApi, SHARE_NAMES, type Share } from './quorum';
+import { createMeeting, getMeeting, type NewMeeting, replaceMeeting } from './service';
+import { useCreation } from './useCreation';
+
+/** The most members that a meeting can have. */
+const MAX_MEMBERS = 100_000;
+
+/** Edits a meeting until it is announced. */
+export function EditMeeting({ id }: { id: string }) {
+  const t = useTranslations('chair.new');
+  // Fetch once per visit: the form starts from what is stored now.
+  const query = useQuery({
+    queryKey: ['draft', id, 'meeting'],
+    queryFn: async () => ({ meeting: await getMeeting(id), election: await getElectionDetails(id) }),
+    staleTime: Infinity,
+    gcTime: 0,
+  });
+  return (
+    <LoadedPage query={query} title={t('edit')}>
+      {(stored) =>
+        isDraft(stored.meeting.phase) ? <MeetingForm {...stored} /> : <Redirect to={`/app/admin/meetings/${id}`} replace />
+      }
+    </LoadedPage>
+  );
+}
+
+export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting']; election?: Election }) {
+  const t = useTranslations('chair.new');
+  const list = useTranslations('admin.list');
+  const [, navigate] = useLocation();
+  const queries = useQueryClient();
+  const zone = localZone();
+  const sealing = election && hasTrustees(election) ? election.sealing : undefined;
+  const [title, setTitle] = useState(meeting?.title ?? '');
+  const [start, setStart] = useState(meeting?.starts_at ? exactly(meeting.starts_at) : NEVER);
+  const [description, setDescription] = useState(meeting?.description ?? '');
+  const [quorum, setQuorum] = useState(() => quorumFrom(meeting?.quorum_rule ?? {}));
+  const [proxies, setProxies] = useState<ProxyRules | null>(meeting?.proxies ?? null);
+  const [trustees, setTrustees] = useState(() => sealingDraft(sealing).trustees);
+  const [threshold, setThreshold] = useState(() => sealingDraft(sealing).threshold);
+  const named = trusteesOf({ trustees });
+  const create = useCreation(createMeeting);
+  const saving = useMutation({
+    mutationFn: (body: NewMeeting) => (meeting ? replaceMeeting(meeting.id, body) : create(body)),
+    onSuccess: ({ id }) => {
+      void queries.invalidateQueries({ queryKey: ['election', id] });
+      navigate(`/app/admin/meetings/${id}`, { replace: true });
+    },
+  });
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const isGuarded = named.length > 0;
+    saving.mutate({
+      title: title.trim(),
+      description: description.trim(),
+      starts_at: utcOf(start, zone) ?? undefined,
+      quorum: quorumToApi(quorum),
+      proxies: proxies ?? undefined,
+      trustees: isGuarded
+        ? { trustees: named, threshold: threshold ?? defaultThreshold(named.length), min_ballots: sealing?.min_ballots }
+        : undefined,
+      secrecy: meeting?.can_be_secret === false && !isGuarded ? 'open' : undefined,
+    });
+  };
+  const back = meeting
+    ? { to: `/app/admin/meetings/${meeting.id}`, label: meeting.title }
+    : { to: '/app/admin', label: list('title') };
+  return (
+    <Page title={t(meeting ? 'edit' : 'title')} lead={meeting ? undefined : t('lead')} back={back}>
+      <form
+        className="card stack-wide form-wide"
+        onSubmit={submit}
+        onInvalid={({ target }) => (target as Element).closest('details')?.setAttribute('open', '')}
+      >
+        <div className="stack">
+          <Field label={t('name')} required autoComplete="off" value={title} onChange={({ target }) => setTitle(target.value)} />
+          <Field
+            label={t('start')}
+            hint={t('startHint')}
+            type="datetime-local"
+            value={wallOf(start, zone)}
+            onChange={({ target }) => setStart(retyped(start, target.value, zone))}
+          />
+          <TextArea label={t('description')} hint={t('descriptionHint')} rows={3} value={description} onChange={setDescription} />
+        </div>
+        <div className="stack-tight">
+          <Fold
+            title={t('quorum.title')}
+            isUsed={quorum.members !== null || quorum.ofMembers !== 'none' || quorum.ofWeight !== 'none'}
+          >
+            <QuorumFields value={quorum} hasProxies={proxies !== null} onChange={setQuorum} />
+          </Fold>
+          <ProxyFields value={proxies} onChange={setProxies} />
+          <Fold title={t('trustees.title')} isUsed={sealing !== undefined}>
+            <div className="stack">
+              <p className="muted">{t('trustees.lead')}</p>
+              <Names trustees={trustees} onChange={setTrustees} />
+              {named.length > 1 && (
+                <div className="numbers">
+                  <NumberField
+                    label={t('trustees.threshold')}
+                    value={threshold}
+                    defaultValue={defaultThreshold(named.length)}
+                    max={named.length}
+                    onChange={setThreshold}
+                  />
+                </div>
+              )}
+            </div>
+          </Fold>
+        </div>
+        {meeting?.phase === 'ready' && <Notice tone="warning">{t('restarts')}</Notice>}
+        {saving.error && <AdminProblem error={saving.error} />}
+        <div>
+          <Button type="submit" variant="primary" large busy={saving.isPending}>
+            {t(meeting ? 'save' : 'create')}
+          </Button>
+        </div>
+      </form>
+    </Page>
+  );
+}
+
+interface QuorumFieldsProps {
+  value: QuorumDraft;
+  hasProxies: boolean;
+  onChange: (quorum: QuorumDraft) => void;
+}
+
+function QuorumFields({ value, hasProxies, onChange }: QuorumFieldsProps) {
+  const t = useTranslations('chair.new.quorum');
+  return (
+    <div className="stack">
+      <p className="muted">{t('lead')}</p>
+      <div className="numbers">
+        <NumberField
+          label={t('members')}
+          value={value.members}
+          min={0}
+          max={MAX_MEMBERS}
+          onChange={(members) => onChange({ ...value, members })}
+        />
+      </div>
+      <ShareField label={t('ofMembers')} value={value.ofMembers} onChange={(ofMembers) => onChange({ ...value, ofMembers })} />
+      <ShareField
+        label={t('ofWeight')}
+        hint={t('ofWeightHint')}
+        value={value.ofWeight}
+        onChange={(ofWeight) => onChange({ ...value, ofWeight })}
+      />
+      {hasProxies && (
+        <CheckField
+          label={t('countsProxies')}
+          checked={value.countsProxies}
+          onChange={(countsProxies) => onChange({ ...value, countsProxies })}
+        />
+      )}
+    </div>
+  );
+}
+
+const SHARE_CHOICES = [...SHARE_NAMES, 'other'] as const;
+
+function ShareField({
+  label,
+  hint,
+  value,
+  onChange,
+}: {
+  label: string;
+  hint?: string;
+  value: Share;
+  onChange: (share: Share) => void;
+}) {
+  const t = useTranslations('chair.new.quorum');
+  return (
+    <>
+      <SelectField
+        label={label}
+        hint={hint}
+        value={typeof value === 'string' ? value : 'other'}
+        options={SHARE_CHOICES.map((share) => ({ value: share, label: t(`shares.${share}`) }))}
+        onChange={(share) => onChange(share === 'other' ? { percent: null } : share)}
+      />
+      {typeof value !== 'string' && (
+        <div className="numbers">
+          <NumberField
+            label={t('percent', { label })}
+            value={value.percent}
+            max={100}
+            onChange={(percent) => onChange({ percent })}
+          />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+import { useMutation } from '@tanstack/react-query';
+import { useTranslations } from 'use-intl';
+import { isOver } from 'voting-sdk/api/phases';
+import { BASE } from '../../../basePath';
+import { getBundle } from '../../../services/results';
+import { Button, ButtonLink } from '../../../ui/Button';
+import { Icon } from '../../../ui/Icon';
+import { saveFile } from '../../../ui/saveFile';
+import type { Meeting } from '../../meeting/api';
+import { AdminProblem } from '../AdminProblem';
+import { getAttendanceSheet } from './service';
+
+/** Leads to the other pages of an announced meeting, and to its records. */
+export function MeetingPages({ meeting: { id, phase } }: { meeting: Meeting }) {
+  const t = useTranslations('chair.pages');
+  const hasBegun = phase !== 'scheduled';
+  // These open in a tab of their own, so that the chair keeps this page.
+  const tabs = [...(isOver(phase) ? [] : (['screen', 'tablet'] as const)), ...(hasBegun ? (['minutes'] as const) : [])];
+  return (
+    <section className="stack-tight" aria-labelledby="pages">
+      <h2 id="pages" className="h3">
+        {t('title')}
+      </h2>
+      <ul className="aside-links">
+        {!isOver(phase) && (
+          <li>
+            <ButtonLink to={`/app/admin/meetings/${id}/door`}>{t('door')}</ButtonLink>
+          </li>
+        )}
+        {tabs.map((page) => (
+          <li key={page}>
+            <a className="button" href={`${BASE}/app/meetings/${id}/${page}`} target="_blank" rel="noreferrer">
+              {t(page)}
+            </a>
+          </li>
+        ))}
+        {hasBegun && <Download label={t('sheet')} name={`attendance-${id}.csv`} load={() => getAttendanceSheet(id)} />}
+        {phase === 'published' && <Download label={t('bundle')} name={`meeting-${id}.bundle`} load={() => getBundle(id)} />}
+      </ul>
+    </section>
+  );
+}
+
+function Download({ label, name, load }: { label: string; name: string; load: () => Promise<Blob> }) {
+  const loading = useMutation({ mutationFn: load, onSuccess: (content) => saveFile(content, name) });
+  return (
+    <li className="stack-tight">
+      <Button busy={loading.isPending} onClick={() => loading.mutate()}>
+        <Icon name="download" />
+        {label}
+      </Button>
+      {loading.error && <AdminProblem error={loading.error} />}
+    </li>
+  );
+}

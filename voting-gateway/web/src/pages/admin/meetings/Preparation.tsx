@@ -1,0 +1,180 @@
+/** The steps before a meeting: its members, its key, the invitations and the opening. */
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { isDraft } from 'voting-sdk/api/phases';
+import type { Election } from 'voting-sdk/api/types';
+import { useLocation } from 'wouter';
+import { Button, ButtonLink } from '../../../ui/Button';
+import type { Meeting } from '../../meeting/api';
+import { SealingCard } from '../../sealed';
+import { hasAwaited, hasTrustees, stepOf } from '../../sealed/sealing';
+import { TrusteeMail } from '../../trusteeMail';
+import { ActionDialog } from '../ActionDialog';
+import { CeremonyActions } from '../CeremonyActions';
+import { ConfirmAct } from '../ConfirmAct';
+import { FillRoll } from '../FillRoll';
+import { Fold } from '../fields';
+import { LateVoters } from '../LateVoters';
+import { LeaveGuard } from '../LeaveGuard';
+import { Roll } from '../Roll';
+import { AddList } from '../steps/VotersStep';
+import { TrusteeLinks } from '../TrusteeLinks';
+import { useRollFacts } from '../useRollFacts';
+import { hasContent, NO_LIST } from '../voterList';
+import { WeightsWarning } from '../WeightsWarning';
+import { announceMeeting, openMeeting, useRefresh } from './service';
+
+interface PreparationProps {
+  meeting: Meeting;
+  /** The same meeting, as the routes for elections describe it. */
+  election: Election;
+}
+
+export function Members({ meeting: { id, phase, roll } }: { meeting: Meeting }) {
+  const t = useTranslations('chair.members');
+  const isChangeable = isDraft(phase);
+  return (
+    <section className="stack" aria-labelledby="roll">
+      <h2 id="roll" className="h3">
+        {t('title')}
+      </h2>
+      {isChangeable && <AddMembers id={id} isEmpty={roll.voters === 0} />}
+      {roll.voters > 0 && (
+        <Fold title={t('list', { count: roll.voters })} isUsed={location.hash === '#roll'}>
+          {(phase === 'scheduled' || phase === 'open') && <LateVoters id={id} />}
+          <Roll id={id} isChangeable={isChangeable} />
+        </Fold>
+      )}
+    </section>
+  );
+}
+
+function AddMembers({ id, isEmpty }: { id: string; isEmpty: boolean }) {
+  const t = useTranslations('chair.members');
+  const [list, setList] = useState(NO_LIST);
+  const queries = useQueryClient();
+  const { onRoll } = useRollFacts(id);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the roll's components know nothing of meetings, so follow its size.
+  useEffect(() => void queries.invalidateQueries({ queryKey: ['meeting', id] }), [onRoll, id, queries]);
+  const sources = (
+    <>
+      <FillRoll id={id} />
+      <AddList id={id} list={list} onList={setList} />
+    </>
+  );
+  return (
+    <>
+      <LeaveGuard active={hasContent(list)} />
+      {isEmpty ? (
+        sources
+      ) : (
+        <Fold title={t('add')} isUsed={false}>
+          {sources}
+        </Fold>
+      )}
+      <WeightsWarning id={id} />
+    </>
+  );
+}
+
+export function Invitations({ meeting: { id } }: { meeting: Meeting }) {
+  const t = useTranslations('chair.prepare');
+  return (
+    <div className="row">
+      <ButtonLink to={`/app/admin/${id}/mail`}>{t('mail')}</ButtonLink>
+      <ButtonLink to={`/app/admin/${id}/letters`}>{t('letters')}</ButtonLink>
+    </div>
+  );
+}
+
+/** What takes the meeting a step further. */
+export function NextStep({ meeting, election }: PreparationProps) {
+  const t = useTranslations('chair.prepare');
+  const refresh = useRefresh(meeting.id);
+  const { phase, roll } = meeting;
+  const sealing = hasTrustees(election) ? election.sealing : undefined;
+  const needsKey = sealing !== undefined && isDraft(phase) && sealing.ceremony !== 'done';
+  return (
+    <section className="card stack" aria-labelledby="next">
+      <h2 id="next" className="h3">
+        {t(needsKey ? 'keyTitle' : 'title')}
+      </h2>
+      {!needsKey && (
+        <>
+          <p>{t(phase === 'scheduled' ? 'announced' : roll.voters === 0 ? 'needsMembers' : 'draft')}</p>
+          {phase === 'scheduled' && <Invitations meeting={meeting} />}
+          <div className="row">
+            {phase !== 'scheduled' && <Advance meeting={meeting} step="announce" />}
+            <Advance meeting={meeting} step="open" />
+          </div>
+        </>
+      )}
+      {needsKey && phase === 'draft' && hasAwaited(sealing) && <TrusteeLinks title={meeting.title} sealing={sealing} />}
+      {needsKey && phase === 'draft' && !hasAwaited(sealing) && (
+        <div className="row">
+          <Advance meeting={meeting} step="ceremony" />
+          {roll.voters === 0 && <p className="small muted">{t('needsMembers')}</p>}
+        </div>
+      )}
+      {needsKey && stepOf(sealing) !== null && <CeremonyActions election={election} sealing={sealing} onChanged={refresh} />}
+      {needsKey && stepOf(sealing) !== null && <SealingCard election={election} />}
+      {needsKey && <TrusteeMail election={election} />}
+    </section>
+  );
+}
+
+/** Announcing a draft that has trustees begins their ceremony. */
+const REQUESTS = { ceremony: announceMeeting, announce: announceMeeting, open: openMeeting };
+
+function Advance({ meeting: { id, phase, roll }, step }: { meeting: Meeting; step: keyof typeof REQUESTS }) {
+  const t = useTranslations('chair.prepare');
+  const refresh = useRefresh(id);
+  const [isAsking, setIsAsking] = useState(false);
+  const leave = (): void => setIsAsking(false);
+  const isNext = step !== 'open' || phase === 'scheduled';
+  return (
+    <>
+      <Button variant={isNext ? 'primary' : 'secondary'} large aria-disabled={roll.voters === 0} onClick={() => setIsAsking(true)}>
+        {t(`${step}.action`)}
+      </Button>
+      {isAsking && (
+        <ActionDialog
+          title={t(`${step}.ask`)}
+          action={t(`${step}.action`)}
+          run={() => REQUESTS[step](id).then(refresh)}
+          onDone={leave}
+          onFailed={refresh}
+          onLeave={leave}
+        >
+          <p>{t(`${step}.body`)}</p>
+          {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
+        </ActionDialog>
+      )}
+    </>
+  );
+}
+
+export function DeleteDraft({ election }: { election: Election }) {
+  const t = useTranslations('admin.overview');
+  const [, navigate] = useLocation();
+  const refresh = useRefresh(election.id);
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <>
+      <Button variant="quiet" className="danger-text" onClick={() => setIsAsking(true)}>
+        {t('delete')}
+      </Button>
+      {isAsking && (
+        <ConfirmAct
+          act="delete"
+          election={election}
+          voted={0}
+          onDone={() => navigate('/app/admin')}
+          onFailed={refresh}
+          onLeave={() => setIsAsking(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+/** API calls for those who run a meeting. */
+import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
+import type { Schemas } from 'voting-sdk/api/types';
+import { api, confirmation, confirmedAtFirst } from '../../../api/client';
+import { responseBody } from '../../../api/http';
+import { meetingQuery, type NewVote } from '../../meeting/api';
+import { useCreation } from './useCreation';
+
+export type NewMeeting = Schemas['NewMeeting'];
+
+const path = (id: string) => ({ params: { path: { id } } });
+const ofVote = (id: string, vote: string) => ({ params: { path: { id, vote } } });
+
+export const meetingsQuery = queryOptions({
+  queryKey: ['elections', 'meetings'],
+  queryFn: async () => (await responseBody(api.GET('/meetings'))).meetings,
+  staleTime: 0,
+});
+
+/** The same key and content return the same draft. */
+export const createMeeting = (body: NewMeeting, key: string) =>
+  responseBody(api.POST('/meetings', { params: { header: { 'Idempotency-Key': key } }, body }));
+export const replaceMeeting = (id: string, body: NewMeeting) => responseBody(api.PUT('/meetings/{id}', { ...path(id), body }));
+export const getMeeting = (id: string) => responseBody(api.GET('/meetings/{id}', path(id)));
+export const announceMeeting = (id: string) => responseBody(api.POST('/meetings/{id}/announce', path(id)));
+export const openMeeting = (id: string) => responseBody(api.POST('/meetings/{id}/open', path(id)));
+export const closeMeeting = (id: string) => responseBody(api.POST('/meetings/{id}/close', path(id)));
+
+/** The same key and content return the same vote. */
+const addVote = (id: string, body: NewVote, key: string) =>
+  responseBody(api.POST('/meetings/{id}/votes', { params: { path: { id }, header: { 'Idempotency-Key': key } }, body }));
+export const openVote = (id: string, vote: string, ahead: boolean) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/open', { ...ofVote(id, vote), body: { ahead } }));
+export const closeVote = (id: string, vote: string) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/close', ofVote(id, vote)));
+export const cancelVote = (id: string, vote: string, reason: string) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/cancel', { ...ofVote(id, vote), body: { reason } }));
+export const repeatVote = (id: string, vote: string, body: { keep: Schemas['NewRunOff']['keep']; contest?: number }) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/repeat', { ...ofVote(id, vote), body }));
+
+export const namesQuery = (id: string, vote: string) =>
+  queryOptions({
+    queryKey: ['names', vote],
+    queryFn: confirmedAtFirst(
+      async () => (await responseBody(api.GET('/meetings/{id}/votes/{vote}/names', ofVote(id, vote)))).members,
+    ),
+  });
+
+/** It shares the roll's key prefix, so that every change to the roll asks again. */
+export const membersQuery = (id: string, search: string) =>
+  queryOptions({
+    queryKey: ['voters', id, 'members', search],
+    queryFn: async () => {
+      const params = { path: { id }, query: { q: search || undefined } };
+      return ((await responseBody(api.GET('/meetings/{id}/members', { params }))) as Schemas['MeetingMembers']).members;
+    },
+    placeholderData: keepPreviousData,
+    staleTime: 0,
+  });
+
+export const getAttendanceSheet = (id: string): Promise<Blob> =>
+  confirmation.around(() =>
+    responseBody(api.GET('/meetings/{id}/members', { params: { path: { id }, query: { format: 'csv' } }, parseAs: 'blob' })),
+  );
+
+export type Direction = 'check-in' | 'check-out';
+
+export const passDoor = (id: string, direction: Direction, body: Schemas['DoorRequest']) =>
+  responseBody(api.POST(`/meetings/{id}/${direction}`, { ...path(id), body }));
+
+export const proxiesQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['voters', id, 'proxies'],
+    queryFn: confirmedAtFirst(async () => (await responseBody(api.GET('/elections/{id}/proxies', path(id)))).members),
+    staleTime: 0,
+  });
+
+/** Records a written proxy, or revokes the member's proxy if `holder` is null. */
+export const setProxy = (id: string, member: string, holder: string | null) =>
+  responseBody(api.POST('/elections/{id}/proxies', { ...path(id), body: { member, holder } }));
+
+/** Returns a function that fetches a meeting again. */
+export function useRefresh(id: string): () => Promise<void> {
+  const queries = useQueryClient();
+  return async () => {
+    await Promise.all([meetingQuery(id).queryKey, ['election', id]].map((queryKey) => queries.invalidateQueries({ queryKey })));
+  };
+}
+
+/** An action that stays busy until the page shows its outcome. A refusal refreshes too: another chair may have been faster. */
+export function useAct<Input = void>(id: string, run: (input: Input) => Promise<unknown>) {
+  return useMutation({ mutationFn: run, onSettled: useRefresh(id) });
+}
+
+export function useAddVote(id: string, onAdded: () => void) {
+  const add = useCreation((vote: NewVote, key) => addVote(id, vote, key));
+  return useAct(id, (vote: NewVote) => add(vote).then(onAdded));
+}
