@@ -44,8 +44,8 @@ export default {
   form: {
     byName: 'This vote is by name',
     byNameBody: 'It is not secret. Your choice is recorded with your name.',
-    forSelfAnd: 'You are voting for yourself and for {names}.',
-    forOthers: 'You are voting for {names}.',
+    forSelfAnd: 'You are voting for yourself and on behalf of {names}.',
+    forOthers: 'You are voting on behalf of {names}.',
     same: 'The same for all',
     own: 'Your own ballot',
     of: 'Ballot for {name}',
@@ -57,8 +57,8 @@ export default {
   ballots: {
     casting: 'Casting your vote …',
     voted: 'You have voted',
-    votedFor: 'You have voted for {names}',
-    alsoFor: 'You have also voted for {names}.',
+    votedFor: 'You have voted on behalf of {names}',
+    alsoFor: 'You have also voted on behalf of {names}.',
     byProxy: 'Your proxy has voted for you. If you vote yourself, your ballot replaces theirs.',
     inPerson: '{name} has voted in person.',
     again: 'Change my vote',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { openDetails, openWindow, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { castVote, openDetails, openWindow, startApp, startBrowser, sticksOut, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 let app, browser, office;
@@ -114,7 +114,7 @@ it('a member votes ahead, checks in, casts in two taps, catches up, and keeps th
   await press(page, 'Check that this device is honest');
   await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
   await press(page, 'Vote now');
-  await page.getByText('Technical details').waitFor();
+  await sees(page, 'The code of this ballot');
   const sealed = await shownCode();
   assert.notEqual(sealed, tested);
   await press(page, 'Cast my vote');
@@ -136,7 +136,7 @@ it('a member votes ahead, checks in, casts in two taps, catches up, and keeps th
   });
   await press(page, 'Cast my vote');
   await sees(page, 'We don’t know yet whether your vote has arrived');
-  await office.until(fees, ({ voted }) => voted === 1);
+  await office.until(fees, (vote) => vote.voted === 1);
   await meeting.close(fees);
   await page.unrouteAll();
   await page.reload();
@@ -176,7 +176,7 @@ it('a holder casts one ballot for each member, the same or not, until a proxy is
   const roof = await meeting.ask('Mend the roof', { secret: true });
   await tick(ada, 'For');
   await press(ada, 'Cast 3 ballots');
-  await sees(ada, 'You have also voted for Bob, Cem.');
+  await sees(ada, 'You have also voted on behalf of Bob, Cem.');
   await sees(ada, 'Receipt for Cem');
   await meeting.close(roof);
   assert.deepEqual(await countOf(roof), { For: 3, Against: 0 });
@@ -190,13 +190,13 @@ it('a holder casts one ballot for each member, the same or not, until a proxy is
   await tick(ada.getByRole('region', { name: 'Ballot for Cem' }), 'Against');
   await audit(ada, 'separate ballots');
   await press(ada, 'Cast 2 ballots');
-  await sees(ada, 'You have also voted for Cem.');
+  await sees(ada, 'You have also voted on behalf of Cem.');
   await meeting.close(lift);
   const { members } = await office.api('GET', `/meetings/${meeting.id}/votes/${lift}/names`);
-  const voted = members
+  const named = members
     .filter(({ choices }) => choices.length > 0)
     .map(({ name, by_proxy, choices }) => [name, by_proxy, ...choices]);
-  assert.deepEqual(voted.sort(), [
+  assert.deepEqual(named.sort(), [
     ['Ada', false, 'For'],
     ['Cem', true, 'Against'],
   ]);
@@ -246,8 +246,8 @@ it('a shared tablet forgets each voter, who can go on voting on their phone', as
   await meeting.close(boat);
   assert.deepEqual(await countOf(boat), { For: 1, Against: 1 });
 
-  await meeting.ask('Name the boat', { secret: false });
-  await phone.getByRole('heading', { name: 'Name the boat' }).waitFor();
+  await phone.locator('main').getByText('Result', { exact: true }).waitFor();
+  await meeting.post(`/votes/${boat}/repeat`, { keep: 'all' });
   await tick(phone, 'For');
   await press(phone, 'Cast my vote');
   await sees(phone, 'You have voted');
@@ -267,17 +267,18 @@ it('in an ordinary election, a holder votes for a member, whose own ballot repla
 
   const { page: dee, faults } = await phoneAt(t, links[labelOf('Dee')]);
   await dee.getByRole('link', { name: 'Cast the ballot for the member you represent' }).click();
-  await sees(dee, 'You are voting for Cem.');
+  await sees(dee, 'You are voting on behalf of Cem.');
   await tick(dee, 'Ada');
   await audit(dee, 'a ballot by proxy');
   await press(dee, 'Cast this ballot');
-  await sees(dee, 'You have voted for Cem');
+  await sees(dee, 'You have voted on behalf of Cem');
 
   await cem.reload();
   await sees(cem, 'Your proxy has voted for you. If you vote yourself, your ballot replaces theirs.');
+  await cem.getByRole('link', { name: 'Vote', exact: true }).click();
   await tick(cem, 'Bob');
-  await press(cem, 'Cast my vote');
-  await sees(cem, 'Your receipt');
+  await castVote(cem);
+  await voted(cem);
   await office.api('POST', `/elections/${id}/close`);
   await office.until(id, ({ phase }) => phase === 'tallied' || phase === 'published');
   assert.deepEqual(await countOf(id), { Ada: 0, Bob: 1 });

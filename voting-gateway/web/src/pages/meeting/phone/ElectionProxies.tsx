@@ -1,9 +1,9 @@
-/** Proxies in an ordinary election. The voter's own ballot keeps to the usual pages, unless it has to replace their proxy's. */
+/** Proxies in an ordinary election. The voter's own ballot keeps to the usual pages. */
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../../../styles/vote.css';
 import type { Election } from 'voting-sdk/api/types';
-import { isDue, type Mandate, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { isDue, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { useAccount } from '../../../session';
 import { Ballots } from './Ballots';
 import { standingNews } from './news';
@@ -41,14 +41,17 @@ function Own({ election, brief, accountId }: Props & { accountId: string }) {
 }
 
 function Whole({ seat, election, standing }: { seat: Seat; election: Election; standing: Standing }) {
+  const t = useTranslations('phone.ballots');
   const isOpen = election.phase === 'open';
-  const isHere = (mandate: Mandate): boolean => mandate.for !== undefined || (mandate.voted && !mandate.in_person);
-  const mandates = isOpen ? mandatesIn(standing, election.id).filter(isHere) : [];
+  const all = isOpen ? mandatesIn(standing, election.id) : [];
+  const mandates = all.filter((mandate) => mandate.for !== undefined);
+  const hasProxyVoted = all.some((mandate) => mandate.for === undefined && mandate.voted && !mandate.in_person);
   useNews(standing, standingNews);
   useResumption(seat, [election.id], standing);
   return (
     <div className="stack">
       {(isOpen || election.phase === 'scheduled') && <ProxyPanel seat={seat} standing={standing} isMeeting={false} />}
+      {hasProxyVoted && <p>{t('byProxy')}</p>}
       <Ballots seat={seat} standing={standing} vote={election.id} election={election} mandates={mandates} isByName={false} />
       <Receipts seat={seat} vote={election.id} />
     </div>
