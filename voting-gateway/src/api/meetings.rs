@@ -88,7 +88,7 @@ impl MeetingsApi {
         }
         // The draft may have been deleted since the first attempt.
         self.0.access.election_for(Some(&caller), &id.to_string()).await?;
-        Ok(CreateResponse::Created(MeetingJson(self.0.meetings.view(id)?.json())))
+        Ok(CreateResponse::Created(MeetingJson(self.0.meetings.feeds.view(id)?.json())))
     }
 
     /// Get a meeting, or wait for it to change
@@ -120,7 +120,7 @@ impl MeetingsApi {
         if let Some(after) = after.0 {
             let interest = if turnout.unwrap_or(false) { Interest::Turnout } else { Interest::Agenda };
             tokio::select! {
-                changed = self.0.meetings.changed(id, after, interest) => changed?,
+                changed = self.0.meetings.feeds.changed(id, after, interest) => changed?,
                 () = tokio::time::sleep(MAX_MEETING_WAIT) => {}
                 () = self.0.live.stopping() => {}
             }
@@ -178,7 +178,7 @@ impl MeetingsApi {
     }
 
     fn show(&self, id: ElectionId) -> Result<MeetingResponse, Problem> {
-        Ok(MeetingResponse::Ok(MeetingJson(self.0.meetings.view(id)?.json())))
+        Ok(MeetingResponse::Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json())))
     }
 
     fn charter(&self, id: ElectionId, new: &NewMeeting, before: Option<&ElectionState>) -> Result<Charter, Problem> {

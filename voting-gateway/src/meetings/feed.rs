@@ -15,10 +15,9 @@ use poem_openapi::types::ToJSON as _;
 use tokio::sync::watch;
 use voting_api::Meeting;
 use voting_core::ids::{ElectionId, Height};
-use voting_core::state::ElectionState;
 
-use super::service::Meetings;
 use super::view::{agenda_height, meeting_model};
+use crate::ledger::Ledgers;
 use crate::problem::Problem;
 
 /// Far more meetings than one gateway has in session. A feed that drops out goes on for the requests that have it.
@@ -37,7 +36,7 @@ pub(crate) enum Interest {
 
 /// A meeting as it has been since the height in its model.
 pub(crate) struct View {
-    pub(crate) model: Meeting,
+    model: Meeting,
     json: OnceLock<Bytes>,
 }
 
@@ -48,16 +47,9 @@ impl View {
 }
 
 /// The feeds of the meetings that were asked for last.
-pub(super) struct Feeds(Mutex<LruCache<ElectionId, Arc<Feed>>>);
-
-impl Feeds {
-    pub(super) fn new() -> Self {
-        Self(Mutex::new(LruCache::sparse(MAX_FEEDS)))
-    }
-
-    fn of(&self, meeting: ElectionId) -> Arc<Feed> {
-        Arc::clone(self.0.lock().get_or_insert(meeting, Arc::default))
-    }
+pub(crate) struct Feeds {
+    ledgers: Arc<Ledgers>,
+    recent: Mutex<LruCache<ElectionId, Arc<Feed>>>,
 }
 
 #[derive(Default)]
@@ -71,25 +63,19 @@ struct Feed {
     follower: tokio::sync::Mutex<()>,
 }
 
-impl Meetings {
-    /// Returns a meeting as it is now.
-    pub(crate) fn view(&self, id: ElectionId) -> Result<Arc<View>, Problem> {
-        self.refresh(id, &self.feeds.of(id))
+impl Feeds {
+    pub(super) fn new(ledgers: Arc<Ledgers>) -> Self {
+        Self { ledgers, recent: Mutex::new(LruCache::sparse(MAX_FEEDS)) }
     }
 
-    /// Describes every meeting. It leaves the feeds alone, which a long list would push out.
-    pub(crate) fn list(&self, is_shown: impl Fn(&ElectionState) -> bool) -> Vec<Meeting> {
-        let (snapshot, mut meetings) = (self.ledgers.chains().snapshot(), Vec::new());
-        for state in snapshot.states() {
-            let shown = state.elections().filter(|election| election.is_meeting() && is_shown(election));
-            meetings.extend(shown.map(|meeting| meeting_model(state, meeting)));
-        }
-        meetings
+    /// Returns a meeting as it is now.
+    pub(crate) fn view(&self, id: ElectionId) -> Result<Arc<View>, Problem> {
+        self.refresh(id, &self.of(id))
     }
 
     /// Returns once a meeting has changed after the height `after`, which may be never.
     pub(crate) async fn changed(&self, id: ElectionId, after: u64, interest: Interest) -> Result<(), Problem> {
-        let feed = self.feeds.of(id);
+        let feed = self.of(id);
         self.refresh(id, &feed)?;
         let turnout = async {
             tokio::time::sleep(TURNOUT_PAUSE).await;
@@ -112,6 +98,10 @@ impl Meetings {
             self.refresh(id, feed)?;
             heights.changed().await.map_err(Problem::internal)?;
         }
+    }
+
+    fn of(&self, meeting: ElectionId) -> Arc<Feed> {
+        Arc::clone(self.recent.lock().get_or_insert(meeting, Arc::default))
     }
 
     fn refresh(&self, id: ElectionId, feed: &Feed) -> Result<Arc<View>, Problem> {

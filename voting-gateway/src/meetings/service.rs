@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
+use voting_api::Meeting;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::feed::Feeds;
+use super::view::meeting_model;
 use crate::elections::Elections;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
@@ -16,12 +18,22 @@ pub(crate) struct Meetings {
     pub(super) ledgers: Arc<Ledgers>,
     pub(super) rolls: Arc<Rolls>,
     pub(super) elections: Arc<Elections>,
-    pub(super) feeds: Feeds,
+    pub(crate) feeds: Feeds,
 }
 
 impl Meetings {
     pub(crate) fn new(ledgers: Arc<Ledgers>, rolls: Arc<Rolls>, elections: Arc<Elections>) -> Self {
-        Self { ledgers, rolls, elections, feeds: Feeds::new() }
+        Self { feeds: Feeds::new(Arc::clone(&ledgers)), ledgers, rolls, elections }
+    }
+
+    /// Describes every meeting. It leaves the feeds alone, which a long list would push out.
+    pub(crate) fn list(&self, is_shown: impl Fn(&ElectionState) -> bool) -> Vec<Meeting> {
+        let (snapshot, mut meetings) = (self.ledgers.chains().snapshot(), Vec::new());
+        for state in snapshot.states() {
+            let shown = state.elections().filter(|election| election.is_meeting() && is_shown(election));
+            meetings.extend(shown.map(|meeting| meeting_model(state, meeting)));
+        }
+        meetings
     }
 
     /// Returns the current state of a meeting or a vote.

@@ -3,12 +3,12 @@
 use serde::de::Error as _;
 use serde::ser::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::elections::NewElection;
 use super::fields::{is_default, merged};
 use super::meetings::ProxyRulesModel;
-use super::questions::{NewQuestion, PaperRule};
+use super::questions::{NewQuestion, PaperRule, take_questions};
 
 /// A [`NewElection`] with the fields that it and its contests lack. In JSON they are one object.
 #[derive(Debug, Clone, Default)]
@@ -50,21 +50,6 @@ impl NewCharter {
         let questions = take_questions(&mut request);
         (request, json!({"contests": questions, "paper": paper, "proxies": proxies}))
     }
-}
-
-/// Moves the fields of a [`NewQuestion`] out of each contest of a request.
-pub(super) fn take_questions(request: &mut Value) -> Vec<Map<String, Value>> {
-    let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
-    contests.map(|contest| contest.as_object_mut().map(take_question).unwrap_or_default()).collect()
-}
-
-/// Moves the fields of a [`NewQuestion`] out of a contest.
-fn take_question(contest: &mut Map<String, Value>) -> Map<String, Value> {
-    if contest.get("motion") == Some(&Value::Bool(true)) {
-        contest.entry("method").or_insert_with(|| json!("plurality"));
-        contest.entry("options").or_insert_with(|| json!([]));
-    }
-    NewQuestion::FIELDS.iter().filter_map(|field| contest.remove_entry(*field)).collect()
 }
 
 impl Serialize for NewCharter {

@@ -7,10 +7,9 @@ use serde_json::{Value, json};
 use voting_core::count::{MajorityBase, RequiredMajority};
 use voting_core::election::{Headcount, ProxyRules, Quorum};
 
-use super::charters::take_questions;
 use super::contests::NewContest;
 use super::fields::{InvalidField, merged, null_as_default};
-use super::questions::{MajorityComparison, NewQuestion, PaperRule};
+use super::questions::{MajorityComparison, NewQuestion, PaperRule, take_questions};
 use super::rules::{Revote, SecrecyRule};
 use super::run_off::RunOffKeep;
 use super::sealing::NewSealing;

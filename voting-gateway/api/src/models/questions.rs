@@ -4,6 +4,7 @@
 //! have structs of their own. In JSON they stand beside the contest's others.
 
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
 use voting_core::count::{Comparison, MajorityBase, MajorityError, RequiredMajority};
 use voting_core::election::{Attachment, Precedence, Presentation, Question};
 
@@ -201,6 +202,21 @@ impl NewQuestion {
     /// The names of the fields in JSON.
     pub const FIELDS: [&str; 8] =
         ["required_majority", "motion", "text", "attachments", "reopen", "presentations", "by_head", "audience"];
+}
+
+/// Moves the fields of a [`NewQuestion`] out of each contest of a request.
+pub(super) fn take_questions(request: &mut Value) -> Vec<Map<String, Value>> {
+    let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
+    contests.map(|contest| contest.as_object_mut().map(take_question).unwrap_or_default()).collect()
+}
+
+/// Moves the fields of a [`NewQuestion`] out of a contest.
+fn take_question(contest: &mut Map<String, Value>) -> Map<String, Value> {
+    if contest.get("motion") == Some(&Value::Bool(true)) {
+        contest.entry("method").or_insert_with(|| json!("plurality"));
+        contest.entry("options").or_insert_with(|| json!([]));
+    }
+    NewQuestion::FIELDS.iter().filter_map(|field| contest.remove_entry(*field)).collect()
 }
 
 /// The fields of a contest that [`ContestModel`](crate::ContestModel) lacks. Most contests have none of them.
