@@ -2,11 +2,11 @@
 import { useTranslations } from 'use-intl';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import type { Headcount, Meeting, QuorumCount } from './api';
+import type { Headcount, Meeting, QuorumStatus } from './api';
 
 export const isWeighted = ({ roll }: Meeting): boolean => roll.weight !== roll.voters;
 
-export const hasQuorumRule = ({ needed }: QuorumCount): boolean => needed.voters > 0 || needed.weight > 0;
+export const hasQuorumRule = ({ needed }: QuorumStatus): boolean => needed.voters > 0 || needed.weight > 0;
 
 export function useCounts(meeting: Meeting) {
   const t = useTranslations('proceedings');
@@ -18,7 +18,7 @@ export function useCounts(meeting: Meeting) {
       return isWeighted(meeting) ? t('weighed', { members, count: weight }) : members;
     },
     /** Each condition of the quorum, with its figures. */
-    conditions: ({ counted, needed }: QuorumCount): string[] => {
+    conditions: ({ counted, needed }: QuorumStatus): string[] => {
       const condition = (key: 'members' | 'weight', has: number, needs: number) =>
         needs > 0 && t(`quorum.${key}${has >= needs ? 'Met' : ''}`, { counted: has, needed: needs });
       const ignoresProxies = meeting.proxies !== undefined && meeting.quorum_rule.counts_proxies === false;

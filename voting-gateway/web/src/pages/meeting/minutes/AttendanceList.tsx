@@ -12,21 +12,21 @@ import { Page } from '../../../ui/Page';
 import { ProblemNotice } from '../../../ui/problems';
 import { saveFile } from '../../../ui/saveFile';
 import { Table } from '../../../ui/Table';
+import { getAttendanceSheet, membersQuery } from '../../admin/meetings/service';
 import { SignatureLines } from '../../result/SignatureLines';
 import { type Meeting, type MeetingMember, meetingQuery } from '../api';
 import { isWeighted } from '../useCounts';
-import { attendanceQuery, getAttendanceFile } from './service';
 
 export default function AttendanceList() {
   const { id = '' } = useParams();
   const t = useTranslations('proceedings.sheet');
   const meeting = useQuery(meetingQuery(id));
-  const list = useQuery(attendanceQuery(id));
+  const list = useQuery(membersQuery(id, ''));
   return (
     <LoadedPage query={meeting} title={t('loading')}>
       {(meeting) => (
         <LoadedPage query={list} title={t('loading')}>
-          {({ members }) => <Sheet meeting={meeting} members={members} />}
+          {(members) => <Sheet meeting={meeting} members={members} />}
         </LoadedPage>
       )}
     </LoadedPage>
@@ -38,7 +38,7 @@ function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[
   const [withAbsent, setWithAbsent] = useState(false);
   const { id, title } = meeting;
   const saving = useMutation({
-    mutationFn: () => getAttendanceFile(id),
+    mutationFn: () => getAttendanceSheet(id),
     onSuccess: (file) => saveFile(file, `attendance-${id}.csv`),
   });
   const attended = members.filter(({ steps }) => steps.some(({ change }) => change === 'arrive')).length;

@@ -10,6 +10,7 @@ import { formatDateTime, formatNumber, formatTime, localZone } from '../../../ui
 import { useRegion } from '../../../ui/hooks';
 import { Loaded } from '../../../ui/Loaded';
 import { Table } from '../../../ui/Table';
+import { namesQuery } from '../../admin/meetings/service';
 import { ContestView } from '../../result/ContestView';
 import { Level } from '../../result/Level';
 import { Sentences } from '../../result/Sentences';
@@ -18,7 +19,6 @@ import type { Meeting, MeetingVote } from '../api';
 import { outcomeQuery } from '../outcome';
 import { needsSubtitles } from '../titles';
 import { hasQuorumRule, useCounts } from '../useCounts';
-import { namesQuery } from './service';
 
 interface VoteRecordProps {
   meeting: Meeting;
@@ -135,7 +135,7 @@ function Names({ meeting, election }: { meeting: string; election: Election }) {
   const questions = election.contests.length > 1 ? election.contests.map(({ title }) => title) : [t('choice')];
   return (
     <Loaded query={query}>
-      {({ members }) => (
+      {(members) => (
         <Table
           label={`${t('names')}: ${election.title}`}
           caption={t('names')}
