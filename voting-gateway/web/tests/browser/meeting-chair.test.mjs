@@ -1,4 +1,4 @@
-// A meeting in the organisers' pages, from a server without meetings to its close; and proxies in an ordinary election.
+// A meeting in the organisers' pages, from its creation to its close; and proxies in an ordinary election.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, describe, it } from 'node:test';
@@ -48,7 +48,8 @@ async function recordProxy(page, member, holder) {
     ['Member who grants it', member],
     ['Member who holds it', holder],
   ]) {
-    await page.getByLabel(label).fill(`member${number}`);
+    // The form empties itself after the previous proxy.
+    await page.getByLabel(label).and(page.locator('[value=""]')).fill(`member${number}`);
     await button(page, `Member ${number} (${address(number)})`).click();
   }
   await press(page, 'Record the proxy');
@@ -114,7 +115,7 @@ describe('an annual meeting', () => {
     await press(chair, 'Create the meeting');
     await chair.getByLabel('A list of voters').fill(LIST);
     await press(chair, 'Add 5 voters');
-    await chair.getByText('5 members on the roll').waitFor();
+    await chair.getByText('Add more members').waitFor();
     id = meetingId();
     await chair.getByRole('link', { name: 'Edit the details' }).click();
     await chair.getByText('Quorum', { exact: true }).click();
@@ -219,7 +220,7 @@ describe('an annual meeting', () => {
     await vote.getByRole('row', { name: 'Member 2 Bob' }).waitFor();
 
     // Two votes out of three are less than three quarters of the members present.
-    await button(vote, 'Run-off: Ada and Bob').first().click();
+    await press(chair, 'Run-off: Ada and Bob');
     await chair.getByText('0 of 3 have voted').waitFor();
     for (const phone of phones) await cast(phone, 'Ada');
     await chair.getByText('3 of 3 have voted').waitFor();
@@ -298,6 +299,7 @@ it('lets trustees make the key of a meeting', async () => {
   await press(chair, 'Create the meeting');
   await chair.getByLabel('A list of voters').fill(LIST);
   await press(chair, 'Add 5 voters');
+  await chair.getByText('Add more members').waitFor();
   await button(chair, 'Copy the link for Ann').waitFor();
 
   const { sealing } = await office.api('GET', `/elections/${meetingId()}`);

@@ -53,9 +53,11 @@ export function CeremonyActions({ election, sealing, onChanged }: CeremonyAction
         </div>
       )}
       <div className="row">
-        <Button variant="primary" large aria-disabled={step !== null} onClick={() => setDialog('announce')}>
-          {t('announce')}
-        </Button>
+        {!election.meeting && (
+          <Button variant="primary" large aria-disabled={step !== null} onClick={() => setDialog('announce')}>
+            {t('announce')}
+          </Button>
+        )}
         {canLeaveOut && (
           <Button className="danger-text" aria-label={t('leaveOutLabel', { names })} onClick={() => setDialog('leaveOut')}>
             {t('leaveOut')}

@@ -53,6 +53,9 @@ export function Members({ meeting: { id, phase, roll } }: { meeting: Meeting }) 
 function AddMembers({ id, isEmpty }: { id: string; isEmpty: boolean }) {
   const t = useTranslations('chair.members');
   const [list, setList] = useState(NO_LIST);
+  // The form folds away only once its first import has finished.
+  const [isFirst, setIsFirst] = useState(isEmpty);
+  if (isFirst && !isEmpty && !hasContent(list)) setIsFirst(false);
   const queries = useQueryClient();
   const { onRoll } = useRollFacts(id);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the roll's components know nothing of meetings, so follow its size.
@@ -66,7 +69,7 @@ function AddMembers({ id, isEmpty }: { id: string; isEmpty: boolean }) {
   return (
     <>
       <LeaveGuard active={hasContent(list)} />
-      {isEmpty ? (
+      {isFirst ? (
         sources
       ) : (
         <Fold title={t('add')} isUsed={false}>

@@ -17,14 +17,16 @@ const POLL_MS = 15_000;
 /** More matches than this mean that the search is too vague. */
 const MAX_MATCHES = 6;
 
-function useSetProxy(id: string) {
+function useSetProxy(id: string, onDone?: () => void) {
   const t = useTranslations('admin.meetings.proxies');
   const queries = useQueryClient();
   return useMutation({
     mutationFn: ({ member, holder }: { member: Person; holder: Person | null }) =>
       setProxy(id, member.label, holder?.label ?? null),
-    onSuccess: (_, { member, holder }) =>
-      toast(holder ? t('recorded', { member: nameOf(member), holder: nameOf(holder) }) : t('revoked', { member: nameOf(member) })),
+    onSuccess: (_, { member, holder }) => {
+      toast(holder ? t('recorded', { member: nameOf(member), holder: nameOf(holder) }) : t('revoked', { member: nameOf(member) }));
+      onDone?.();
+    },
     onSettled: () => queries.invalidateQueries({ queryKey: ['voters', id] }),
   });
 }
@@ -78,11 +80,10 @@ function WrittenProxy({ id }: { id: string }) {
   const t = useTranslations('admin.meetings.proxies');
   const [member, setMember] = useState<Person | null>(null);
   const [holder, setHolder] = useState<Person | null>(null);
-  const recording = useSetProxy(id);
-  const clear = (): void => {
+  const recording = useSetProxy(id, () => {
     setMember(null);
     setHolder(null);
-  };
+  });
   return (
     <div className="stack">
       <Picker id={id} label={t('member')} value={member} other={holder} onChange={setMember} />
@@ -93,7 +94,7 @@ function WrittenProxy({ id }: { id: string }) {
           variant="primary"
           busy={recording.isPending}
           aria-disabled={!member || !holder}
-          onClick={() => member && recording.mutate({ member, holder }, { onSuccess: clear })}
+          onClick={() => member && recording.mutate({ member, holder })}
         >
           {t('save')}
         </Button>

@@ -6,9 +6,15 @@ import { formatList } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 import { AdminProblem } from '../AdminProblem';
-import { runOffsQuery } from '../runOffService';
+import { type RunOffOffer, runOffsQuery } from '../runOffService';
 import { canCall } from './agenda';
 import { repeatVote, useAct } from './service';
+
+/** Different rules can keep the same options. */
+const distinct = (choices: RunOffOffer['choices']): RunOffOffer['choices'] =>
+  choices.filter(
+    ({ options }, at) => choices.findIndex((other) => JSON.stringify(other.options) === JSON.stringify(options)) === at,
+  );
 
 export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote }) {
   const t = useTranslations('chair.vote');
@@ -20,7 +26,7 @@ export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote 
     <>
       <div className="row">
         {offers.flatMap(({ contest, choices }) =>
-          choices.map(({ keep, options }) => (
+          distinct(choices).map(({ keep, options }) => (
             <Button key={`${contest} ${keep}`} {...state} onClick={() => repeating.mutate({ contest, keep })}>
               {t('runOff', { names: formatList(options, region) })}
             </Button>
