@@ -30,7 +30,7 @@ export default function Election() {
   const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={<GoneElection id={id} />}>
-      {(election) => ('meeting' in election ? <Redirect to={`/app/meetings/${election.meeting}`} replace /> : <About election={election} />)}
+      {(election) => (election.meeting ? <Redirect to={`/app/meetings/${election.meeting}`} replace /> : <About election={election} />)}
     </LoadedPage>
   );
 }
@@ -44,7 +44,7 @@ function About({ election }: { election: ElectionModel }) {
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <MissingBallots election={election} />
       {isPending ? <Skeleton blocks={1} /> : <Start election={election} path={path} entitlement={entitlement} />}
-      {'proxies' in election && <Extra part="proxies" election={election} />}
+      {election.proxies && <Extra part="proxies" election={election} />}
       <Restores election={election} />
       <section className="stack-tight" aria-labelledby="questions">
         <h2 id="questions" className="h3">

@@ -66,7 +66,7 @@ export default function Receipt() {
         found ? (
           <Page title={t('title')} lead={!onPaper && t('lead')} mark="success" narrow>
             {onPaper}
-            {election && 'proxies' in election && <Extra part="proxies" election={election} brief />}
+            {election?.proxies && <Extra part="proxies" election={election} brief />}
             {election?.phase === 'open' && (
               <div className="no-print">
                 <p>{hasFixedDates(election) ? t.rich('next', { time: () => <TimeText iso={election.closes_at} /> }) : t('nextByHand')}</p>

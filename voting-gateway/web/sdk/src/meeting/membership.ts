@@ -26,7 +26,7 @@ export class Membership {
 
   /** Fetches the member's attendance and proxies, and the ballots that they may cast now. */
   standing(): Promise<Standing> {
-    return responseBody(this.api.GET('/elections/{id}/me' as never, { params: { path: { id: this.id } } } as never));
+    return responseBody(this.api.GET('/elections/{id}/me', { params: { path: { id: this.id } } }));
   }
 
   /** Fetches one of the meeting's votes, or the election itself. It is verified before a ballot is signed. */
@@ -39,8 +39,7 @@ export class Membership {
   /** Finds members to whom a proxy can be granted, by at least two letters of their name. */
   async findHolders(name: string): Promise<Holder[]> {
     const params = { path: { id: this.id }, query: { q: name } };
-    return (await responseBody<{ members: Holder[] }>(this.api.GET('/elections/{id}/holders' as never, { params } as never)))
-      .members;
+    return (await responseBody(this.api.GET('/elections/{id}/holders', { params }))).members;
   }
 
   checkIn(): Promise<Standing> {
@@ -89,6 +88,6 @@ export class Membership {
     const key = await this.key(standing.key);
     const signature = await signStep({ chain, election: this.id, member, sequence, change }, key);
     const body = { ...change, sequence, key: key.publicKey, signature };
-    return responseBody(this.api.POST('/elections/{id}/attendance' as never, { params: { path: { id: this.id } }, body } as never));
+    return responseBody(this.api.POST('/elections/{id}/attendance', { params: { path: { id: this.id } }, body }));
   }
 }

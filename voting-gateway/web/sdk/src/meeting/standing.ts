@@ -1,32 +1,11 @@
 /** What the gateway says about one member. It needs no proof: if it is wrong, the authorities refuse the step or the ballot. */
 import { nextSequence } from '../api/elections.js';
-import type { Election } from '../api/types.js';
+import type { Election, Schemas } from '../api/types.js';
 
 /** A ballot that a member may cast: their own, or one for a member whom they represent. */
-export interface Mandate {
-  for?: string;
-  proxy: number;
-  contests: boolean[];
-  last_sequence: number;
-  voted: boolean;
-  in_person: boolean;
-}
-
-export interface Standing {
-  name: string;
-  pseudonym: string;
-  key?: string;
-  next_sequence: number;
-  present: boolean;
-  holder?: string;
-  holds: { name: string; number: number }[];
-  votes: { id: string; ballots: Mandate[] }[];
-}
-
-export interface Holder {
-  name: string;
-  pseudonym: string;
-}
+export type Mandate = Schemas['StandingBallot'];
+export type Standing = Schemas['Standing'];
+export type Holder = Schemas['Holder'];
 
 /** The proxy number of a member's own ballot. */
 export const IN_PERSON = 0;

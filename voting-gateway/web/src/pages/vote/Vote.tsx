@@ -42,7 +42,7 @@ export default function Vote() {
   const query = useQuery({ ...electionQuery(id), staleTime: Infinity });
   const entitled = useEntitlement(query.data);
   const account = useAccount();
-  if (query.data && 'meeting' in query.data) return <Redirect to={`/app/meetings/${query.data.meeting}`} replace />;
+  if (query.data?.meeting) return <Redirect to={`/app/meetings/${query.data.meeting}`} replace />;
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={<GoneElection id={id} />}>
       {(election) => (
@@ -174,7 +174,7 @@ function Voting({ election: listed, entitlement, account }: { election: Election
           navigate(addressOf(passed < asked.length ? step + 1 : asked.length));
         }}
       />
-      {step === 0 && 'proxies' in election && <Extra part="proxies" election={election} brief />}
+      {step === 0 && election.proxies && <Extra part="proxies" election={election} brief />}
       {step === 0 && election.sealing && (
         <div className="small muted">
           <Secrecy election={election} />

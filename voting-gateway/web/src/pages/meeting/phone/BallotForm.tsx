@@ -11,6 +11,7 @@ import { linked, QuestionTerms, Wording } from '../../elections/Extras';
 import { Secrecy } from '../../elections/Secrecy';
 import { ContestField } from '../../vote/ContestField';
 import { draw } from '../../vote/optionOrder';
+import { needsSubtitles } from '../titles';
 import { type Answers, asks, ballotsOf, draftIn, fieldOf, issueIn, sheetsOf } from './answers';
 
 interface BallotFormProps {
@@ -79,7 +80,7 @@ export function BallotForm({ election, mandates, isByName, onCast, children }: B
                 const draft = draftIn(answers, sheet, contest, place);
                 return (
                   <div key={fieldOf(sheet, place)} className="stack-tight">
-                    {(contests.length > 1 || contest.title !== election.title) && <p className="notice-title">{contest.title}</p>}
+                    {needsSubtitles(election) && <p className="notice-title">{contest.title}</p>}
                     {at === 0 && <Wording contest={contest} />}
                     {name === undefined && (
                       <QuestionTerms election={election} contest={contest} isAsked={sheet.mandates[0]?.contests[place] ?? false} />
