@@ -24,6 +24,7 @@ mod mix_rows;
 mod mix_vectors;
 mod motions;
 mod peer;
+mod peer_meetings;
 mod peer_sealed;
 mod peer_statutes;
 mod released;

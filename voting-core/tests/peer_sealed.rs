@@ -6,8 +6,10 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use borsh::{BorshDeserialize, BorshSerialize};
-use data_encoding::HEXLOWER;
+use data_encoding::{BASE64, HEXLOWER};
+use serde_json::json;
 use voting_core::ballot::{Ballot, Selection};
+use voting_core::bundle::BundleWriter;
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, Terms};
 use voting_core::entry::{Act, Challenge, Entry, TrusteeStep};
 use voting_core::ids::Digest;
@@ -18,6 +20,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::mixed::{answers, charter};
 use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{Draws, TestChain, key};
+use voting_core::{Canonical as _, PartitionId};
 
 use crate::mix_rows::points_with;
 use crate::peer::{agree, frames, library_verdict, python};
@@ -40,7 +43,21 @@ fn damaged<T: BorshSerialize + BorshDeserialize>(value: &T, from: usize) -> Vec<
 struct Fork {
     /// The bundle's frame of the last block, in hexadecimal.
     block: String,
+    /// The number of honest blocks before it.
+    after: usize,
+    /// Its entries, in base64.
+    entries: Vec<String>,
     verdict: String,
+}
+
+/// The bundle of a fork. A meeting's has these entries even if they failed to define a vote.
+fn bundle_with(fork: &SealedChain, entries: &[Entry]) -> Vec<u8> {
+    let (election, chain) = (fork.election(), &fork.chain);
+    let votes: Vec<_> = election.votes().iter().copied().chain(entries.iter().filter_map(Entry::election)).collect();
+    let writer = BundleWriter::in_format(election.format(), Vec::new(), &chain.genesis, PartitionId::MAIN, &[], fork.id);
+    let mut writer = writer.unwrap().with_votes(&votes);
+    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
+    writer.finish(&chain.state).unwrap()
 }
 
 /// An honest election, and the forks made along the way.
@@ -67,13 +84,15 @@ impl Trial {
         if code.is_some() {
             fork.chain.append_unchecked(entries);
         }
-        let bundle = fork.bundle();
+        let bundle = bundle_with(&fork, entries);
         let verdict = code.map_or_else(
             || ACCEPTED.to_owned(),
             |code| format!("{} {code}", library_verdict(&bundle, &Default::default()).unwrap_or_default()),
         );
         let (contents, _) = frames(&bundle);
-        self.forks.push(Fork { block: HEXLOWER.encode(contents[contents.len() - 2]), verdict });
+        let (block, after) = (HEXLOWER.encode(contents[contents.len() - 2]), self.sealed.chain.blocks.len());
+        let entries = entries.iter().map(|entry| BASE64.encode(&entry.to_canonical())).collect();
+        self.forks.push(Fork { block, after, entries, verdict });
         self.codes.extend(code);
     }
 
@@ -146,10 +165,23 @@ impl Trial {
         self.fork(&[self.sealed.challenge(0, 1, chosen)]);
     }
 
-    /// Publishes the result and compares the verifiers. The forks must have met at least the refusals in `codes`.
+    /// The honest bundle and the forks, as JSON with one fork on each line.
+    pub(crate) fn to_vector(&self) -> String {
+        let line = |fork: &Fork| json!({ "after": fork.after, "entries": fork.entries, "verdict": fork.verdict }).to_string();
+        let forks = self.forks.iter().map(line).collect::<Vec<_>>().join(",\n");
+        format!("{{\"bundle\":\"{}\",\"forks\":[\n{forks}\n]}}\n", BASE64.encode(&self.sealed.bundle()))
+    }
+
+    /// Publishes the result and [compares](Trial::compare) the verifiers.
     #[track_caller]
     pub(crate) fn judge(mut self, name: &str, codes: &str) {
         self.sealed.chain.certify_and_publish(self.sealed.id).unwrap();
+        self.compare(name, codes);
+    }
+
+    /// Compares the verifiers. The forks must have met at least the refusals in `codes`.
+    #[track_caller]
+    pub(crate) fn compare(self, name: &str, codes: &str) {
         let file = |ending: &str| PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("peer-{name}.{ending}"));
         let (bundle, forks) = (file("bundle"), file("forks"));
         std::fs::write(&forks, self.forks.iter().map(|fork| fork.block.as_str()).collect::<Vec<_>>().join("\n")).unwrap();

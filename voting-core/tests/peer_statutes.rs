@@ -28,7 +28,7 @@ const PRECEDENCES: [Precedence; 3] = [Precedence::PaperWins, Precedence::OnlineW
 
 /// Copies of a value with one of the two lowest bits of a byte flipped, except in words and in the fixture's hashes. Copies that no
 /// longer decode are left out.
-fn flipped<T: BorshSerialize + BorshDeserialize>(value: &T) -> Vec<T> {
+pub(crate) fn flipped<T: BorshSerialize + BorshDeserialize>(value: &T) -> Vec<T> {
     let bytes = borsh::to_vec(value).unwrap();
     let flip = |(at, bit): (usize, u8)| {
         let mut bytes = bytes.clone();

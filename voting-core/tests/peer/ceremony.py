@@ -43,6 +43,7 @@ class Ceremony:
         self.sent: dict[str, dict[int, Any]] = {phase: {} for phase in self.phases}
         self.coefficients: dict[int, list[Point]] = {}
         self.complaints: dict[int, list[int]] = {}
+        self.events: list[tuple[str, Fields | None]] = []
 
     @staticmethod
     def replay(record: Fields) -> "Ceremony":
@@ -66,12 +67,14 @@ class Ceremony:
         self.read_step(trustee, content)
         refuse_unless(trustee not in self.sent[step], "ceremony_twice")
         self.sent[step][trustee] = content
+        self.events.append(("message", signed))
         if not self.awaited():
             self.end_phase()
 
     def close(self) -> None:
         refuse_unless(self.phase != "sign", "ceremony_unsigned")
         refuse_unless(self.phase != "done", "ceremony_phase")
+        self.events.append(("close", None))
         self.end_phase()
 
     def election_key(self) -> Point:

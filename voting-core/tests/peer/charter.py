@@ -8,6 +8,7 @@ import ed25519
 import rankings
 from ceremony import Ceremony
 from encoding import DEFINITION, TERMS, parts
+from meeting_terms import MEETING_TERMS, meeting_terms_are_acceptable
 from notation import Fields
 from rules import Refused, are_distinct, definition_is_acceptable, form_of, is_line
 from shapes import Mixed, Shape, ballot_bytes, shape_of
@@ -56,6 +57,8 @@ class Charter:
 
     @property
     def version(self) -> int:
+        if MEETING_TERMS & dict(self.terms).keys():
+            return 3
         return 2 if self.terms or self.is_mixed else 1
 
     @property
@@ -97,6 +100,8 @@ class Charter:
             return False
         variants = [TERMS.item.write(term)[0] for term in self.terms]
         if variants != sorted(set(variants)) or not self.statutes.are_acceptable(self.definition["contests"]):
+            return False
+        if not meeting_terms_are_acceptable(self.definition, dict(self.terms), self.statutes):
             return False
         key_terms = dict(self.terms).keys() & {"short ceremony", "shared key"}
         if not self.is_sealed:

@@ -363,10 +363,12 @@ def majority_of(contest):
 def votes_needed(majority, sums, roll_weight, score):
     """None if the majority is unreachable."""
     valid = sums["weight"] - sums["overvotes"]
-    base = {"cast": valid - sums["blank"], "with abstentions": valid, "entitled": roll_weight}[majority["base"][0]]
-    if base is None:
-        return None
-    share = Fraction(base * score * majority["numerator"], majority["denominator"])
+    base = {"cast": valid - sums["blank"], "with abstentions": valid, "entitled": roll_weight, "present": roll_weight}[majority["base"][0]]
+    return None if base is None else share_needed(majority, base * score)
+
+
+def share_needed(majority, base):
+    share = Fraction(base * majority["numerator"], majority["denominator"])
     return floor(share) + 1 if majority["comparison"][0] == "more than" else ceil(share)
 
 

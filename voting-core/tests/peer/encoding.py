@@ -263,7 +263,7 @@ PARTIAL_DECRYPTION = Struct([("aggregate", SEALED_HASH), ("trustee", U16), ("con
 
 # Section 22
 MAJORITY = Struct([("numerator", U16), ("denominator", U16), ("comparison", names("more than", "at least")),
-                   ("base", names("cast", "with abstentions", "entitled"))])
+                   ("base", names("cast", "with abstentions", "entitled", "present"))])
 QUESTION = Struct([("motion", BOOL), ("text", TEXT), ("attachments", Vec(Struct([("name", TEXT), ("sha256", HASH), ("bytes", U32)]))),
                    ("majority", Opt(MAJORITY)), ("reopen", Opt(U16)), ("audience", Opt(U8)), ("by_head", BOOL),
                    ("presentations", Vec(Struct([("option", U16), ("photo", Opt(HASH)), ("statement", Opt(HASH))])))])
@@ -273,11 +273,19 @@ FIGURES = Struct([("valid", U64), ("blank", U64), ("invalid", U64), ("votes", Ve
 PAPER_STEP = Enum([("mark", Vec(Struct([("pseudonym", HASH), ("entitlement", U64)]))), ("unmark", HASH), ("settle", None),
                    ("count", Struct([("contest", U16), ("teller", TEXT), ("figures", FIGURES)]))])
 
+# Section 23
+PROXY_RULES = Struct([("most_held", U16), ("most_percent", Opt(U8)), ("either", BOOL)])
+QUORUM = Struct([("members", U32), ("of_members", Opt(MAJORITY)), ("of_weight", Opt(MAJORITY)), ("counts_proxies", BOOL)])
+STEP_FIELDS = [("member", HASH), ("sequence", U32), ("change", Enum([("arrive", None), ("leave", None), ("grant", HASH), ("revoke", None)]))]
+ATTENDANCE_STEP = Struct([*STEP_FIELDS, ("signed", Opt(Struct([("key", KEY), ("signature", SIGNATURE)])))])
+MEMBERS_STEP = Struct([("chain", HASH), ("election", ID), *STEP_FIELDS], "voting/attendance/v3")
+
 # Section 21
 TERMS = Vec(Enum([
     ("short ceremony", None), ("shared key", CEREMONY_RECORD),
     ("questions", Struct([("audiences", Vec(TEXT)), ("questions", Vec(QUESTION))])),
-    ("paper", names("paper wins", "online wins", "first wins"))]))
+    ("paper", names("paper wins", "online wins", "first wins")),
+    ("proxies", PROXY_RULES), ("meeting", QUORUM), ("vote", Struct([("meeting", ID), ("follows", Opt(ID))]))]))
 CIPHERTEXT = Struct([("alpha", POINT), ("beta", POINT)])
 LINKS = Struct([("shuffled", SEALED_HASH), ("committed", SEALED_HASH), ("answered", SEALED_HASH)])
 MIX_BEGIN = Struct([("contest", U16), ("list", SEALED_HASH), ("links", LINKS), ("t1", POINT), ("t2", POINT), ("t3", POINT),
@@ -313,7 +321,8 @@ ACT = Enum([("define", DEFINITION), ("set roll", U64), ("advance", PHASE), ("tal
             ("withdraw", Struct([("contest", U16), ("option", U16), ("reason", TEXT)])),
             ("restore", Struct([("copied_at", TIME), ("waited", BOOL), ("until", Opt(TIME))])),
             ("define with terms", Struct([("definition", DEFINITION), ("terms", TERMS)])),
-            ("count audiences", Vec(HEADCOUNT)), ("paper", PAPER_STEP)])
+            ("count audiences", Vec(HEADCOUNT)), ("paper", PAPER_STEP), ("attendance", Vec(ATTENDANCE_STEP)),
+            ("open vote", Struct([("definition", DEFINITION), ("terms", TERMS), ("ahead", BOOL)])), ("call vote", None)])
 OFFICER_ACT = Struct([("chain", HASH), ("election", ID), ("sequence", U32), ("act", ACT), ("officer", KEY)],
                      "voting/officer-act/v1", 65_470)
 VOTER = Struct([("pseudonym", HASH), ("key", KEY), ("weight", U64)])

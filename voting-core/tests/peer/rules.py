@@ -277,11 +277,16 @@ def make_report(definition, tally, seed, roll):
 
 # The state machine of one election, sections 13 and 14
 
+def election_of(entry):
+    kind, signed = entry
+    return (signed["content"]["ballot"] if kind == "challenge" else signed["content"])["election"]
+
+
 class Election:
     """One election of a chain; before its definition, `definition` is None.
 
-    Whatever depends on secrecy is in sealed_election.py, and section 22 in statutory_election.py. They also have the methods
-    that are only called here.
+    Whatever depends on secrecy is in sealed_election.py, section 22 in statutory_election.py, and section 23 in meeting.py.
+    They also have the methods that are only called here.
     """
 
     def __init__(self, genesis, chain, partition, election_id):
@@ -304,20 +309,27 @@ class Election:
         {"act": self.act, "certify": self.certify, "cast": self.cast, "trustee": self.trustee, "challenge": self.challenge,
          "replace": self.replace_key}[kind](
             signed["content"])
+        self.extend_log(entry_hash)
+
+    def extend_log(self, entry_hash):
         self.log = parts("voting/election-log/v1", self.log, entry_hash)
 
     def act(self, act):
         kind, value = act["act"]
         if act["officer"] not in self.officers:
             raise Refused("not_an_officer")
-        if self.definition is None and kind not in ("define", "define with terms"):
+        if self.definition is None and kind not in ("define", "define with terms", "open vote"):
             raise Refused("unknown_election")
         if act["sequence"] != self.acts + 1:
             raise Refused("act_sequence")
+        self.perform(kind, value)
+        self.acts += 1
+
+    def perform(self, kind, value):
         if kind == "define":
-            self.define(value, None, act["election"])
+            self.define(value, None)
         elif kind == "define with terms":
-            self.define(value["definition"], value["terms"], act["election"])
+            self.define(value["definition"], value["terms"])
         elif kind == "set roll":
             self.set_roll(value, None)
         elif kind == "weigh roll":
@@ -348,12 +360,11 @@ class Election:
             if not is_line(value, 1000):
                 raise Refused("invalid_reason")
             self.phase = "cancelled"
-        self.acts += 1
 
-    def define(self, definition, terms, acted_on):
+    def define(self, definition, terms):
         if self.phase not in ("draft", "ready"):
             raise Refused("wrong_phase")
-        if definition["id"] != acted_on:
+        if definition["id"] != self.id:
             raise Refused("invalid_definition")
         self.context = self.adopt(definition, terms)
         if self.voters and definition["registrar"] != self.definition["registrar"]:
@@ -509,9 +520,8 @@ class Election:
             if voter["key"] in self.voters or voter["key"] in self.replaced:
                 raise Refused("key_in_use")
             self.pseudonyms.add(voter["pseudonym"])
-            replaceable = 20 if self.phase == "open" else 0
             self.voters[voter["key"]] = {"pseudonym": voter["pseudonym"], "entitlement": voter["weight"], "weight": voter["weight"] % 2**32,
-                                         "counted": None, "replaceable": replaceable}
+                                         "counted": None, "replaceable": self.replacements_now()}
         if self.roll_weight is not None and self.certified_weight() + self.roll_size - len(self.voters) > self.roll_weight:
             raise Refused("roll_outweighed")
 
@@ -522,15 +532,22 @@ class Election:
             raise Refused("key_not_certified")
         return self.voters[key]
 
+    def replacements_now(self):
+        """How many replacements a voter gets who is certified now. In a phase that gives none, no key can be replaced."""
+        return 20 if self.phase == "open" else 0
+
+    def has_voted_in_person(self, voter):
+        return voter["counted"] is not None
+
     def replace_key(self, replacement):
         if self.definition is None:
             raise Refused("unknown_election")
-        if self.phase != "open":
+        if self.replacements_now() == 0:
             raise Refused("wrong_phase")
         if replacement["registrar"] != self.definition["registrar"]:
             raise Refused("not_the_registrar")
         voter = self.voter_of(replacement["from"])
-        if voter["counted"] is not None and self.definition["revote"][0] == "first":
+        if self.has_voted_in_person(voter) and self.definition["revote"][0] == "first":
             raise Refused("already_voted")
         if voter["replaceable"] == 0:
             raise Refused("key_stays")
@@ -552,19 +569,27 @@ class Election:
             raise Refused("wrong_phase")
         if ballot["context"] != self.context:
             raise Refused("wrong_context")
+        voter = self.admit(ballot)
+        self.count(ballot, voter)
+        self.voted += voter["counted"] is None
+        voter["counted"] = ballot
+        self.ballots.add(ballot_hash)
+
+    def admit(self, ballot):
+        """Checks a ballot's key and sequence, and returns the voter for whom it counts."""
         voter = self.voter_of(ballot["voter"])
         if ballot["sequence"] == 0:
             raise Refused("stale_sequence")
+        self.check_later(ballot, voter)
+        return voter
+
+    def check_later(self, ballot, voter):
         before = voter["counted"]
         if before is not None:
             if self.definition["revote"][0] == "first":
                 raise Refused("already_voted")
             if ballot["sequence"] <= before["sequence"]:
                 raise Refused("stale_sequence")
-        self.count(ballot, voter)
-        voter["counted"] = ballot
-        self.ballots.add(ballot_hash)
-        self.voted += before is None
 
     def count(self, ballot, voter):
         if len(ballot["selections"]) != len(self.definition["contests"]):

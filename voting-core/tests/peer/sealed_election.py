@@ -48,7 +48,7 @@ class SealableElection(Election):
     def adopt(self, definition: Fields, terms: list[tuple[str, Any]] | None) -> bytes:
         """Takes the charter of a define, and returns its context. `terms` is None for the act of version 1."""
         self.charter, self.ceremony = Charter(definition, terms or []), None
-        refuse_unless(self.charter.is_acceptable() and self.charter.version == (1 if terms is None else 2), "invalid_definition")
+        refuse_unless(self.charter.is_acceptable() and (self.charter.version == 1) == (terms is None), "invalid_definition")
         self.version = max(self.version, self.charter.version)
         return self.charter.context(self.chain)
 

@@ -43,12 +43,15 @@ class Statutes:
     questions: list[Fields]
     precedence: str | None
     has_questions: bool
+    # A meeting and its votes may have audiences that no question names.
+    is_of_meeting: bool
 
     @staticmethod
     def of(terms: list[tuple[str, Any]], contests: int) -> "Statutes":
         asked, paper = dict(terms).get("questions"), dict(terms).get("paper")
         audiences, questions = (asked["audiences"], asked["questions"]) if asked else ([], [EMPTY_QUESTION] * contests)
-        return Statutes(audiences, questions, paper[0] if paper else None, asked is not None)
+        is_of_meeting = any(name in ("meeting", "vote") for name, _ in terms)
+        return Statutes(audiences, questions, paper[0] if paper else None, asked is not None, is_of_meeting)
 
     @property
     def has_any(self) -> bool:
@@ -73,12 +76,13 @@ class Statutes:
         return list(map(weight, self.questions))
 
     def are_acceptable(self, contests: list[Fields]) -> bool:
+        named, listed = {self.questions[at]["audience"] for at in self.restricted}, set(range(len(self.audiences)))
         return not self.has_questions or (
             len(self.questions) == len(contests)
-            and any(question != EMPTY_QUESTION for question in self.questions)
+            and (bool(listed) or any(question != EMPTY_QUESTION for question in self.questions))
             and len(self.audiences) <= AUDIENCES_MAX
             and all(is_line(name, 300) for name in self.audiences)
-            and {self.questions[at]["audience"] for at in self.restricted} == set(range(len(self.audiences)))
+            and (named <= listed if self.is_of_meeting else named == listed)
             and all(map(question_is_acceptable, self.questions, contests))
         )
 
@@ -102,16 +106,22 @@ def fits_a_motion(contest: Fields) -> bool:
     return bool(shape == ("plurality", 2, 1, 1) and contest["allow_blank"] and contest["thresholds"]["ties_fail"])
 
 
+def margin_of(majority: Fields) -> int:
+    return 1 if majority["comparison"][0] == "more than" else 0
+
+
+def is_fraction(majority: Fields) -> bool:
+    p, q = majority["numerator"], majority["denominator"]
+    return bool(p >= 1 and p + margin_of(majority) <= q <= DENOMINATOR_MAX and gcd(p, q) == 1)
+
+
 def majority_is_acceptable(majority: Fields, contest: Fields) -> bool:
     p, q = majority["numerator"], majority["denominator"]
-    margin = 1 if majority["comparison"][0] == "more than" else 0
     return bool(
-        p >= 1
-        and p + margin <= q <= DENOMINATOR_MAX
-        and gcd(p, q) == 1
+        is_fraction(majority)
         and majority not in IN_THRESHOLDS.values()
         and contest["method"][0] in ("plurality", "approval", "score")
         and contest["thresholds"]["majority"] == "most-votes"
-        and contest["seats"] * p + margin <= contest["max"] * q
-        and (form_of(contest), majority["base"][0]) != ("scores", "entitled")
+        and contest["seats"] * p + margin_of(majority) <= contest["max"] * q
+        and (form_of(contest) != "scores" or majority["base"][0] not in ("entitled", "present"))
     )

@@ -16,7 +16,7 @@ MARKS_MAX = 100_000
 
 
 class StatutoryElection(SealableElection):
-    """An election under any charter."""
+    """An election under any charter of version 1 or 2."""
 
     def __init__(self, genesis: Fields, epochs: Epochs, partition: int, election_id: bytes) -> None:
         super().__init__(genesis, epochs, partition, election_id)
@@ -27,9 +27,9 @@ class StatutoryElection(SealableElection):
         # Present from the settlement on.
         self.paper: list[PaperContest] | None = None
 
-    def define(self, definition: Fields, terms: list[tuple[str, Any]] | None, acted_on: bytes) -> None:
+    def define(self, definition: Fields, terms: list[tuple[str, Any]] | None) -> None:
         before = self.statutes.audiences if self.definition else []
-        super().define(definition, terms, acted_on)
+        super().define(definition, terms)
         if self.statutes.audiences != before:
             refuse_unless(not self.voters, "wrong_phase")
             self.sizes = [Headcount()] * len(self.statutes.audiences)
@@ -56,7 +56,10 @@ class StatutoryElection(SealableElection):
 
     def check_large_enough(self) -> None:
         least = self.charter.board["min_ballots"] if self.charter.is_sealed else 1
-        refuse_unless(all(size.voters >= least for size in self.sizes), "audience_too_small")
+        refuse_unless(all(size.voters >= least for size in self.sizes_that_matter()), "audience_too_small")
+
+    def sizes_that_matter(self) -> list[Headcount]:
+        return self.sizes
 
     def check_roll(self, size: int, weight: int | None) -> None:
         super().check_roll(size, weight)
@@ -154,9 +157,10 @@ class StatutoryElection(SealableElection):
     def is_withheld(self, contest: int) -> bool:
         return self.box is not None and contest in self.box.skipped and self.box.turnouts[contest].voters > 0
 
-    def roll_of(self, question: Fields) -> tuple[int, int | None]:
-        voters, weight = self.roll() if question["audience"] is None else self.sizes[question["audience"]]
-        return voters, voters if question["by_head"] else weight
+    def roll_of(self, contest: Fields) -> tuple[int, int | None]:
+        """`contest` has the fields of its question too."""
+        voters, weight = self.roll() if contest["audience"] is None else self.sizes[contest["audience"]]
+        return voters, voters if contest["by_head"] else weight
 
     def with_paper(self, online: list[Fields]) -> list[Fields]:
         return list(map(PaperContest.added_to, self.paper, online)) if self.paper else online
@@ -170,6 +174,6 @@ class StatutoryElection(SealableElection):
         contests = []
         for at, question in enumerate(self.statutes.questions):
             contest = {**self.rules["contests"][at], **question, "withheld": self.is_withheld(at)}
-            roll, is_former = self.roll_of(question), former and not self.statutes.has_any
+            roll, is_former = self.roll_of(contest), former and not self.statutes.has_any
             contests.append(contest_report(at, contest, tally[at], self.seed, roll, is_former))
         return {"election": self.id, "seed": self.seed, "contests": contests}

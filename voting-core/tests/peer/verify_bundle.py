@@ -3,7 +3,7 @@
 
     verify_bundle.py BUNDLE [--genesis HEX] [--known HEIGHT:HASH]...
 
-Prints what became of each check and exits with 0 if all hold, otherwise with 1. It covers open and sealed elections in both
+Prints what became of each check and exits with 0 if all hold, otherwise with 1. It covers elections and meetings in all
 format versions. It is the cross-check of `voting verify`: two programs that share no code must reach the same verdict and
 name the same first failure.
 """
@@ -14,11 +14,11 @@ import sys
 import ed25519
 from encoding import (
     BUNDLE_BLOCK, CHALLENGE, CLOSING, ENTRY, ENTRY_LIMIT, EPOCH, GENESIS, HEADER, OFFICER_ACT, BALLOT, CERTIFICATION, OPENING,
-    TRUSTEE_ACT, KEY_REPLACEMENT, Malformed, U16, decode, digest, leaf, merkle_root, node, parts, tagged,
+    TRUSTEE_ACT, KEY_REPLACEMENT, MEMBERS_STEP, Malformed, U16, decode, digest, leaf, merkle_root, node, parts, tagged,
 )
 from epochs import Epochs, NoHandover, certificate_fault, finalizes, follows
+from meeting import Meeting
 from rules import SUM_MAX, Refused, change_tally, empty_tally, genesis_is_usable, may_hold
-from statutory_election import StatutoryElection
 from sums import Sums
 
 CHECKS = [
@@ -33,9 +33,11 @@ OF_BALLOTS = {
     "sequence": ("already_voted", "stale_sequence"), "ranges": ("sealed_range", "sealed_point", "sealed_identity", "sealed_form"),
     "limits": ("sealed_limit",), "totals": ("tally_overflow",), "challenges": ("ballot_voided",),
 }
+OF_RESULTS = ("labels", "totals", "recount")
 OF_DECRYPTIONS = ("too_few_ballots", "decryption_failed", "already_decrypted", "not_decrypted")
 CONTENTS = {"act": (OFFICER_ACT, "officer"), "certify": (CERTIFICATION, "registrar"), "cast": (BALLOT, "voter"),
             "trustee": (TRUSTEE_ACT, "trustee"), "challenge": (CHALLENGE, "voter"), "replace": (KEY_REPLACEMENT, "registrar")}
+IN_MANIFEST = {"act": "acts", "certify": "certifications", "cast": "ballots"}
 CODE_BYTES = 20
 BLOCK_ENTRIES_MAX = 4096
 GENESIS_HASH = bytes(32)
@@ -59,7 +61,7 @@ class Frames:
         self.file = file
         start = self.take(16)
         require(start[:14] == b"voting/bundle/", "format", "this is not a bundle")
-        require(start[14:] in (b"v1", b"v2"), "format", "a bundle of another version")
+        require(start[14:] in (b"v1", b"v2", b"v3"), "format", "a bundle of another version")
         self.version = int(start[15:])
 
     def take(self, length):
@@ -96,6 +98,7 @@ class Verifier:
         self.counts = dict.fromkeys(("blocks", "certificates", "foreign", "acts", "certifications", "ballots"), 0)
         self.first = self.last = None
         self.last_is_certified = False
+        # By election, and then by the pseudonym for which the ballot was cast.
         self.one_per_voter = {}
 
     def run(self, file):
@@ -120,7 +123,7 @@ class Verifier:
             self.epochs = Epochs(self.genesis, opening["partition"], opening["handovers"])
         except NoHandover as error:
             raise Failed("genesis", str(error)) from None
-        self.state = StatutoryElection(self.genesis, self.epochs, opening["partition"], self.election_id)
+        self.state = Meeting(self.genesis, self.epochs, opening["partition"], self.election_id)
 
     def block(self, block):
         header = block["header"]
@@ -188,21 +191,16 @@ class Verifier:
         said = content["ballot"] if kind == "challenge" else content
         require(kind in ("cast", "challenge") or content["chain"] == self.chain, "signatures", f"{at} is for another chain")
         valid = ed25519.verify(said[signer], tagged(structure, content), signed["signature"])
-        require(valid, "signatures", f"{at} has a bad signature")
-        require(said["election"] == self.election_id, "entries", f"{at} is of another election")
+        require(valid and (kind != "act" or steps_are_signed(content)), "signatures", f"{at} has a bad signature")
+        require(self.state.is_own((kind, signed)), "entries", f"{at} is of another election")
         try:
             self.state.apply((kind, signed), parts(ENTRY.tag, encoded))
         except Refused as refused:
             raise Failed(check_of(kind, refused.code), f"{at}: {refused.code}") from None
-        if kind in ("trustee", "challenge"):
-            return
-        if kind == "replace":
-            if content["from"] in self.one_per_voter:
-                self.one_per_voter[content["to"]] = self.one_per_voter.pop(content["from"])
-            return
-        self.counts[{"act": "acts", "certify": "certifications", "cast": "ballots"}[kind]] += 1
+        if kind in IN_MANIFEST and said["election"] == self.election_id:
+            self.counts[IN_MANIFEST[kind]] += 1
         if kind == "cast":
-            self.one_per_voter[content["voter"]] = content
+            self.one_per_voter.setdefault(content["election"], {})[self.state.member_for(content)["pseudonym"]] = content
 
     def finish(self, closing):
         require(self.last is not None, "format", "the bundle has no block")
@@ -210,9 +208,13 @@ class Verifier:
         self.complete(closing["path"])
         self.extends()
         self.manifest(closing["manifest"])
-        self.codes()
-        recount = self.add_up_again(self.state.box) if self.state.box else self.recount()
-        self.report(closing["report"], recount)
+        self.codes(self.state)
+        self.report(closing["report"], self.recount(self.state))
+        for vote in self.state.votes.values():
+            self.codes(vote)
+            self.recount(vote)
+            if vote.report is not None:
+                self.outcomes.update(dict.fromkeys(OF_RESULTS, "passed"))
 
     def complete(self, path):
         root = leaf(self.election_id + self.state.digest())
@@ -237,37 +239,38 @@ class Verifier:
                  "phase": (state.phase, None)}
         for name, value in manifest.items():
             require(value == found[name], "counts", f"claimed are {value} {name}, found {found[name]}")
-        counted = state.box.sums.ballots if state.box else voted if state.statutes.has_any else state.tally[0]["ballots"]
+        counted = state.box.sums.ballots if state.box else voted if state.statutes.has_any or state.has_attendance else state.tally[0]["ballots"]
         require(counted == voted <= len(state.voters) <= state.roll_size, "counts", "turnout, certified and roll contradict")
 
-    def codes(self):
+    def codes(self, state):
         of_code = {}
-        for ballot in sorted(self.state.ballots, reverse=True):
+        for ballot in sorted(state.ballots, reverse=True):
             of_code[ballot[:CODE_BYTES]] = ballot
-        for voter in self.state.voters.values():
+        for voter in state.voters.values():
             if voter["counted"] is not None:
                 ballot = digest(BALLOT, voter["counted"])
                 require(of_code[ballot[:CODE_BYTES]] == ballot, "codes", "a code leads to another ballot than the one that counts")
 
-    def last_ballots(self):
+    def last_ballots(self, state):
         """Each voter's last ballot and entitlement, unless paper has replaced that ballot."""
-        state = self.state
         replaced = state.marks if state.paper and state.statutes.precedence == "paper wins" else {}
-        return [(ballot, state.voters[key]["entitlement"]) for key, ballot in self.one_per_voter.items()
-                if state.voters[key]["pseudonym"] not in replaced]
+        entitlements = state.certified()
+        return [(ballot, entitlements[voter]) for voter, ballot in self.one_per_voter.get(state.id, {}).items() if voter not in replaced]
 
-    def recount(self):
-        tally = empty_tally(self.state.definition)
-        for ballot, entitlement in self.last_ballots():
-            change_tally(tally, self.state.definition, ballot["selections"], self.state.statutes.weights(entitlement), 1)
-        require(tally == self.state.tally, "last_vote", "counting again differs from the running count")
+    def recount(self, state):
+        if state.box:
+            return self.add_up_again(state, state.box)
+        tally = empty_tally(state.definition)
+        for ballot, entitlement in self.last_ballots(state):
+            change_tally(tally, state.definition, ballot["selections"], state.statutes.weights(entitlement), 1)
+        require(tally == state.tally, "last_vote", "counting again differs from the running count")
         return tally
 
-    def add_up_again(self, box):
+    def add_up_again(self, state, box):
         """The sealed election's recount. The replay made seal and totals from the entries alone, so checks 2 to 4 and 13 hold."""
         sums = Sums.empty(box.shapes)
         sums.skip(box.skipped)
-        for ballot, entitlement in self.last_ballots():
+        for ballot, entitlement in self.last_ballots(state):
             box.change(sums, ballot, entitlement, 1)
         require(sums == box.sums, "aggregates", "adding the ballots again differs from the running sums")
         self.outcomes.update({check: "passed" for check in OF_SEALED_BALLOTS if check != "decryptions" or box.tally})
@@ -279,7 +282,7 @@ class Verifier:
         require(claimed is None or is_tallied, "recount", "a result is claimed before the count")
         require(claimed is not None or not is_tallied, "recount", "the result is missing")
         if claimed is None:
-            self.outcomes.update(dict.fromkeys(("labels", "totals", "recount"), "not applicable"))
+            self.outcomes.update(dict.fromkeys(OF_RESULTS, "not applicable"))
             return
         self.labels(claimed, definition)
         recount = self.state.with_paper(recount)
@@ -304,6 +307,14 @@ class Verifier:
             for line in result["options"]:
                 named = line["option"] < options and contest["options"][line["option"]]["name"] == line["name"]
                 require(named, "labels", "an option is called otherwise")
+
+
+def steps_are_signed(act):
+    """Whether the signatures of the members in an act of attendance are valid."""
+    kind, steps = act["act"]
+    return kind != "attendance" or all(
+        ed25519.verify(step["signed"]["key"], tagged(MEMBERS_STEP, {**act, **step}), step["signed"]["signature"])
+        for step in steps if step["signed"])
 
 
 def check_of(kind, code):
@@ -333,6 +344,16 @@ def print_paper(state):
             print(f"  {paper.contest['title']}: {paper.turnout.voters}, counted by {' and '.join(paper.tellers)}.")
 
 
+def print_votes(meeting):
+    """Says what rests on the officer's word, and lists a meeting's votes."""
+    if meeting.has_attendance:
+        print(f"Steps of attendance that rest on the officer's word: {meeting.attendance.unsigned} of {meeting.attendance.steps.total()}.")
+    for vote in meeting.votes.values():
+        origin = "prepared" if vote.is_prepared else "from the floor"
+        print(f"{vote.definition['title']} ({origin}): {vote.voted} of {vote.roll_size} voted, the vote is {vote.phase}.")
+        print_paper(vote)
+
+
 def known_block(text):
     height, block_hash = text.split(":")
     return int(height), bytes.fromhex(block_hash)
@@ -358,6 +379,7 @@ def main():
     if failure is None:
         print(f"The bundle holds: {verifier.state.voted} voted, the election is {verifier.state.phase}.")
         print_paper(verifier.state)
+        print_votes(verifier.state)
         print(f"Level of secrecy: {verifier.state.charter.level()}.")
     return 0 if failure is None else 1
 

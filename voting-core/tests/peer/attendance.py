@@ -1,0 +1,74 @@
+"""Who is present, and who holds whose proxy: docs/SPEC.md, section 23.1."""
+
+from collections import Counter
+from typing import NamedTuple
+
+from count import share_needed
+from headcount import Headcount
+from meeting_terms import HELD_MAX
+from notation import Fields, refuse_unless
+from statutes import weight_of
+
+STEPS_MAX = 200
+PROXIES_MAX = 2**20 - 1
+IN_PERSON = 0
+
+
+class Proxy(NamedTuple):
+    number: int
+    holder: bytes
+
+
+class Attendance:
+    def __init__(self) -> None:
+        self.present: set[bytes] = set()
+        # By the member who granted it.
+        self.proxies: dict[bytes, Proxy] = {}
+        self.granted = 0
+        self.steps: Counter[bytes] = Counter()
+        self.unsigned = 0
+
+    def attendees(self) -> dict[bytes, int]:
+        """Each attendee, with the number of the proxy that represents them, or IN_PERSON."""
+        represented = {member: proxy.number for member, proxy in self.proxies.items() if proxy.holder in self.present}
+        return {**represented, **dict.fromkeys(self.present, IN_PERSON)}
+
+    def grantor_of(self, proxy: Proxy) -> bytes | None:
+        return next((member for member, granted in self.proxies.items() if granted == proxy), None)
+
+    def apply(self, step: Fields) -> None:
+        """Conditions 4 to 6 of a step, except for the caps."""
+        member, (change, holder) = step["member"], step["change"]
+        refuse_unless(step["sequence"] == self.steps[member] + 1, "step_sequence")
+        refuse_unless(step["sequence"] <= STEPS_MAX, "too_many_steps")
+        if change in ("arrive", "leave"):
+            refuse_unless((member in self.present) == (change == "leave"), "no_change")
+            self.present ^= {member}
+        elif change == "revoke":
+            refuse_unless(self.proxies.pop(member, None), "no_change")
+        else:
+            refuse_unless(member not in self.proxies or self.proxies[member].holder != holder, "no_change")
+            refuse_unless(holder != member, "proxy_self")
+            refuse_unless(self.granted < PROXIES_MAX, "too_many_steps")
+            self.granted += 1
+            self.proxies[member] = Proxy(self.granted, holder)
+        self.steps[member] += 1
+        self.unsigned += step["signed"] is None
+
+    def check_caps(self, holder: bytes, rules: Fields, entitlements: dict[bytes, int], roll_weight: int) -> None:
+        held = [member for member, proxy in self.proxies.items() if proxy.holder == holder]
+        weight = sum(weight_of(entitlements[member]) for member in [holder, *held])
+        caps = [
+            len(held) <= rules["most_held"],
+            rules["most_percent"] is None or 100 * weight <= rules["most_percent"] * roll_weight,
+        ]
+        refuse_unless(len(held) <= HELD_MAX and (any(caps) if rules["either"] else all(caps)), "proxy_cap")
+
+    def meets(self, quorum: Fields, entitlements: dict[bytes, int], roll: Headcount) -> bool:
+        members = self.attendees() if quorum["counts_proxies"] else self.present
+        counted = Headcount.of(weight_of(entitlements[member]) for member in members)
+        return bool(
+            counted.voters >= quorum["members"]
+            and (quorum["of_members"] is None or counted.voters >= share_needed(quorum["of_members"], roll.voters))
+            and (quorum["of_weight"] is None or counted.weight >= share_needed(quorum["of_weight"], roll.weight))
+        )
