@@ -15,7 +15,7 @@ use voting_core::crypto::HashRng;
 use voting_core::entry::{TrusteeAct, TrusteeStep};
 use voting_core::sealed::mix::MixStep;
 use voting_core::state::ElectionState;
-use voting_core::verify::{Check, Options, one_by_one, verify_election};
+use voting_core::verify::{Check, Options, one_by_one, verify_meeting};
 use voting_core::{Canonical, ChainId, Entry, Phase, SigningKey};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -78,21 +78,21 @@ pub struct ClosedElection {
 
 #[wasm_bindgen]
 impl ClosedElection {
-    /// Verifies a bundle. It must be of the network with the digest `genesis`, and of the election with this `charter`.
+    /// Verifies a bundle. It must be of the network with the digest `genesis`, and have the election with this `charter`, which
+    /// may be a vote of the bundle's meeting.
     #[wasm_bindgen(constructor)]
     pub fn verify(bundle: &[u8], genesis: &str, charter: &[u8], seed: &[u8], listener: &Listener) -> Result<Self, Refusal> {
         let genesis = genesis.parse().map_err(|error| Refusal::new("other_network", error))?;
         let options = Options { genesis: Some(genesis), randomness: Some(secret(seed)?), ..Options::default() };
-        let (report, state) =
-            verify_election(bundle, &options, &one_by_one, &mut |read| listener.progress(read.bytes as f64, bundle.len() as f64));
+        let (report, state, votes) =
+            verify_meeting(bundle, &options, &one_by_one, &mut |read| listener.progress(read.bytes as f64, bundle.len() as f64));
         if let Some(failure) = report.failure {
             let code = if failure.check == Check::Genesis { "other_network" } else { failure.check.into() };
             return Err(Refusal::new(code, failure.reason));
         }
         let (summary, state) = report.summary.zip(state).ok_or_else(|| Refusal::new("no_bundle", ""))?;
-        if state.charter().to_canonical() != charter {
-            return Err(Refusal::new("other_definition", ""));
-        }
+        let state = votes.into_iter().chain([state]).find(|state| state.charter().to_canonical() == charter);
+        let state = state.ok_or_else(|| Refusal::new("other_definition", ""))?;
         let not_closed = || Refusal::new("older_bundle", state.phase());
         let is_over = !matches!(state.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
         let sealed = state.sealed().filter(|_| is_over).ok_or_else(not_closed)?;

@@ -4,6 +4,8 @@ import type en from './board.en';
 export default {
   title: 'Öffentliche Stimmzettelliste',
   lead: 'Jeder verzeichnete Stimmzettel mit seinem Code, ohne Namen. Der Code von Ihrem steht auf Ihrer Quittung.',
+  meeting: 'Nachweis der Versammlung',
+  meetingLead: 'Ein Prüfpaket belegt alle Abstimmungen der Versammlung: wer abstimmen durfte, das Quorum und das Ergebnis.',
   paper: 'Stimmzettel auf Papier stehen nicht auf dieser Liste.',
   replaced: 'Durch einen Stimmzettel auf Papier ersetzt',
   search: 'Nach einem Code suchen',

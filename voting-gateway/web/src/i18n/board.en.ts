@@ -2,6 +2,8 @@
 export default {
   title: 'Public ballot list',
   lead: 'Every recorded ballot by its code, without names. The code of yours stands on your receipt.',
+  meeting: 'The meeting’s record',
+  meetingLead: 'One record proves every vote of the meeting: who could vote, the quorum, and the result.',
   paper: 'Paper ballots are not on this list.',
   replaced: 'Replaced by a paper ballot',
   search: 'Search for a code',

@@ -62,6 +62,7 @@ export default {
     closed: 'Beendet',
     roll: 'Mitglieder',
     verify: 'Zum Prüfen',
+    verifyHere: 'Oder prüfen Sie sie in diesem Browser.',
     verifyHow: 'Laden Sie {address} herunter und prüfen Sie die Datei mit „voting verify“.',
     none: 'Es wurde nicht abgestimmt.',
     numbered: '{number}. {title}',

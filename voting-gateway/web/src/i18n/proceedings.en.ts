@@ -60,6 +60,7 @@ export default {
     closed: 'Closed',
     roll: 'Members',
     verify: 'To verify',
+    verifyHere: 'Or verify it in this browser.',
     verifyHow: 'Download {address} and check it with “voting verify”.',
     none: 'No vote has been held.',
     numbered: '{number}. {title}',

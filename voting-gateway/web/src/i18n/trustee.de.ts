@@ -123,6 +123,13 @@ export default {
     fails: 'Diese Datei gibt Ihren Teil des Schlüssels dieser Wahl nicht. Laden Sie eine andere Kopie.',
     early: 'Eine Kopie kann geprüft werden, sobald der Schlüssel der Wahl gemacht ist.',
   },
+  meeting: {
+    title: 'Die geheimen Abstimmungen der Versammlung',
+    stay: 'Lassen Sie diese Seite während der Versammlung offen. Nach jeder geheimen Abstimmung prüft sie von selbst die Stimmzettel und entschlüsselt Ihren Teil.',
+    over: 'Die Versammlung ist beendet. Es gibt nichts mehr zu tun.',
+    current: 'Wird ausgezählt: {title}',
+    done: '{count, plural, =0 {Keine geheime Abstimmung wurde ausgezählt.} one {# geheime Abstimmung wurde ausgezählt.} other {# geheime Abstimmungen wurden ausgezählt.}}',
+  },
   decrypt: {
     restored: {
       title: 'Der Server wurde aus einer Sicherung von vor dem Ende der Wahl wiederhergestellt',

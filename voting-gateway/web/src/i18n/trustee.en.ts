@@ -121,6 +121,13 @@ export default {
     fails: 'This file does not give your part of the key of this election. Load another copy.',
     early: 'A backup can be checked once the key of the election is made.',
   },
+  meeting: {
+    title: 'The meeting’s secret votes',
+    stay: 'Keep this page open during the meeting. Whenever a secret vote closes, it verifies the ballots and decrypts your part, all by itself.',
+    over: 'The meeting is over, so there is nothing left to do.',
+    current: 'Being counted: {title}',
+    done: '{count, plural, =0 {No secret vote has been counted.} one {# secret vote has been counted.} other {# secret votes have been counted.}}',
+  },
   decrypt: {
     restored: {
       title: 'The server was restored from a backup made before voting ended',

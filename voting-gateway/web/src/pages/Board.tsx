@@ -29,9 +29,18 @@ export default function Board() {
   const t = useTranslations('board');
   const election = useQuery(electionQuery(id));
   return (
-    <LoadedPage query={election} title={t('title')}>
+    <LoadedPage key={id} query={election} title={t('title')}>
       {(shown) => {
         const { title, phase, ballots } = shown;
+        // A meeting has no ballots of its own.
+        if ('meeting' in shown && shown.meeting === id) {
+          return (
+            <Page title={t('meeting')} lead={t('meetingLead')} back={{ to: `/app/meetings/${id}`, label: title }} narrow>
+              <VerifyEverything election={shown} />
+              <Bundle election={shown} />
+            </Page>
+          );
+        }
         return (
           <Page title={t('title')} lead={t('lead')} back={{ to: `/app/elections/${id}`, label: title }} narrow>
             {shown.paper && <p>{t('paper')}</p>}

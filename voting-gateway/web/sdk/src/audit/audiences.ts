@@ -1,5 +1,5 @@
 /** Who may answer which question, and how many they are (docs/SPEC.md, 22.2). */
-import type { Question } from '../ballot/statutes.js';
+import { PLAIN_QUESTION, type Question } from '../ballot/statutes.js';
 import { type Check, require } from './fault.js';
 
 export const MAX_WEIGHT = 1_000_000_000n;
@@ -14,7 +14,7 @@ export type Entitlement = bigint;
 
 export const weightOf = (entitlement: Entitlement): bigint => entitlement & 0xffff_ffffn;
 
-const isIn = (entitlement: Entitlement, audience: number): boolean => (entitlement >> BigInt(32 + audience)) % 2n === 1n;
+export const isIn = (entitlement: Entitlement, audience: number): boolean => (entitlement >> BigInt(32 + audience)) % 2n === 1n;
 
 /** Returns a voter's weight in a contest, which is 0 if they may not answer it. */
 export function weightIn({ audience, by_head: isByHead }: Question, entitlement: Entitlement): bigint {
@@ -27,6 +27,8 @@ export function headcountIn(question: Question, entitlements: readonly Entitleme
   const weights = entitlements.map((entitlement) => weightIn(question, entitlement)).filter((weight) => weight > 0n);
   return { voters: BigInt(weights.length), weight: weights.reduce((sum, weight) => sum + weight, 0n) };
 }
+
+export const headcountOf = (entitlements: readonly Entitlement[]): Headcount => headcountIn(PLAIN_QUESTION, entitlements);
 
 const nobody = (): Headcount => ({ voters: 0n, weight: 0n });
 

@@ -1,11 +1,11 @@
-/** Bundles (docs/SPEC.md, sections 17 and 21.1): one election with everything that proves it, frame by frame. */
+/** Bundles (docs/SPEC.md, sections 17, 21.1 and 23.4): one election with everything that proves it, frame by frame. */
 import type { Phase } from '../api/phases.js';
 import { type Codec, concat, decode, encode, enumeration, fixed, Malformed, opt, Reader, struct, u16, u32, u64, vec } from '../ballot/codec.js';
 import { type PathStep, statePath } from '../ballot/election.js';
 import { type Handover, handover } from '../ballot/epochs.js';
 import { type Genesis, genesis } from '../ballot/genesis.js';
 import { type Certificate, certificate, type Header, header } from '../ballot/ledger.js';
-import { definesWithTerms, MAX_ENTRY_BYTES, phase } from './entries.js';
+import { formatOfEntry, MAX_ENTRY_BYTES, phase } from './entries.js';
 import { report, type Report } from './report.js';
 
 interface Opening {
@@ -84,11 +84,13 @@ const manifest = struct<Manifest>({
 
 const closing = struct<Closing>({ manifest, path: statePath, report: opt(report) });
 
-const MAGIC = { 1: 'voting/bundle/v1', 2: 'voting/bundle/v2' };
+const MAGIC = { 1: 'voting/bundle/v1', 2: 'voting/bundle/v2', 3: 'voting/bundle/v3' };
 const MAX_BYTES = { opening: 4_259_862, block: 4_385_805, closing: 4_198_400 };
 
-const magicOf = (blocks: readonly BundleBlock[]): string =>
-  MAGIC[blocks.some(({ items }) => items.some((one) => 'own' in one && definesWithTerms(one.own))) ? 2 : 1];
+function magicOf(blocks: readonly BundleBlock[]): string {
+  const formats = new Set(blocks.flatMap(({ items }) => items.map((one) => ('own' in one ? formatOfEntry(one.own) : 1))));
+  return MAGIC[formats.has(3) ? 3 : formats.has(2) ? 2 : 1];
+}
 
 /** Reads a bundle; throws `Malformed` on anything else. */
 export function readBundle(bytes: Uint8Array): Bundle {

@@ -60,10 +60,25 @@ export function decide(contest: AskedContest, all: Sums, roll: Roll, seed: strin
   return { elected: new Set(elected.slice(0, before + 1).filter(reaches)), vacant, decidedByLot, verdict };
 }
 
-function mostVotes({ seats, withdrawn, thresholds, tie_order: order }: DefinedContest, { options }: Sums, seed: string, place: number): { elected: number[]; decidedByLot: number[] } {
+/** Returns the options in the order of the contest's report. */
+export function orderOf(contest: AskedContest, all: Sums, { elected }: Decision, seed: string, place: number): number[] {
+  const sums = withoutWithdrawn(contest, all);
+  const standing = [...sums.options.keys()].filter((option) => !contest.withdrawn.includes(option));
+  if (all.isWithheld || (contest.motion && elected.has(0))) return [...standing, ...contest.withdrawn];
+  // An option that misses the thresholds keeps its position.
+  const leading = mostVotes(contest, sums, seed, place).elected;
+  return [...new Set([...leading, ...byVotes(standing, sums)]), ...contest.withdrawn];
+}
+
+/** Sorts ascending options by their votes, most first. */
+const byVotes = (some: readonly number[], { options }: Sums): number[] =>
+  [...some].sort((one, other) => Number((options[other] ?? 0n) - (options[one] ?? 0n)));
+
+function mostVotes({ seats, withdrawn, thresholds, tie_order: order }: DefinedContest, sums: Sums, seed: string, place: number): { elected: number[]; decidedByLot: number[] } {
+  const { options } = sums;
   const votes = (option: number | undefined): bigint => (option === undefined ? 0n : (options[option] ?? 0n));
   const candidates = [...options.keys()].filter((option) => votes(option) > 0n && !withdrawn.includes(option));
-  const ranked = [...candidates].sort((one, other) => (votes(one) === votes(other) ? one - other : votes(one) > votes(other) ? -1 : 1));
+  const ranked = byVotes(candidates, sums);
   const line = votes(ranked[seats - 1]);
   if (ranked.length <= seats || votes(ranked[seats]) < line) return { elected: ranked.slice(0, seats), decidedByLot: [] };
   const above = ranked.filter((option) => votes(option) > line);
@@ -82,9 +97,9 @@ const MAJORITIES: Record<DefinedContest['thresholds']['majority'], RequiredMajor
   absolute: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'entitled' },
 };
 
-const majorityOf = (contest: AskedContest): RequiredMajority | null => contest.required_majority ?? MAJORITIES[contest.thresholds.majority];
+export const majorityOf = (contest: AskedContest): RequiredMajority | null => contest.required_majority ?? MAJORITIES[contest.thresholds.majority];
 
-function votesNeeded({ numerator, denominator, comparison }: RequiredMajority, base: bigint): bigint {
+export function votesNeeded({ numerator, denominator, comparison }: RequiredMajority, base: bigint): bigint {
   const [p, q] = [BigInt(numerator), BigInt(denominator)];
   return comparison === 'at-least' ? fractionCeil(base, p, q) : (base * p) / q + 1n;
 }

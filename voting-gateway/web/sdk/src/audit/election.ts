@@ -1,6 +1,6 @@
 /**
  * Replays one election's ledger entries through the state machine (docs/SPEC.md, sections 13, 21 and 22). It skips the limits on a
- * definition's texts and numbers, which do not affect the count.
+ * definition's texts and numbers, which do not affect the count. `meeting.ts` and `vote.ts` extend it by section 23.
  */
 import { isOver, type Phase } from '../api/phases.js';
 import { isAbsent } from '../ballot/absent.js';
@@ -16,11 +16,11 @@ import { ballotContext, ballotHash, contestsOf, electionHash, open, OpeningError
 import { sealedSelections } from '../sealing/ballot.js';
 import { Ceremony, CeremonyRefusal, type TrusteeKey } from '../sealing/ceremony/index.js';
 import { SHORT_ATTEMPT } from '../sealing/ceremony/messages.js';
-import { type Charter, charterContext, NO_TERMS, type Terms } from '../sealing/charter.js';
+import { type Charter, charterContext, formatOf, NO_TERMS, type Terms } from '../sealing/charter.js';
 import type { PartialDecryption } from '../sealing/decrypt.js';
 import { MAX_TOTAL } from '../sealing/dlog.js';
 import { Audiences, type Entitlement, type Headcount, headcountIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
-import type { Act, Certification, Entry, PaperStep, Restore, RollExtension, Withdrawal, KeyReplacement, TrusteeAct } from './entries.js';
+import { type Act, type Certification, charterIn, type Entry, type PaperStep, type Restore, type RollExtension, type Withdrawal, type KeyReplacement, type TrusteeAct } from './entries.js';
 import { type Check, Fault, require } from './fault.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
 import { faultOf, Mixing } from './mixing.js';
@@ -35,7 +35,12 @@ const MAX_REASON_BYTES = 1_000;
 const MAX_REPLACEMENTS = 20;
 const CIPHERTEXT_PREFIX_DIGITS = 32;
 
-interface Voter {
+/** The code of the ballot that a fault is about. */
+export interface About {
+  ballot: string;
+}
+
+export interface Voter {
   pseudonym: string;
   entitlement: Entitlement;
   /** How many more times the key can be replaced. */
@@ -51,7 +56,7 @@ export interface ElectionKeys {
 }
 
 /** The block being replayed. */
-interface BlockInfo {
+export interface BlockInfo {
   height: bigint;
   time: bigint;
   epoch: Epoch;
@@ -89,16 +94,18 @@ export class ElectionReplay {
   /** The contests that too few have answered for them to be decrypted. */
   readonly skipped = new Set<number>();
   paper: Paper | null = null;
-  private audiences = new Audiences([]);
+  audiences = new Audiences([]);
   /** The ceremony of a shared key. */
-  private shared: Ceremony | null = null;
+  protected shared: Ceremony | null = null;
   /** The entry hashes of mix steps. */
   private mixSteps = new Set<string>();
   /** The end of voting, including extensions. */
   private closes = '';
   private context = '';
   /** The entitlements of the certified voters. */
-  private pseudonyms = new Map<string, Entitlement>();
+  protected readonly pseudonyms = new Map<string, Entitlement>();
+  /** The certified voters, by pseudonym. */
+  protected readonly members = new Map<string, Voter>();
   /** Keys that were replaced. */
   private replaced = new Set<string>();
   private log = '00'.repeat(32);
@@ -106,13 +113,13 @@ export class ElectionReplay {
   private closedAt: bigint | null = null;
   private seen = new Set<string>();
   private challenges = new Map<string, number>();
-  private place: BlockInfo | null = null;
+  protected place: BlockInfo | null = null;
 
   constructor(
-    private readonly id: string,
-    private readonly chain: string,
-    private readonly officers: ReadonlySet<string>,
-    private readonly partition: { number: number; of: number },
+    readonly id: string,
+    protected readonly chain: string,
+    protected readonly officers: ReadonlySet<string>,
+    protected readonly partition: { number: number; of: number },
   ) {}
 
   begin(place: BlockInfo, parent: string): void {
@@ -141,6 +148,10 @@ export class ElectionReplay {
       case 'challenge':
         this.challenge(entry.content);
     }
+    this.extendLog(entryHash);
+  }
+
+  protected extendLog(entryHash: string): void {
     this.log = digestOfParts('voting/election-log/v1', unhex(this.log), unhex(entryHash));
   }
 
@@ -201,12 +212,12 @@ export class ElectionReplay {
     return leafOf(concat(unhex(this.id), unhex(digestOf('voting/election-summary/v1', summary, this.summary()))));
   }
 
-  private get defined(): Definition {
+  get defined(): Definition {
     if (!this.definition) throw new Fault('life', 'unknown_election');
     return this.definition;
   }
 
-  private get charter(): Charter {
+  get charter(): Charter {
     return { definition: this.defined, terms: this.terms };
   }
 
@@ -216,14 +227,19 @@ export class ElectionReplay {
 
   private act({ officer, sequence, act }: { officer: string; sequence: number; act: Act }): void {
     require(this.officers.has(officer), 'life', 'not_an_officer');
-    require(this.definition !== null || act.do === 'define' || act.do === 'define with terms', 'life', 'unknown_election');
+    require(this.definition !== null || charterIn(act) !== null, 'life', 'unknown_election');
     require(sequence === this.acts + 1, 'life', 'act_sequence');
+    this.perform(act);
+    this.acts += 1;
+  }
+
+  protected perform(act: Act): void {
     switch (act.do) {
       case 'define':
-        this.define({ definition: act.definition, terms: NO_TERMS }, 1);
+        this.define({ definition: act.definition, terms: NO_TERMS }, false);
         break;
       case 'define with terms':
-        this.define(act.charter, 2);
+        this.define(act.charter, true);
         break;
       case 'roll':
         this.setRoll(act.size, null);
@@ -278,8 +294,10 @@ export class ElectionReplay {
       case 'cancel':
         require(!['tallied', 'published', 'cancelled'].includes(this.phase), 'life', 'wrong_phase');
         this.phase = 'cancelled';
+        break;
+      default:
+        throw new Fault('life', 'no_meeting');
     }
-    this.acts += 1;
   }
 
   private restore({ until }: Restore): void {
@@ -304,7 +322,7 @@ export class ElectionReplay {
     if (this.phase !== 'draft') this.requireRollFitsTerms();
   }
 
-  private requireRollFitsTerms(): void {
+  protected requireRollFitsTerms(): void {
     requireMixable(this.charter, this.rollSize, (this.rollWeight ?? this.rollSize) === this.rollSize && this.totalWeight() === BigInt(this.voters.size));
     this.requireLargeAudiences();
   }
@@ -320,7 +338,7 @@ export class ElectionReplay {
     if (this.phase !== 'draft') this.requireLargeAudiences();
   }
 
-  private applyPaperStep(step: PaperStep): void {
+  protected applyPaperStep(step: PaperStep): void {
     const { paper } = this;
     require(paper !== null, 'paper', 'no_paper');
     const isMarking = step !== 'settle' && !('teller' in step);
@@ -377,11 +395,12 @@ export class ElectionReplay {
     require(!this.frozen, 'life', 'roll_frozen');
   }
 
-  private define(charter: Charter, format: 1 | 2): void {
+  protected define(charter: Charter, hasTerms: boolean): void {
     const { definition } = charter;
     require(this.phase === 'draft' || this.phase === 'ready', 'life', 'wrong_phase');
     require(definition.id === this.id, 'life', 'invalid_definition');
-    this.shared = acceptCharter(charter, format, this.chain);
+    this.shared = acceptCharter(charter, hasTerms, this.chain);
+    require(formatOf(charter) < 3 || this.partition.of === 1, 'life', 'meeting_mismatch');
     require(this.voters.size === 0 || definition.registrar === this.definition?.registrar, 'life', 'wrong_phase');
     const { audiences, paper } = charter.terms;
     if (JSON.stringify(audiences) !== JSON.stringify(this.audiences.names)) {
@@ -393,7 +412,7 @@ export class ElectionReplay {
     [this.rules, this.terms, this.context] = [definition, charter.terms, charterContext(charter, this.chain)];
   }
 
-  private advance(to: Phase): void {
+  protected advance(to: Phase): void {
     const { timing, start_date: opens, sealing } = this.defined;
     const time = this.place?.time ?? 0n;
     require(NEXT_PHASE[this.phase] === to, 'life', 'wrong_phase');
@@ -436,7 +455,7 @@ export class ElectionReplay {
   }
 
   /** H_E covers definition, key, ceremony, the voters certified so far and the authorities. */
-  private deriveKeys(): ElectionKeys {
+  protected deriveKeys(): ElectionKeys {
     const outcome = this.ceremony?.outcome();
     require(outcome !== undefined && outcome !== null, 'seals', 'ceremony_unfinished');
     require(this.totalWeight() <= this.maxTotalWeight(), 'voters', 'sealed_weight');
@@ -453,7 +472,7 @@ export class ElectionReplay {
   private totalWeight = (): bigint => [...this.voters.values()].reduce((sum, { entitlement }) => sum + weightOf(entitlement), 0n);
 
   /** Returns the largest total weight whose sums can still be decrypted, given the highest score. */
-  private maxTotalWeight(): bigint {
+  protected maxTotalWeight(): bigint {
     return MAX_TOTAL / this.defined.contests.reduce((most, { max_score: score }) => (BigInt(score) > most ? BigInt(score) : most), 1n);
   }
 
@@ -471,8 +490,7 @@ export class ElectionReplay {
       require(isUsableKey(unhex(key)), 'voters', 'invalid_key');
       require(!this.pseudonyms.has(pseudonym), 'voters', 'already_certified');
       require(!this.voters.has(key) && !this.replaced.has(key), 'voters', 'key_in_use');
-      this.pseudonyms.set(pseudonym, entitlement);
-      this.voters.set(key, { pseudonym, entitlement, replaceable: this.phase === 'open' ? MAX_REPLACEMENTS : 0, counted: null });
+      this.enrol(key, { pseudonym, entitlement, replaceable: this.replacementsNow(), counted: null });
     }
     require(!this.isOutweighed(), 'voters', 'roll_outweighed');
     if (sealing) require(this.totalWeight() <= this.maxTotalWeight(), 'voters', 'sealed_weight');
@@ -486,21 +504,42 @@ export class ElectionReplay {
     this.certifications += 1;
   }
 
+  protected enrol(key: string, voter: Voter): Voter {
+    this.pseudonyms.set(voter.pseudonym, voter.entitlement);
+    this.members.set(voter.pseudonym, voter);
+    this.voters.set(key, voter);
+    return voter;
+  }
+
+  /** How many replacements a voter gets who is certified now. In a phase that gives none, no key can be replaced. */
+  protected replacementsNow(): number {
+    return this.phase === 'open' ? MAX_REPLACEMENTS : 0;
+  }
+
+  protected hasVotedInPerson({ counted }: Voter): boolean {
+    return counted !== null;
+  }
+
   private replaceKey({ from, to, registrar }: KeyReplacement): void {
-    require(this.phase === 'open', 'voters', 'wrong_phase');
+    require(this.replacementsNow() > 0, 'voters', 'wrong_phase');
     require(registrar === this.defined.registrar, 'voters', 'not_the_registrar');
     const voter = this.voterOf(from);
-    require(voter.counted === null || this.defined.revote === 'last-counts', 'voters', 'already_voted');
+    require(!this.hasVotedInPerson(voter) || this.defined.revote === 'last-counts', 'voters', 'already_voted');
     require(voter.replaceable > 0, 'voters', 'key_stays');
     require(isUsableKey(unhex(to)), 'voters', 'invalid_key');
     require(!this.voters.has(to) && !this.replaced.has(to), 'voters', 'key_in_use');
     this.voters.delete(from);
     this.replaced.add(from);
-    this.voters.set(to, { ...voter, replaceable: voter.replaceable - 1 });
+    this.voters.set(to, voter);
+    voter.replaceable -= 1;
+  }
+
+  protected isCurrent(key: string): boolean {
+    return this.voters.has(key);
   }
 
   /** Returns the voter who currently holds a key. */
-  private voterOf(key: string, about?: { ballot: string }): Voter {
+  protected voterOf(key: string, about?: About): Voter {
     require(!this.replaced.has(key), 'voters', 'key_replaced', about);
     const voter = this.voters.get(key);
     require(voter !== undefined, 'voters', 'key_not_certified', about);
@@ -511,17 +550,11 @@ export class ElectionReplay {
   private cast(ballot: BallotContent): void {
     const hash = ballotHash(ballot);
     const about = { ballot: codeOfHash(hash) };
-    const { revote } = this.defined;
     const { contests } = this.rules ?? this.defined;
     require(!this.ballots.has(hash), 'ballots', 'duplicate_ballot', about);
     require(this.phase === 'open', 'ballots', 'wrong_phase', about);
     require(ballot.context === this.ballotContext, 'ballots', 'wrong_context', about);
-    const voter = this.voterOf(ballot.voter, about);
-    require(ballot.sequence >= 1, 'ballots', 'stale_sequence', about);
-    if (voter.counted) {
-      require(revote === 'last-counts', 'ballots', 'already_voted', about);
-      require(ballot.sequence > voter.counted.ballot.sequence, 'ballots', 'stale_sequence', about);
-    }
+    const voter = this.admit(ballot, about);
     this.requireEntitled(voter, ballot, about);
     if (this.seal) {
       require(!this.challenged.has(hash), 'tests', 'ballot_voided', about);
@@ -538,7 +571,15 @@ export class ElectionReplay {
     this.ballots.set(hash, ballot);
   }
 
-  private requireEntitled({ pseudonym, entitlement }: Voter, { selections }: BallotContent, about: { ballot: string }): void {
+  /** Checks a ballot's key and sequence. Returns the voter for whom it counts. */
+  protected admit({ voter: key, sequence }: BallotContent, about: About): Voter {
+    const voter = this.voterOf(key, about);
+    require(sequence >= 1, 'ballots', 'stale_sequence', about);
+    requireLater(sequence, voter, this.defined, about);
+    return voter;
+  }
+
+  private requireEntitled({ pseudonym, entitlement }: Voter, { selections }: BallotContent, about: About): void {
     require(!this.paper?.marks.has(pseudonym) || this.paper.precedence === 'online-wins', 'ballots', 'voted_on_paper', about);
     if (selections.length !== this.defined.contests.length) return;
     for (const [at, selection] of selections.entries()) {
@@ -550,7 +591,7 @@ export class ElectionReplay {
   }
 
   /** Records a ballot's ciphertexts, and refuses any that appeared before. */
-  private recordCiphertexts(ballot: BallotContent, about: { ballot: string }): void {
+  private recordCiphertexts(ballot: BallotContent, about: About): void {
     const sealed = sealedSelections(ballot, this.seal?.sealing.contests ?? []);
     require(Array.isArray(sealed), 'seals', 'sealed_open', about);
     for (const { ciphertext } of sealed.flatMap((selection) => selection?.options ?? [])) {
@@ -564,7 +605,7 @@ export class ElectionReplay {
     const hash = ballotHash(ballot);
     const about = { ballot: codeOfHash(hash) };
     require(this.phase === 'open', 'tests', 'wrong_phase', about);
-    require(this.voters.has(ballot.voter), 'tests', 'key_not_certified', about);
+    require(this.isCurrent(ballot.voter), 'tests', 'key_not_certified', about);
     const { seal } = this;
     require(seal !== null, 'tests', 'not_sealed', about);
     require(!this.challenged.has(hash), 'tests', 'ballot_voided', about);
@@ -605,6 +646,13 @@ export class ElectionReplay {
     if (mixing.mixes.length > 0) runMixStep('decryption', () => mixing.admitPartial(number, parts.length));
     this.parts.push(step.part);
   }
+}
+
+/** Checks that a ballot with this sequence may replace the voter's counted one, if they have one. */
+export function requireLater(sequence: number, { counted }: Voter, { revote }: Definition, about: About): void {
+  if (!counted) return;
+  require(revote === 'last-counts', 'ballots', 'already_voted', about);
+  require(sequence > counted.ballot.sequence, 'ballots', 'stale_sequence', about);
 }
 
 const byPseudonym = (one: Voter, other: Voter): number => (one.pseudonym < other.pseudonym ? -1 : 1);

@@ -5,9 +5,10 @@ import { ballotContent, type BallotContent, ranking } from '../ballot/ballot.js'
 import { bool, type Codec, constant, decode, enumeration, fixed, Malformed, names, opt, struct, text, u16, u32, u64, vec } from '../ballot/codec.js';
 import { type Definition, definition, time } from '../ballot/definition.js';
 import { tagged } from '../ballot/hash.js';
+import { type Change, changeCodec } from '../meeting/attendance.js';
 import { type Challenge, challengeBytes, challengeCodec } from '../sealing/ballot.js';
 import { signedMessage, type SignedMessage } from '../sealing/ceremony/messages.js';
-import { type Charter, termsCodec } from '../sealing/charter.js';
+import { type Charter, type Format, formatOf, NO_TERMS, termsCodec } from '../sealing/charter.js';
 import { partialDecryption, type PartialDecryption } from '../sealing/decrypt.js';
 import { type MixStep, mixStep } from '../sealing/mix/messages.js';
 import type { Entitlement, Headcount } from './audiences.js';
@@ -29,7 +30,18 @@ export type Act =
   | { do: 'restore'; from: Restore }
   | { do: 'define with terms'; charter: Charter }
   | { do: 'count audiences'; sizes: Headcount[] }
-  | { do: 'paper'; step: PaperStep };
+  | { do: 'paper'; step: PaperStep }
+  | { do: 'attendance'; steps: AttendanceStep[] }
+  | { do: 'open vote'; vote: { charter: Charter; isAhead: boolean } }
+  | { do: 'call vote' };
+
+export interface AttendanceStep {
+  member: string;
+  sequence: number;
+  change: Change;
+  /** Without a signature, the step is the officer's word. */
+  signed: { key: string; signature: string } | null;
+}
 
 export interface PaperMark {
   pseudonym: string;
@@ -152,7 +164,15 @@ const paperStep: Codec<PaperStep> = enumeration<PaperStep>(
   (value) => (value === 'settle' ? 2 : 'mark' in value ? 0 : 'unmark' in value ? 1 : 3),
 );
 
-const ACTS = ['define', 'roll', 'advance', 'tally', 'cancel', 'close ceremony phase', 'freeze roll', 'weigh roll', 'extend roll', 'prolong', 'withdraw', 'restore', 'define with terms', 'count audiences', 'paper'] as const;
+const attendanceStep = struct<AttendanceStep>({
+  member: fixed(32),
+  sequence: u32,
+  change: changeCodec,
+  signed: opt(struct({ key: fixed(32), signature: fixed(64) })),
+});
+const charter = struct<Charter>({ definition, terms: termsCodec });
+
+const ACTS = ['define', 'roll', 'advance', 'tally', 'cancel', 'close ceremony phase', 'freeze roll', 'weigh roll', 'extend roll', 'prolong', 'withdraw', 'restore', 'define with terms', 'count audiences', 'paper', 'attendance', 'open vote', 'call vote'] as const;
 const anyAct: Codec<Act> = enumeration<Act>(
   [
     act('define', 'definition', definition),
@@ -167,9 +187,12 @@ const anyAct: Codec<Act> = enumeration<Act>(
     act('prolong', 'until', time),
     act('withdraw', 'gone', struct<Withdrawal>({ contest: u16, option: u16, reason: text })),
     act('restore', 'from', struct<Restore>({ copiedAt: u64, waited: bool, until: opt(time) })),
-    act('define with terms', 'charter', struct<Charter>({ definition, terms: termsCodec })),
+    act('define with terms', 'charter', charter),
     act('count audiences', 'sizes', vec(struct<Headcount>({ voters: u64, weight: u64 }))),
     act('paper', 'step', paperStep),
+    act('attendance', 'steps', vec(attendanceStep)),
+    act('open vote', 'vote', struct({ charter, isAhead: bool })),
+    constant<Act>({ do: 'call vote' }),
   ],
   (value) => ACTS.indexOf(value.do),
 );
@@ -237,8 +260,28 @@ export const decodeEntry = (bytes: Uint8Array): Entry => decode(entryCodec, byte
 /** The place of an act's variant in its entry, after kind, chain, election and sequence. */
 const ACT_VARIANT_AT = 1 + 32 + 16 + 4;
 
-/** Whether an entry defines an election with terms, without decoding it. */
-export const definesWithTerms = (bytes: Uint8Array): boolean => bytes[0] === KINDS.act && bytes[ACT_VARIANT_AT] === ACTS.indexOf('define with terms');
+/** Returns the charter that an act defines, if any. */
+export function charterIn(act: Act): Charter | null {
+  if (act.do === 'define') return { definition: act.definition, terms: NO_TERMS };
+  return act.do === 'define with terms' ? act.charter : act.do === 'open vote' ? act.vote.charter : null;
+}
+
+/** Returns the version that a bundle with this entry needs. It decodes only the acts that define terms. */
+export function formatOfEntry(bytes: Uint8Array): Format {
+  const does = bytes[0] === KINDS.act && ACTS[bytes[ACT_VARIANT_AT] ?? -1];
+  if (does !== 'define with terms' && does !== 'open vote') return 1;
+  try {
+    const entry = decodeEntry(bytes);
+    const defined = entry.kind === 'act' && charterIn(entry.content.act);
+    return defined && formatOf(defined) === 3 ? 3 : 2;
+  } catch (error) {
+    // The replay names the entry.
+    if (error instanceof Malformed) return 2;
+    throw error;
+  }
+}
+
+export const electionOf = (entry: Entry): string => (entry.kind === 'challenge' ? entry.content.ballot : entry.content).election;
 
 /** Returns the bytes that a trustee signs. */
 export const trusteeActBytes = (content: TrusteeAct): Uint8Array<ArrayBuffer> => tagged('voting/trustee-act/v1', trusteeAct, content);

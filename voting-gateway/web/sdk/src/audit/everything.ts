@@ -16,12 +16,16 @@ import { type Bundle, readBundle } from './bundle.js';
 import type { ElectionReplay } from './election.js';
 import { type Check, Fault, require } from './fault.js';
 import { ballotsIn, codeIn, replayLedger } from './ledger.js';
+import type { MeetingReplay } from './meeting.js';
 import { type MixedContest, verifyMixes } from './mixes.js';
 import { type AudienceSummary, type PaperSummary, statutesSummary } from './summary.js';
 import { trustedEpochs } from './trust.js';
-import { comparePublished, compareReport, type PublishedResult } from './result.js';
+import { reportDigest } from './report.js';
+import { comparePublished, compareReport, type PublishedResult, reportOf } from './result.js';
 import { addUpSealed, decryptionOf, sumsOf } from './seals.js';
 import { addUp, type Sums } from './selection.js';
+import { VoteReplay } from './vote.js';
+import { type AttendanceSummary, attendanceSummary, type VoteSummary, voteSummary } from './votes.js';
 
 /** The largest height, which selects the current epoch. */
 const MAX_HEIGHT = (1n << 64n) - 1n;
@@ -34,7 +38,7 @@ export interface AuditRequest {
   chain: string;
   /** The definition shown to the user. The ledger must have the same one. */
   definition: ShownDefinition;
-  /** Its terms for questions and paper, if `definition` does not show them as the API does. */
+  /** Its terms, except those for its key, if `definition` does not show them as the API does. */
   statutes?: Statutes;
   /** The phase shown to the user. */
   phase: string;
@@ -78,6 +82,12 @@ export interface LedgerSummary {
   audiences?: AudienceSummary[];
   /** What rests on the word of the office and its tellers, if the election has paper. */
   paper?: PaperSummary;
+  /** Present in a meeting, a vote, and an election with proxies. */
+  attendance?: AttendanceSummary;
+  /** A meeting's votes, in the order of their first definitions. */
+  votes?: VoteSummary[];
+  /** Present if the election is a vote. */
+  vote?: VoteSummary;
   tests: number;
   /** Number of valid partial decryptions. */
   parts: number;
@@ -97,7 +107,7 @@ interface AuditOutcome {
 interface ReplayedElection {
   board: Omit<AuditSummary, 'ledger'>;
   /** Null if the user may not see the ballots. */
-  ledger: { bundle: Bundle; replay: ElectionReplay; definition: Definition } | null;
+  ledger: { bundle: Bundle; replay: MeetingReplay | VoteReplay; definition: Definition } | null;
 }
 
 /** The first half of {@link verifyEverything}. Trustees continue from it by themselves, and do without the code for results. */
@@ -119,9 +129,12 @@ export async function replayElection(request: AuditRequest, fetchBytes: FetchByt
   await step('ledger', 0, 1);
   const bytes = await fetchBytes(`/elections/${request.id}/bundle?short=true`);
   if (bytes === null && !isSealed && board.checkpoint.size === 0) return hashesOnly;
+  // A meeting's bundle is held back during a vote by name, whose standing it would give away.
+  const { meeting } = request.definition;
+  if (bytes === null && meeting && !(meeting === request.id && request.phase === 'published')) return hashesOnly;
   require(bytes !== null, 'ledger', 'no_bundle');
   const bundle = parseBundle(bytes);
-  const ballots = ballotsIn(bundle);
+  const ballots = ballotsIn(bundle, request.id);
   for (let tries = 1; tries < MAX_BOARD_READS && board.fault === null && board.checkpoint.size < ballots.length; tries += 1) board = await readBoard(request, fetchBytes, epoch, step);
   if (board.fault) throw withBallotCodes(board.fault, firstWrongBallot(board, ballots));
 
@@ -142,18 +155,10 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
   if (!replayed) return { verified: { ...board, ledger: null }, sums: null };
   const { bundle, replay, definition } = replayed;
   const step = (check: Check, done: number, of: number): Promise<void> => onProgress({ check, done, of });
-  const { sums, tally, parts, mixed } = await counted(replay, definition, step);
-  const isCertified = replay.report !== null;
-  let compared = false;
-  if (isCertified) {
-    await step('result', 0, 1);
-    require(tally !== null, 'decryption', 'not_decrypted');
-    require(bundle.closing.report !== null, 'result', 'no_report');
-    compareReport(bundle.closing.report, replay, replay.rules ?? definition, tally);
-    const published = await fetchBytes(`/elections/${request.id}/results`);
-    if (published) comparePublished(parsePublished(published), replay, definition, tally);
-    compared = published !== null;
-  } else require(bundle.closing.report === null, 'result', 'early_report');
+  const { sums, certified, parts, mixed, compared } = await verifyResult(replay, bundle, fetchBytes, step);
+  const isVote = replay instanceof VoteReplay;
+  const votes: VoteSummary[] = [];
+  for (const vote of isVote ? [] : replay.votes.values()) votes.push(voteSummary(vote, (await verifyResult(vote, bundle, fetchBytes, step)).certified));
   const ledger: LedgerSummary = {
     phase: replay.phase,
     blocks: bundle.blocks.length,
@@ -165,12 +170,38 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
     sharedKey: replay.terms.sharedKey !== null,
     mixes: mixed.map(({ contest, rows, mixers }) => ({ contest, rows, mixers })),
     ...statutesSummary(replay),
+    ...attendanceSummary(isVote ? replay.meeting : replay, replay),
+    ...(isVote ? { vote: voteSummary(replay, certified) } : replay.isMeeting && { votes }),
     tests: replay.challenged.size,
     parts,
-    totals: isCertified && tally ? tally.map(totalsOf) : null,
+    totals: certified?.map(totalsOf) ?? null,
     compared,
   };
   return { verified: { ...board, ledger }, sums };
+}
+
+type Step = (check: Check, done: number, of: number) => Promise<void>;
+
+/** Verifies the count of a bundle's election or of one of its votes. `certified` is the tally, once the authorities have certified it. */
+export async function verifyResult(replay: ElectionReplay, { closing: { report } }: Bundle, fetchBytes: FetchBytes, step: Step) {
+  const { defined: definition } = replay;
+  const { tally, ...recomputed } = await counted(replay, definition, step);
+  if (replay.report === null) {
+    require(report === null, 'result', 'early_report');
+    return { ...recomputed, certified: null, compared: false };
+  }
+  await step('result', 0, 1);
+  require(tally !== null, 'decryption', 'not_decrypted');
+  if (replay instanceof VoteReplay) {
+    const computed = reportOf(replay, tally);
+    require(computed === null || reportDigest(computed) === replay.report, 'result', 'wrong_report', { detail: definition.title });
+  } else {
+    require(report !== null, 'result', 'no_report');
+    compareReport(report, replay, replay.rules ?? definition, tally);
+  }
+  const published = await fetchBytes(`/elections/${replay.id}/results`);
+  if (published) comparePublished(parsePublished(published), replay, definition, tally);
+  return { ...recomputed, certified: tally, compared: published !== null };
 }
 
 function totalsOf({ options, blank, invalid }: Sums): NonNullable<LedgerSummary['totals']>[number] {
@@ -186,7 +217,7 @@ interface Board {
   fault: Fault | null;
 }
 
-async function readBoard({ id, chain }: AuditRequest, fetchBytes: FetchBytes, epoch: Epoch, step: (check: Check, done: number, of: number) => Promise<void>): Promise<Board> {
+async function readBoard({ id, chain }: AuditRequest, fetchBytes: FetchBytes, epoch: Epoch, step: Step): Promise<Board> {
   await step('board', 0, 1);
   const board = `/board/${id}`;
   const note = await fetchBytes(`${board}/checkpoint`);
@@ -261,7 +292,7 @@ interface RecomputedTally {
 }
 
 /** Verifies every proof of a replayed election, and computes its tally. */
-export async function counted(replay: ElectionReplay, definition: Definition, step: (check: Check, done: number, of: number) => Promise<void>): Promise<RecomputedTally> {
+export async function counted(replay: ElectionReplay, definition: Definition, step: Step): Promise<RecomputedTally> {
   const { seal, paper } = replay;
   const withPaper = (online: Sums[]): Sums[] => online.map((sums, at) => paper?.contests?.[at]?.addTo(sums) ?? sums);
   if (!definition.sealing) {

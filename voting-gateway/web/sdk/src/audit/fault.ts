@@ -1,7 +1,7 @@
 /** The error of a failed verification. */
 
 /** The stages of a verification, in order. */
-const CHECKS = ['board', 'ledger', 'complete', 'life', 'voters', 'ballots', 'seals', 'tests', 'paper', 'sums', 'mixes', 'decryption', 'result'] as const;
+const CHECKS = ['board', 'ledger', 'complete', 'life', 'voters', 'attendance', 'ballots', 'seals', 'tests', 'paper', 'sums', 'mixes', 'decryption', 'result'] as const;
 export type Check = (typeof CHECKS)[number];
 
 export class Fault extends Error {

@@ -1,4 +1,5 @@
 /** Verifies the blocks of a bundle and replays their entries (docs/SPEC.md, section 18). */
+import { chainNumberOf } from '../ballot/chains.js';
 import { codeOfHash } from '../ballot/code.js';
 import { hex, Malformed, unhex } from '../ballot/codec.js';
 import { stateRoot } from '../ballot/election.js';
@@ -6,12 +7,15 @@ import { Epochs, finalizes, InvalidHandover, signatureFault } from '../ballot/ep
 import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { blockHash, follows, type Header } from '../ballot/ledger.js';
 import { verify as verifySignature } from '../ballot/strict.js';
+import { stepBytes } from '../meeting/attendance.js';
 import { ballotHash } from '../sealing/ballot.js';
 import type { Bundle, BundleBlock } from './bundle.js';
-import { chainOf, ElectionReplay } from './election.js';
+import { chainOf, type ElectionReplay } from './election.js';
 import { decodeEntry, type Entry, signatureOf } from './entries.js';
 import { Fault, require } from './fault.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
+import { MeetingReplay } from './meeting.js';
+import type { VoteReplay } from './vote.js';
 
 /** Called after each block. */
 type OnBlock = (done: number, of: number) => Promise<void>;
@@ -23,15 +27,15 @@ interface ExpectedElection {
   genesis: string;
 }
 
-/** Replays the election of a bundle. Throws a {@link Fault} at the first failed check. */
-export async function replayLedger({ opening, blocks, closing }: Bundle, expected: ExpectedElection, onBlock: OnBlock): Promise<ElectionReplay> {
+/** Replays a bundle, and returns its election or the expected vote of its meeting. Throws a {@link Fault} at the first failed check. */
+export async function replayLedger({ opening, blocks, closing }: Bundle, expected: ExpectedElection, onBlock: OnBlock): Promise<MeetingReplay | VoteReplay> {
   const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
   require(genesis === expected.genesis, 'ledger', 'other_network');
-  require(opening.election === expected.id && chainOf(genesis, opening.partition) === expected.chain, 'ledger', 'other_election');
+  require(chainOf(genesis, opening.partition) === expected.chain, 'ledger', 'other_election');
   const epochs = await verifyEpochs(opening, genesis);
   require(epochs.chains.includes(expected.chain), 'ledger', 'other_election');
   const officers = new Set(opening.genesis.officers.map(({ key }) => key));
-  const replay = new ElectionReplay(expected.id, expected.chain, officers, { number: opening.partition, of: opening.genesis.partitions });
+  const replay = new MeetingReplay(opening.election, expected.chain, officers, { number: opening.partition, of: opening.genesis.partitions });
   let last: HashedHeader | null = null;
   for (const [at, block] of blocks.entries()) {
     last = await checkBlock(block, last, expected.chain, epochs);
@@ -43,12 +47,15 @@ export async function replayLedger({ opening, blocks, closing }: Bundle, expecte
       require(fault === null, 'ledger', 'no_quorum', { height: header.height, detail: fault ?? '' });
     }
     replay.begin({ height: header.height, time: header.timestamp, epoch: epochs.at(header.height) }, header.parent.hash);
-    for (const own of ownEntries(block)) applyEntry(replay, own, expected, header);
+    for (const own of ownEntries(block)) applyEntry(replay, own, expected.chain, header);
     await onBlock(at + 1, blocks.length);
   }
+  await checkVotesAreHome(replay, opening.partition);
   await checkComplete(replay, closing.path, last?.header);
   checkManifest(replay, closing.manifest);
-  return replay;
+  const found = expected.id === replay.id ? replay : replay.votes.get(expected.id);
+  require(found !== undefined, 'ledger', 'other_election');
+  return found;
 }
 
 interface HashedHeader {
@@ -82,14 +89,20 @@ async function checkBlock({ header, certificate, tail, items }: BundleBlock, bef
 const ownEntries = ({ items }: BundleBlock): Uint8Array[] => items.flatMap((item) => ('own' in item ? [item.own] : []));
 const entryHashOf = (bytes: Uint8Array): string => digestOfParts('voting/entry/v1', bytes);
 
-function applyEntry(replay: ElectionReplay, bytes: Uint8Array, { id, chain }: ExpectedElection, { height }: Header): void {
+function applyEntry(replay: MeetingReplay, bytes: Uint8Array, chain: string, { height }: Header): void {
   const entry = parseEntry(bytes, height);
   const about = { height, ...(entry.kind === 'cast' ? { ballot: codeOfHash(ballotHash(entry.content)) } : {}) };
   const signed = signatureOf(entry);
   const check = { act: 'life', certify: 'voters', cast: 'ballots', trustee: 'seals', challenge: 'tests', replace: 'voters' } as const;
   require(signed.chain === null || signed.chain === chain, check[entry.kind], 'wrong_chain', about);
   require(verifySignature(unhex(signed.key), signed.bytes, unhex(entry.signature)), check[entry.kind], 'invalid_signature', about);
-  require(signed.election === id, 'ledger', 'other_election', about);
+  if (entry.kind === 'act' && entry.content.act.do === 'attendance') {
+    for (const step of entry.content.act.steps) {
+      const holds = !step.signed || verifySignature(unhex(step.signed.key), stepBytes({ ...step, chain, election: signed.election }), unhex(step.signed.signature));
+      require(holds, 'attendance', 'invalid_signature', about);
+    }
+  }
+  require(replay.isOwn(entry), 'ledger', 'other_election', about);
   replay.apply(entry, entryHashOf(bytes));
 }
 
@@ -100,6 +113,11 @@ function parseEntry(bytes: Uint8Array, height: bigint): Entry {
     if (error instanceof Malformed) throw new Fault('ledger', 'malformed_entry', { height, detail: error.message });
     throw error;
   }
+}
+
+/** Checks that the ids of a meeting's votes name its chain, so that no other chain can have an election with the same id. */
+export async function checkVotesAreHome({ votes }: MeetingReplay, partition: number): Promise<void> {
+  for (const id of votes.keys()) require((await chainNumberOf(id)) === partition, 'life', 'wrong_chain');
 }
 
 /** Checks the replayed state against the certified root, which proves that no entry is missing or reordered. */
@@ -120,10 +138,11 @@ function checkManifest(replay: ElectionReplay, manifest: Bundle['closing']['mani
   require(same && voted <= BigInt(replay.voters.size) && BigInt(replay.voters.size) <= replay.rollSize, 'complete', 'other_counts');
 }
 
-/** Returns the board leaf and code of each ballot in a bundle, in order, without verifying anything. */
-export function ballotsIn({ blocks }: Bundle): { leaf: string; code: string }[] {
+/** Returns the board leaf and code of each of an election's ballots in a bundle, in order, without verifying anything. */
+export function ballotsIn({ opening, blocks }: Bundle, id = opening.election): { leaf: string; code: string }[] {
   const CAST = 2;
-  return blocks.flatMap(ownEntries).flatMap((bytes) => (bytes[0] === CAST ? [{ leaf: hex(leafOf(bytes)), code: codeIn(bytes) }] : []));
+  const start = hex(Uint8Array.of(CAST)) + id;
+  return blocks.flatMap(ownEntries).flatMap((bytes) => (hex(bytes.subarray(0, start.length / 2)) === start ? [{ leaf: hex(leafOf(bytes)), code: codeIn(bytes) }] : []));
 }
 
 /** The code of a ballot in an entry; empty if there is none. */

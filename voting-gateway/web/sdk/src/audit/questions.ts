@@ -8,15 +8,17 @@ const MAX_DENOMINATOR = 10_000;
 /** A contest's thresholds can express these, and no rule has two encodings. */
 const IN_THRESHOLDS = ['more-than 1/2 cast', 'at-least 2/3 cast', 'more-than 1/2 entitled'];
 
-export function areAcceptable({ audiences, questions }: Statutes, contests: readonly DefinedContest[]): boolean {
+export function areAcceptable({ audiences, questions, quorum, vote }: Statutes, contests: readonly DefinedContest[]): boolean {
   if (audiences.length + questions.length === 0) return true;
   const named = new Set(questions.flatMap(({ audience }) => audience ?? []));
+  // A meeting counts its audiences for votes to come, and each vote has them all.
+  const mayBeUnnamed = quorum !== undefined || vote !== undefined;
   return (
     questions.length === contests.length &&
-    !questions.every(isPlain) &&
+    (audiences.length > 0 || !questions.every(isPlain)) &&
     audiences.length <= MAX_AUDIENCES &&
-    named.size === audiences.length &&
-    audiences.every((_, audience) => named.has(audience)) &&
+    [...named].every((audience) => audience < audiences.length) &&
+    (mayBeUnnamed || named.size === audiences.length) &&
     contests.every((contest, at) => fits(questions[at] as Question, contest))
   );
 }
@@ -37,12 +39,12 @@ function fits({ motion, reopen, required_majority: majority, presentations }: Qu
 
 const gcd = (one: number, other: number): number => (other === 0 ? one : gcd(other, one % other));
 
-const isCanonical = ({ numerator: p, denominator: q, comparison, base }: RequiredMajority): boolean =>
-  p >= 1 &&
-  (comparison === 'at-least' ? p <= q : p < q) &&
-  q <= MAX_DENOMINATOR &&
-  gcd(p, q) === 1 &&
-  !IN_THRESHOLDS.includes(`${comparison} ${p}/${q} ${base}`);
+export const isFraction = ({ numerator: p, denominator: q, comparison }: RequiredMajority): boolean =>
+  p >= 1 && (comparison === 'at-least' ? p <= q : p < q) && q <= MAX_DENOMINATOR && gcd(p, q) === 1;
+
+const isCanonical = (majority: RequiredMajority): boolean =>
+  isFraction(majority) &&
+  !IN_THRESHOLDS.includes(`${majority.comparison} ${majority.numerator}/${majority.denominator} ${majority.base}`);
 
 const canBeWon = (
   { numerator: p, denominator: q, comparison, base }: RequiredMajority,
@@ -51,4 +53,4 @@ const canBeWon = (
   hasThresholds(method) &&
   thresholds.majority === 'most-votes' &&
   (comparison === 'at-least' ? seats * p <= max * q : seats * p < max * q) &&
-  !(usesScores(method) && base === 'entitled');
+  !(usesScores(method) && (base === 'entitled' || base === 'present'));

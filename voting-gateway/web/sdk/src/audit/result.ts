@@ -2,12 +2,12 @@
 import type { ElectionResult } from '../api/types.js';
 import type { Definition } from '../ballot/definition.js';
 import { hasStatutes, questionOf } from '../ballot/statutes.js';
-import { decide, type Decision, FORMER_QUORUM, isDecidedBySums, seatsOf, UNDECIDED } from './decide.js';
+import { decide, type Decision, FORMER_QUORUM, isDecidedBySums, orderOf, seatsOf, UNDECIDED } from './decide.js';
 import type { ContestReport, Report } from './report.js';
 import { reportDigest } from './report.js';
 import type { ElectionReplay } from './election.js';
 import { require } from './fault.js';
-import type { Sums } from './selection.js';
+import { type Sums, undervotesIn } from './selection.js';
 
 /** The part of `GET /elections/ID/results` that is compared. */
 export type PublishedResult = Pick<ElectionResult, 'report' | 'contests'>;
@@ -28,10 +28,37 @@ export function compareReport(report: Report, replay: ElectionReplay, definition
     }
     const { ballots, weight, blank, overvotes } = claimed.counts;
     require(ballots === computed.ballots && weight === computed.weight && blank === computed.blank && overvotes === (computed.invalid ?? 0n), 'result', 'other_counts');
-    const contest = definition.contests[at];
-    if (computed.isWithheld) compareDecision(claimed, UNDECIDED);
-    else if (contest && isDecidedBySums(method)) compareDecision(claimed, decide({ ...contest, ...questionOf(replay.terms, at) }, computed, replay.rollOf(at), report.seed, at, isFormer));
+    const decision = decisionOf(replay, computed, at, isFormer);
+    if (decision) compareDecision(claimed, decision);
   }
+}
+
+/** Decides a contest. Returns null if its method needs more than sums. */
+export function decisionOf(replay: ElectionReplay, sums: Sums, at: number, isFormer = false): Decision | null {
+  if (sums.isWithheld) return UNDECIDED;
+  const contest = replay.rules?.contests[at];
+  if (!contest || !isDecidedBySums(contest.method)) return null;
+  return decide({ ...contest, ...questionOf(replay.terms, at) }, sums, replay.rollOf(at), replay.seed ?? '', at, isFormer);
+}
+
+/** Computes a report, because a bundle has only the digests of its votes' reports. Returns null if a method needs more than sums. */
+export function reportOf(replay: ElectionReplay, tally: readonly Sums[]): Report | null {
+  const seed = replay.seed ?? '';
+  const contests: ContestReport[] = [];
+  for (const [at, sums] of tally.entries()) {
+    const [contest, decision] = [replay.rules?.contests[at], decisionOf(replay, sums, at)];
+    if (!contest || !decision) return null;
+    const { title, method, seats, withdrawn } = contest;
+    const options = orderOf({ ...contest, ...questionOf(replay.terms, at) }, sums, decision, seed, at).map((option) => {
+      const votes = sums.options[option] ?? 0n;
+      const total = { units: withdrawn.includes(option) ? 0n : votes, decimals: 0 };
+      return { option, name: contest.options[option]?.name ?? '', votes, total, seats: seatsOf(decision, option) };
+    });
+    const { ballots, weight, blank, invalid: overvotes = 0n } = sums;
+    const counts = { ballots, weight, blank, undervotes: undervotesIn(contest, replay.answersTo(at)), overvotes, rankings: 0n };
+    contests.push({ title, method, seats, options, counts, decidedByLot: decision.decidedByLot, verdict: decision.verdict });
+  }
+  return { election: replay.id, seed, contests };
 }
 
 /** Checks the reported winners, lots and thresholds against the local decision. */

@@ -61,3 +61,9 @@ export function addUp({ options }: DefinedContest, answers: readonly Answer[]): 
   }
   return sums;
 }
+
+/** Returns the weight of the open selections that mark or score fewer options than they could. */
+export function undervotesIn({ max }: DefinedContest, answers: readonly Answer[]): bigint {
+  const named = (selection: BallotSelection): number => (selection === 'blank' ? max : 'marks' in selection ? selection.marks.length : 'scores' in selection ? selection.scores.length : max);
+  return answers.reduce((sum, { selection, weight }) => sum + (named(selection) < max ? weight : 0n), 0n);
+}

@@ -31,7 +31,7 @@ export function statutesSummary(replay: ElectionReplay): { audiences?: AudienceS
   const audiences = terms.questions.flatMap(({ audience }, contest): AudienceSummary[] => {
     const name = terms.audiences[audience ?? -1];
     if (name === undefined) return [];
-    const [voters, answered] = [Number(replay.rollOf(contest).voters), Number(replay.turnoutOf(contest).voters)];
+    const [voters, answered] = [Number(replay.audiences.sizes[audience ?? -1]?.voters), Number(replay.turnoutOf(contest).voters)];
     return [{ contest, name, voters, answered, isWithheld: replay.isWithheld(contest) }];
   });
   return { ...(audiences.length > 0 && { audiences }), ...(paper && { paper: paperSummary(paper) }) };

@@ -1,22 +1,24 @@
-/** The rules that format version 2 adds for an election's charter and its roll (docs/SPEC.md, 21.1 to 21.4, 22). */
+/** The rules that format versions 2 and 3 add for an election's charter and its roll (docs/SPEC.md, 21.1 to 21.4, 22, 23). */
 import { formOf } from '../ballot/form.js';
-import { questionOf } from '../ballot/statutes.js';
+import { questionOf, type RequiredMajority } from '../ballot/statutes.js';
 import { Ceremony, CeremonyRefusal } from '../sealing/ceremony/index.js';
 import { type Charter, encodeCharter, formatOf, hasCeremony, hasKeyTerms, isMixed, MAX_CHARTER_BYTES } from '../sealing/charter.js';
+import { MAX_HELD } from './attendance.js';
 import { require } from './fault.js';
-import { areAcceptable } from './questions.js';
+import { areAcceptable, isFraction } from './questions.js';
 
 const MAX_MIXED_VOTERS = 100_000n;
 
-/** Checks a charter that an act of this format defines. Returns the ceremony of its shared key, if it has one. */
-export function acceptCharter(charter: Charter, format: 1 | 2, chain: string): Ceremony | null {
+/** Checks a charter that an act with or without terms defines. Returns the ceremony of its shared key, if it has one. */
+export function acceptCharter(charter: Charter, hasTerms: boolean, chain: string): Ceremony | null {
   const { definition, terms } = charter;
   const isAcceptable =
-    formatOf(charter) === format &&
+    formatOf(charter) > 1 === hasTerms &&
     encodeCharter(charter).length <= MAX_CHARTER_BYTES &&
     !(terms.shortCeremony && terms.sharedKey) &&
     (definition.sealing !== undefined || !hasKeyTerms(terms)) &&
-    areAcceptable(terms, definition.contests);
+    areAcceptable(terms, definition.contests) &&
+    areMeetingTermsAcceptable(charter);
   require(isAcceptable, 'life', 'invalid_definition');
   if (!terms.sharedKey) return null;
   require(hasCeremony(charter, chain, terms.sharedKey.setup), 'life', 'invalid_definition');
@@ -28,6 +30,21 @@ export function acceptCharter(charter: Charter, format: 1 | 2, chain: string): C
     require(!(error instanceof CeremonyRefusal), 'life', 'invalid_definition', { detail: String(error) });
     throw error;
   }
+}
+
+function areMeetingTermsAcceptable({ definition: { timing, contests }, terms }: Charter): boolean {
+  const { proxies, quorum, vote, paper, questions } = terms;
+  const isUpTo = (most: number, number: number): boolean => number >= 1 && number <= most;
+  const isShare = (share: RequiredMajority | null): boolean => !share || (isFraction(share) && share.base === 'entitled');
+  return (
+    (!proxies ||
+      (isUpTo(MAX_HELD, proxies.most_held) &&
+        (proxies.most_percent === null ? !proxies.either : isUpTo(100, proxies.most_percent)))) &&
+    (!quorum || (timing === 'officer' && !paper && isShare(quorum.of_members) && isShare(quorum.of_weight))) &&
+    (vote
+      ? timing === 'officer' && !proxies && !quorum && contests.every(({ thresholds }) => thresholds.quorum_percent === 0)
+      : questions.every(({ required_majority: majority }) => majority?.base !== 'present'))
+  );
 }
 
 /** Whether everyone must weigh 1. A mix would lose the voters' weights, which only a question by head can do without. */

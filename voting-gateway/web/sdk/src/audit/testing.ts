@@ -18,11 +18,12 @@ import { Sealer } from '../sealing/seal.js';
 import { draws } from '../sealing/testing.js';
 import { type FetchBytes, keyId } from './board.js';
 import { type Bundle, writeBundle } from './bundle.js';
-import { chainOf, ElectionReplay } from './election.js';
+import { chainOf } from './election.js';
 import { type Act, type Entry, entryCodec, signatureOf } from './entries.js';
 import { decide, seatsOf, UNDECIDED } from './decide.js';
 import { type AuditRequest, counted } from './everything.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
+import { MeetingReplay } from './meeting.js';
 import { type Report, reportDigest } from './report.js';
 import { addUpSealed } from './seals.js';
 
@@ -31,7 +32,7 @@ const seed = (number: number): Uint8Array => new Uint8Array(32).fill(number);
 const OFFICER = seed(100);
 const REGISTRAR = seed(90);
 const trusteeSeed = (number: number): Uint8Array => seed(50 + number);
-const voterSeed = (number: number): Uint8Array => seed(20 + number);
+export const voterSeed = (number: number): Uint8Array => seed(20 + number);
 export const pseudonymOf = (voter: number): string => hex(seed(200 + voter));
 
 export const definitionOf = (change: Partial<Definition> = {}): Definition => ({
@@ -69,7 +70,7 @@ export class World {
   readonly genesisDigest = digestOf('voting/genesis/v1', genesisCodec, this.genesis);
   readonly chain: string;
   readonly blocks: Bundle['blocks'] = [];
-  replay: ElectionReplay;
+  replay: MeetingReplay;
   report: Report | null = null;
   terms: Terms = NO_TERMS;
   /** The time of block 0. Each block takes a millisecond. */
@@ -86,7 +87,7 @@ export class World {
     private readonly partition = 0,
   ) {
     this.chain = chainOf(this.genesisDigest, partition);
-    this.replay = new ElectionReplay(definition.id, this.chain, new Set(this.genesis.officers.map(({ key }) => key)), { number: partition, of: 1 });
+    this.replay = new MeetingReplay(definition.id, this.chain, new Set(this.genesis.officers.map(({ key }) => key)), { number: partition, of: 1 });
   }
 
   /** Puts entries into the next block. */
@@ -338,8 +339,8 @@ export class World {
   }
 
   request(): AuditRequest {
-    const { audiences, questions, paper } = this.terms;
-    return { id: this.definition.id, chain: this.chain, definition: this.definition, statutes: { audiences, questions, paper }, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
+    const { shortCeremony: _, sharedKey: __, ...statutes } = this.terms;
+    return { id: this.definition.id, chain: this.chain, definition: this.definition, statutes, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
   }
 }
 

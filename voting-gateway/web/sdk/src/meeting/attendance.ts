@@ -25,14 +25,18 @@ const variant = (name: Change['change']): Codec<Change> => ({
   },
 });
 
+export const changeCodec = enumeration(CHANGES.map(variant), ({ change }) => CHANGES.indexOf(change));
+
 const step = struct<Step>({
   chain: fixed(32),
   election: fixed(16),
   member: pseudonym,
   sequence: u32,
-  change: enumeration(CHANGES.map(variant), ({ change }) => CHANGES.indexOf(change)),
+  change: changeCodec,
 });
 
+/** Returns the bytes that a member signs. */
+export const stepBytes = (value: Step): Uint8Array<ArrayBuffer> => tagged('voting/attendance/v3', step, value);
+
 /** Returns the signature of a step, in hexadecimal. */
-export const signStep = async (value: Step, key: VoterKey): Promise<string> =>
-  hex(await key.sign(tagged('voting/attendance/v3', step, value)));
+export const signStep = async (value: Step, key: VoterKey): Promise<string> => hex(await key.sign(stepBytes(value)));

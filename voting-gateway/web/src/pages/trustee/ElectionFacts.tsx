@@ -43,7 +43,7 @@ export function ElectionFacts({ status, election }: ElectionFactsProps) {
                 <span className="visually-hidden">{t('hand.fingerprint')} </span>
                 <Fingerprint of={key} />
               </p>
-              <p className="small muted">{t(`states.${stateOf(at + 1, status, election)}`)}</p>
+              <p className="small muted">{t(`states.${stateOf(at + 1, status, status.statutes.quorum ? undefined : election)}`)}</p>
             </li>
           ))}
         </ol>
@@ -59,7 +59,7 @@ export function ElectionFacts({ status, election }: ElectionFactsProps) {
           <p className="small muted">{t('ceremony.transcript')}</p>
         </section>
       )}
-      <Questions definition={definition} />
+      <Questions definition={status.statutes.quorum ? { ...definition, contests: [] } : definition} />
     </>
   );
 }
@@ -78,7 +78,7 @@ function Questions({ definition }: { definition: Definition }) {
   return (
     <section className="card stack-tight" aria-labelledby="questions">
       <h2 id="questions" className="h3">
-        {t('questions')}
+        {definition.contests.length > 0 ? t('questions') : definition.title}
       </h2>
       {definition.contests.map(({ title, options }, at) => (
         <div key={at}>

@@ -1,4 +1,4 @@
-/** A trustee's page for one election: ceremony, backup check, mixing and decryption. */
+/** A trustee's page for one election or meeting: ceremony, backup check, mixing and decryption. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -6,13 +6,9 @@ import { useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/receipt.css';
 import { problemFrom } from 'voting-sdk/api/problem';
-import { electionQuery } from '../../services/elections';
-import { getCeremony } from '../../services/sealing';
-import { gateway } from '../../services/gateway';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { requireKnownNetwork } from '../verify/verification';
 import { BackupCard } from './BackupCard';
 import { CeremonyCard } from './CeremonyCard';
 import { DecryptCard } from './DecryptCard';
@@ -22,13 +18,9 @@ import { useKeptKeys } from './device';
 import { DeviceKeyCard } from './DeviceKey';
 import { Invited } from './Invited';
 import { LoadKey, type Key } from './LoadKey';
+import { MeetingCard } from './MeetingCard';
+import { ceremonyQuery, followedElection } from './queries';
 import type { CeremonyStatus } from './tasks';
-
-/** Poll interval during the ceremony. */
-const CEREMONY_POLL_MS = 1_000;
-/** Poll interval for the election. */
-const ELECTION_POLL_MS = 3_000;
-const FINAL_PHASES = new Set(['published', 'cancelled']);
 
 export default function Trustee() {
   const { id = '' } = useParams();
@@ -37,21 +29,7 @@ export default function Trustee() {
   // An invitation link has its code in the fragment.
   const [code] = useState(() => location.hash.slice(1));
   const keeper = useKeeper(useCallback(() => setKey(null), []));
-  const ceremony = useQuery({
-    queryKey: ['ceremony', id, key?.publicKey],
-    queryFn: async () => {
-      const [record, trusted] = await Promise.all([getCeremony(id), gateway.trustRoot(id)]);
-      const status = await keeper.attend(id, record, trusted);
-      requireKnownNetwork(status.genesis);
-      return { status, publicKey: key?.publicKey };
-    },
-    placeholderData: keepPreviousData,
-    refetchInterval: ({ state }) => (state.data?.status.phase === 'done' ? false : state.data ? CEREMONY_POLL_MS : ELECTION_POLL_MS),
-    // The page takes its steps even while its tab is hidden.
-    refetchIntervalInBackground: true,
-    // Do not cache data derived from a key.
-    gcTime: 0,
-  });
+  const ceremony = useQuery({ ...ceremonyQuery(id, keeper, key?.publicKey), placeholderData: keepPreviousData });
   const problem = ceremony.error ? problemFrom(ceremony.error) : null;
   const isEarly = problem?.code === 'wrong_phase';
   const isInvited = isEarly && code !== '';
@@ -97,17 +75,19 @@ interface WorkspaceProps {
 }
 
 function Workspace({ id, status, keeper, publicKey, onKey, onStepSent }: WorkspaceProps) {
-  // Only organisers can fetch an unpublished election, so ignore errors.
-  const election = useQuery({ ...electionQuery(id), retry: false, refetchIntervalInBackground: true, refetchInterval: ({ state }) => (FINAL_PHASES.has(state.data?.phase ?? '') ? false : ELECTION_POLL_MS) }).data;
+  const election = useQuery(followedElection(id)).data;
   const kept = useKeptKeys();
   const isDone = status.phase === 'done';
   const isTrustee = status.number !== null;
+  const mayDecrypt = isTrustee && !status.trouble && isDone;
+  const isMeeting = status.statutes.quorum !== undefined;
   return (
     <div className="two-columns">
       <div className="stack-wide">
         <LoadKey status={status} keeper={keeper} publicKey={publicKey} onKey={onKey} />
         {isTrustee && !status.trouble && !isDone && <CeremonyCard id={id} status={status} onStepSent={onStepSent} />}
-        {isTrustee && !status.trouble && isDone && <DecryptCard election={election} status={status} keeper={keeper} />}
+        {mayDecrypt && !isMeeting && <DecryptCard election={election} status={status} keeper={keeper} />}
+        {mayDecrypt && isMeeting && publicKey && <MeetingCard status={status} keeper={keeper} publicKey={publicKey.publicKey} />}
         {isTrustee && publicKey && kept.includes(publicKey.publicKey) && <DeviceKeyCard publicKey={publicKey.publicKey} />}
         {isDone && <BackupCard keeper={keeper} />}
       </div>

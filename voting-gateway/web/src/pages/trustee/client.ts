@@ -26,7 +26,7 @@ export class KeeperClient {
   attend = (id: string, { definition, record }: Schemas['CeremonyModel'], trusted: TrustRoot): Promise<CeremonyStatus> =>
     this.do({ do: 'attend', id, definition, record, trusted });
   verify = (request: AuditRequest, onProgress: (progress: Progress) => void): Promise<SumsSummary> => this.do({ do: 'verify', request }, onProgress);
-  decrypt = (): Promise<string> => this.do({ do: 'decrypt' });
+  decrypt = (id: string): Promise<string> => this.do({ do: 'decrypt', id });
 
   /** Saves the key file as a download. */
   save = (publicKey: string): Promise<void> => this.withSecret({ do: 'file' }, (bytes) => saveKeyFile(bytes, publicKey));

@@ -23,7 +23,7 @@ function summing({ chain, definition, statutes }: CeremonyStatus, keeper: Keeper
       requireKnownNetwork(review.genesis);
       return review;
     },
-    steps: async () => ({ entries: [await keeper.decrypt()], decrypts: true }),
+    steps: async () => ({ entries: [await keeper.decrypt(id)], decrypts: true }),
     release: () => undefined,
   };
 }

@@ -18,6 +18,7 @@ import { encodeRecord, writeKeyFile } from 'voting-sdk/sealing/ceremony';
 import { DecryptionError } from 'voting-sdk/sealing/decrypt';
 import { type CeremonyStatus, Keeper, InvalidCeremony, type LoadedKey, type SumsSummary, type Task } from './tasks';
 
+const DECRYPT = { do: 'decrypt', id: definitionOf().id } as const;
 const trusteeKey = (number: number): Uint8Array => new Uint8Array(32).fill(50 + number);
 const fileOf = (number: number): Uint8Array => writeKeyFile(trusteeKey(number));
 const quiet = async (): Promise<void> => undefined;
@@ -170,7 +171,7 @@ describe('a decryption', () => {
     for (const number of [1, 3]) {
       const perform = await trustee(world, number);
       expect(await perform<SumsSummary>(asked(world))).toMatchObject({ ballots: 3, weight: 3, tests: 0, isRestored: false });
-      const entry: Entry = decodeEntry(fromBase64(await perform<string>({ do: 'decrypt' }), 65_535));
+      const entry: Entry = decodeEntry(fromBase64(await perform<string>(DECRYPT), 65_535));
       expect(entry.kind === 'trustee' && entry.content.trustee).toBe(hex(publicKey(trusteeKey(number))));
       await world.append(entry);
     }
@@ -188,9 +189,9 @@ describe('a decryption', () => {
   it('is not made of too few ballots, or before everything was verified', async () => {
     const world = await closedWorld(2);
     const perform = await trustee(world, 1);
-    await expect(perform({ do: 'decrypt' })).rejects.toThrow(InvalidCeremony);
+    await expect(perform(DECRYPT)).rejects.toThrow(InvalidCeremony);
     expect(await perform<SumsSummary>(asked(world))).toMatchObject({ ballots: 2 });
-    await expect(perform({ do: 'decrypt' })).rejects.toThrow(DecryptionError);
+    await expect(perform(DECRYPT)).rejects.toThrow(DecryptionError);
   });
 
   it('waits until the paper is complete, and leaves out the ballot that it replaces', async () => {
@@ -217,7 +218,7 @@ describe('a decryption', () => {
     const fault = await perform(asked(world)).then(() => null, (error: unknown) => error);
     expect(fault).toBeInstanceOf(Fault);
     expect((fault as Fault).ballots).toHaveLength(1);
-    await expect(perform({ do: 'decrypt' }), 'nothing is ready').rejects.toThrow(InvalidCeremony);
+    await expect(perform(DECRYPT), 'nothing is ready').rejects.toThrow(InvalidCeremony);
     const answers = world.gateway();
     const cut = await trustee(world, 2, async (path) => (path.includes('/bundle') ? concat((await answers(path)) ?? new Uint8Array(), Uint8Array.of(0)) : answers(path)));
     await expect(cut(asked(world))).rejects.toThrow('malformed_bundle');

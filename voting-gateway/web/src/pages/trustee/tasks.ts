@@ -32,7 +32,8 @@ export type Task =
   /** Checks that a key file gives a share that matches its public verification key. */
   | { do: 'check'; file: Uint8Array }
   | { do: 'verify'; request: AuditRequest }
-  | { do: 'decrypt' };
+  /** `id` names the election that the page has approved. A meeting's page verifies one vote after another. */
+  | { do: 'decrypt'; id: string };
 
 /** A created or loaded key; null for an invalid file. */
 export type LoadedKey = { publicKey: string } | null;
@@ -111,7 +112,7 @@ export class Keeper {
       case 'verify':
         return this.verify(task.request);
       case 'decrypt':
-        return this.decrypt();
+        return this.decrypt(task.id);
     }
   }
 
@@ -198,8 +199,8 @@ export class Keeper {
   }
 
   /** Returns the signed partial decryption of the verified sums. */
-  private decrypt(): string {
-    if (!this.ready) throw new InvalidCeremony('nothing was verified');
+  private decrypt(id: string): string {
+    if (this.ready?.seat.definition.id !== id) throw new InvalidCeremony('nothing was verified');
     const { share, sums, least, seat } = this.ready;
     return this.signed(seat, { part: decrypt(share, sums, least) });
   }
@@ -231,8 +232,8 @@ async function replayCeremony(id: string, encoded: string, record: string, trust
     const ceremony = Ceremony.replay(held);
     // A step in it would go to another election's ceremony, under this one's title.
     if (terms.sharedKey && ceremony.phase !== 'done') throw new InvalidCeremony('the shared key is not finished');
-    const { audiences, questions, paper } = terms;
-    return { definition, statutes: { audiences, questions, paper }, charter: bytes, isShared: terms.sharedKey !== null, ceremony, chain, genesis };
+    const { shortCeremony: _, sharedKey, ...statutes } = terms;
+    return { definition, statutes, charter: bytes, isShared: sharedKey !== null, ceremony, chain, genesis };
   } catch (error) {
     if (error instanceof InvalidProof || error instanceof Malformed) throw new InvalidCeremony(error.message);
     if (error instanceof CeremonyRefusal) throw new InvalidCeremony(`event ${error.event}: ${error.message}`);

@@ -10,6 +10,7 @@ import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
 import { PaperFindings } from './PaperFindings';
+import { MeetingFindings, VoteFacts } from './VoteFindings';
 
 interface FindingsProps {
   election: Election;
@@ -21,7 +22,14 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
   const t = useTranslations('verify');
   const locale = useRegion();
   const { ledger } = verified;
-  const title = ledger === null ? t('hashesOnly.title') : t(ledger.totals ? 'holds' : 'holdsBefore');
+  if (ledger === null && 'meeting' in election) {
+    return (
+      <Notice tone="info" title={t('heldBack.title')}>
+        <p role="status">{t('heldBack.body')}</p>
+      </Notice>
+    );
+  }
+  const title = ledger === null ? t('hashesOnly.title') : t(ledger.totals || ledger.phase === 'published' ? 'holds' : 'holdsBefore');
   return (
     <>
       <Notice tone="success" title={title}>
@@ -37,6 +45,9 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
           </li>
         ))}
       </ul>
+      {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
+      {ledger?.votes && <MeetingFindings votes={ledger.votes} />}
+      {ledger?.vote && <VoteFacts vote={ledger.vote} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
       {ledger?.totals && <Totals election={election} totals={ledger.totals} audiences={ledger.audiences} />}
       {ledger?.totals && <p className="small muted">{t('found.elected')}</p>}
@@ -50,8 +61,9 @@ type Translator = ReturnType<typeof useTranslations<'verify'>>;
 function secrecyOf({ sealing }: Election, ledger: LedgerSummary | null, t: Translator): string {
   const level = ledger?.secrecy ?? 'open';
   const withServer = level === 'guarded' && sealing?.trustees.some(({ name }) => name === SERVER_TRUSTEE);
+  const threshold = sealing?.threshold ?? 0;
   return [
-    t(`secrecy.${level}`, { threshold: sealing?.threshold ?? 0 }),
+    ledger?.votes ? t(`secrecy.meeting.${level}`, { threshold }) : t(`secrecy.${ledger?.vote && level === 'open' ? 'byName' : level}`, { threshold }),
     ...(withServer ? [t('secrecy.server')] : []),
     ...(ledger?.sharedKey ? [t('secrecy.sharedKey')] : []),
   ].join(' ');
@@ -61,6 +73,7 @@ function sentences({ contests, sealing }: Election, { signers, authorities: all,
   const board = t('found.board', { signers: signers.length, all, count: onBoard });
   if (ledger === null) return [board];
   const { blocks, voters, ballots, counted, sealed, tests, parts, totals, compared, mixes, secrecy, audiences = [], paper } = ledger;
+  if (ledger.votes) return [t('found.meeting', { blocks }), t('found.members', { count: voters }), t('found.votes', { count: ledger.votes.length })];
   if (isCancelled(ledger.phase)) return [board, t('found.ledger', { blocks }), t('found.cancelled')];
   const isMixed = sealed && contests.some(({ method }) => formOf(method) === 'ranking');
   // Speaking of trustees would make a key that the server holds look guarded.
@@ -69,16 +82,19 @@ function sentences({ contests, sealing }: Election, { signers, authorities: all,
   return [
     board,
     t('found.ledger', { blocks }),
-    t('found.voters', { count: voters }),
+    ledger.vote ? t('found.entitled') : t('found.voters', { count: voters }),
     t('found.ballots', { count: ballots }),
     ...(ballots > 0 ? [t('found.counted', { count: counted, replaced: ballots - counted - (paper?.replaced ?? 0) })] : []),
+    ...(ledger.attendance?.byProxy && !ledger.vote ? [t('found.byProxy', { count: ledger.attendance.byProxy })] : []),
     ...audiences.map(({ contest, isWithheld, ...counts }) => t(isWithheld ? 'found.withheld' : 'found.audience', { title: contests[contest]?.title ?? '', ...counts })),
     ...(sealed && ballots > 0 ? [t(isMixed ? 'found.sealsMixed' : 'found.seals')] : []),
     ...(sealed ? [t('found.tests', { count: tests })] : []),
     ...mixes.map(({ contest, mixers }) => t('found.mixes', { title: contests[contest]?.title ?? '', mixes: mixers.length })),
     ...(ballots > 0 && (totals || !isMixed) ? [t(paper?.counted && totals ? 'found.sumsWithPaper' : 'found.sums')] : []),
     ...(sealed && ledger.phase !== 'open' ? [decryption] : []),
-    ...(totals ? [t('found.result'), t(compared ? 'found.compared' : 'found.notCompared')] : []),
+    // A bundle has only the digest of a vote's report, and the browser cannot compute that for rankings and lists.
+    ...(totals && !ledger.vote?.result?.some(({ isDecided }) => !isDecided) ? [t('found.result')] : []),
+    ...(totals ? [t(compared ? 'found.compared' : 'found.notCompared')] : []),
   ];
 }
 

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Fragment, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useParams } from 'wouter';
+import { Link, useParams } from 'wouter';
 import '../../../styles/elections.css';
 import '../../../styles/result.css';
 import '../../../styles/meetingMinutes.css';
@@ -110,7 +110,12 @@ function Facts({ meeting }: { meeting: Meeting }) {
         {meeting.phase === 'published' && (
           <>
             <dt>{t('verify')}</dt>
-            <dd>{t('verifyHow', { address: `${HOME}/elections/${meeting.id}/bundle` })}</dd>
+            <dd>
+              {t('verifyHow', { address: `${HOME}/elections/${meeting.id}/bundle` })}{' '}
+              <Link href={`/app/elections/${meeting.id}/board`} className="no-print">
+                {t('verifyHere')}
+              </Link>
+            </dd>
           </>
         )}
       </dl>

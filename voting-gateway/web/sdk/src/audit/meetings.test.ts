@@ -1,0 +1,162 @@
+// @vitest-environment node
+/** Meetings and proxies (docs/SPEC.md, section 23): the vectors and the forgeries that voting-core has made. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+import { hex } from '../ballot/codec.js';
+import { genesis as genesisCodec } from '../ballot/genesis.js';
+import { statutesOf } from '../ballot/statutes.js';
+import { publicKey, sign } from '../ballot/strict.js';
+import { vectors } from '../ballot/testing.js';
+import { stepBytes } from '../meeting/attendance.js';
+import { NO_TERMS } from '../sealing/charter.js';
+import { type Bundle, readBundle, writeBundle } from './bundle.js';
+import { chainOf } from './election.js';
+import { decodeEntry } from './entries.js';
+import { verifyEverything, verifyResult } from './everything.js';
+import { Fault } from './fault.js';
+import { digestOf, digestOfParts } from './hashing.js';
+import { ballotsIn, checkVotesAreHome, replayLedger } from './ledger.js';
+import { MeetingReplay } from './meeting.js';
+import { definitionOf, pseudonymOf, voterSeed, World } from './testing.js';
+import { VoteReplay } from './vote.js';
+import { attendanceSummary, type VoteSummary, voteSummary } from './votes.js';
+
+const quiet = async (): Promise<void> => undefined;
+const nothing = async (): Promise<null> => null;
+const read = (name: string): Buffer =>
+  readFileSync(join(import.meta.dirname, `../../../../../voting-core/tests/vectors/bundles/${name}.bundle`));
+
+function expected({ opening }: Bundle, id = opening.election) {
+  const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
+  return { id, genesis, chain: chainOf(genesis, 0) };
+}
+
+/** Verifies a bundle with all its votes. */
+async function verified(bundle: Bundle) {
+  const meeting = await replayLedger(bundle, expected(bundle), quiet);
+  if (meeting instanceof VoteReplay) throw new Error('a vote has no bundle');
+  const { certified } = await verifyResult(meeting, bundle, nothing, quiet);
+  const votes: VoteSummary[] = [];
+  for (const vote of meeting.votes.values()) {
+    votes.push(voteSummary(vote, (await verifyResult(vote, bundle, nothing, quiet)).certified));
+  }
+  return { meeting, certified, votes };
+}
+
+describe('meeting.bundle', () => {
+  const bundle = readBundle(read('meeting'));
+
+  it('has the attendance and the results that the library finds', async () => {
+    const [unused, ...votes] = (await verified(bundle)).votes;
+    expect(unused).toMatchObject({ phase: 'cancelled', isPrepared: true, call: null, result: null });
+    const outcomes = votes.map(({ result }) => result?.[0]?.options.flatMap(({ votes, seats }) => [votes, seats]).slice(0, 3));
+    expect(outcomes).toEqual([
+      [8, 1, 2],
+      [2, 1, 1],
+      [2, 0, 5],
+    ]);
+    expect(votes.map(({ isPrepared }) => isPrepared)).toEqual([true, false, false]);
+    const call = { present: { voters: 5 }, represented: { voters: 1 }, ahead: { voters: 2 }, needed: { voters: 4 } };
+    expect(votes[0]).toMatchObject({ call, voted: 5, byProxy: 1 });
+  });
+
+  it('proves each of its votes, and no other', async () => {
+    const { id = '' } = (await verified(bundle)).votes[1] ?? {};
+    const vote = await replayLedger(bundle, expected(bundle, id), quiet);
+    expect([vote.id, ballotsIn(bundle, id).length, ballotsIn(bundle).length]).toEqual([id, 5, 0]);
+    await expect(replayLedger(bundle, expected(bundle, '00'.repeat(16)), quiet)).rejects.toThrow('other_election');
+    vote.report = '00'.repeat(32);
+    await expect(verifyResult(vote, bundle, nothing, quiet)).rejects.toThrow('wrong_report');
+  });
+
+  it('has terms that a page can compute from what it shows', async () => {
+    const { meeting } = await verified(bundle);
+    for (const { id, terms } of [meeting, ...meeting.votes.values()]) {
+      const { shortCeremony: _, sharedKey: __, ...statutes } = terms;
+      const contests = terms.questions.map((question) => {
+        const name = terms.audiences[question.audience ?? -1];
+        return { ...question, audience: name === undefined ? null : { name } };
+      });
+      const shown = { id, contests, paper: terms.paper, proxies: terms.proxies, meeting: meeting.id };
+      expect(statutesOf(shown, terms)).toEqual(statutes);
+      if (terms.vote) expect(statutesOf({ ...shown, meeting_audiences: meeting.terms.audiences })).toEqual(statutes);
+    }
+  });
+
+  it('is of version 3', () => {
+    const bytes = read('meeting');
+    expect(bytes.equals(writeBundle(bundle))).toBe(true);
+    for (const version of ['v2', 'v4']) {
+      bytes.write(version, 'voting/bundle/'.length);
+      expect(() => readBundle(bytes)).toThrow('version');
+    }
+  });
+});
+
+it('proxies.bundle counts a member in place of their holder', async () => {
+  const { meeting, certified } = await verified(readBundle(read('proxies')));
+  expect(certified?.[0]?.options).toEqual([2n, 1n]);
+  expect(attendanceSummary(meeting, meeting)).toEqual({ attendance: { signed: 1, unsigned: 1, byProxy: 1 } });
+});
+
+it('verifies the signature of a member’s step', async () => {
+  async function arrival(signer: number) {
+    const world = new World(definitionOf({ secrecy: 'open', sealing: undefined }));
+    world.terms = { ...NO_TERMS, quorum: { members: 1, of_members: null, of_weight: null, counts_proxies: true } };
+    await world.define();
+    await world.act({ do: 'weigh roll', roll: { size: 2n, weight: 2n } });
+    await world.append(world.certification([1, 2]));
+    for (const to of ['ready', 'scheduled', 'open'] as const) await world.act({ do: 'advance', to });
+    const step = { member: pseudonymOf(1), sequence: 1, change: { change: 'arrive' } } as const;
+    const signature = hex(sign(voterSeed(signer), stepBytes({ ...step, chain: world.chain, election: world.definition.id })));
+    await world.act({ do: 'attendance', steps: [{ ...step, signed: { key: hex(publicKey(voterSeed(1))), signature } }] });
+    return (await verifyEverything(world.request(), world.gateway(), quiet)).verified.ledger;
+  }
+  expect(await arrival(1)).toMatchObject({ attendance: { signed: 1, unsigned: 0 }, votes: [] });
+  await expect(arrival(2)).rejects.toThrow('attendance: invalid_signature');
+});
+
+/** Entries that follow the first `after` blocks of an honest bundle, and the library's check and refusal code, or `accepted`. */
+interface Fork {
+  after: number;
+  entries: string[];
+  verdict: string;
+}
+
+/** Replays a fork without signatures and certificates, which the honest bundle has had verified. */
+async function judge(bundle: Bundle, { after, entries }: Fork): Promise<string> {
+  const { genesis, election } = bundle.opening;
+  const officers = new Set(genesis.officers.map(({ key }) => key));
+  const replay = new MeetingReplay(election, expected(bundle).chain, officers, { number: 0, of: 1 });
+  const apply = (bytes: Uint8Array): void => replay.apply(decodeEntry(bytes), digestOfParts('voting/entry/v1', bytes));
+  for (const { header, items } of bundle.blocks.slice(0, after)) {
+    replay.begin({ height: header.height, time: header.timestamp, epoch: genesis.epoch }, header.parent.hash);
+    for (const item of items) if ('own' in item) apply(item.own);
+  }
+  try {
+    for (const entry of entries) apply(Buffer.from(entry, 'base64'));
+    await checkVotesAreHome(replay, 0);
+    return 'accepted';
+  } catch (error) {
+    if (error instanceof Fault) return error.code;
+    throw error;
+  }
+}
+
+describe.each(['meeting', 'meeting-terms', 'quorum', 'proxies'])('forks/%s.json', (name) => {
+  const { bundle: encoded, forks } = vectors<{ bundle: string; forks: Fork[] }>(`forks/${name}.json`);
+  const bundle = readBundle(Buffer.from(encoded, 'base64'));
+
+  it('has an honest bundle that holds', async () => {
+    const { votes } = await verified(bundle);
+    expect(votes.every(({ result }) => result?.every(({ isDecided }) => isDecided) ?? true)).toBe(true);
+  });
+
+  it('gets the library’s refusal code for every fork', async () => {
+    expect(await Promise.all(forks.map((fork) => judge(bundle, fork)))).toEqual(
+      forks.map(({ verdict }) => verdict.split(' ').at(-1)),
+    );
+  }, 60_000);
+});

@@ -1,0 +1,97 @@
+/** What a verification says about attendance, proxies and the votes of a meeting (docs/SPEC.md, section 23). */
+import { questionOf } from '../ballot/statutes.js';
+import type { Headcount } from './audiences.js';
+import { seatsOf } from './decide.js';
+import type { ElectionReplay } from './election.js';
+import { countByProxy } from './proxies.js';
+import { decisionOf } from './result.js';
+import type { Sums } from './selection.js';
+import { type PaperSummary, statutesSummary } from './summary.js';
+import type { Meeting, VoteReplay } from './vote.js';
+
+export type Members = Record<keyof Headcount, number>;
+
+export interface AttendanceSummary {
+  /** The arrivals, departures and changes of proxies that members have signed themselves. */
+  signed: number;
+  /** Those that rest on the word of the office. */
+  unsigned: number;
+  /** The counted ballots that were cast by proxy. */
+  byProxy: number;
+}
+
+export interface ContestOutcome {
+  contest: number;
+  title: string;
+  isMotion: boolean;
+  isWithheld: boolean;
+  options: { name: string; votes: number; seats: number }[];
+  blank: number;
+  /** Whether the seats were recomputed. Rankings and lists are not counted again. */
+  isDecided: boolean;
+}
+
+export interface VoteSummary {
+  id: string;
+  title: string;
+  phase: string;
+  isSecret: boolean;
+  isPrepared: boolean;
+  /** Null until the vote is called. `ahead` are those who had voted ahead and did not attend. */
+  call: Record<'present' | 'represented' | 'ahead' | 'counted' | 'needed', Members> | null;
+  voted: number;
+  byProxy: number;
+  paper?: PaperSummary;
+  /** Null until the authorities have certified the count. */
+  result: ContestOutcome[] | null;
+}
+
+const numbers = ({ voters, weight }: Headcount): Members => ({ voters: Number(voters), weight: Number(weight) });
+
+/** `replay` is the meeting itself, or one of its votes. */
+export function attendanceSummary(meeting: Meeting, replay: ElectionReplay): { attendance?: AttendanceSummary } {
+  if (!meeting.terms.quorum && !meeting.terms.proxies) return {};
+  return { attendance: { ...meeting.attendance.steps, byProxy: countByProxy(replay) } };
+}
+
+/** `tally` is null unless the count is certified. */
+export function voteSummary(vote: VoteReplay, tally: readonly Sums[] | null): VoteSummary {
+  const { id, phase, isPrepared, call, defined } = vote;
+  const { paper } = statutesSummary(vote);
+  return {
+    id,
+    title: defined.title,
+    phase,
+    isSecret: defined.sealing !== undefined,
+    isPrepared,
+    call: call && {
+      present: numbers(call.present),
+      represented: numbers(call.represented),
+      ahead: numbers(call.ahead),
+      counted: numbers(call.quorum.counted),
+      needed: numbers(call.quorum.needed),
+    },
+    voted: vote.voted.length,
+    byProxy: countByProxy(vote),
+    ...(paper && { paper }),
+    result: tally?.map((sums, at) => outcomeOf(vote, sums, at)) ?? null,
+  };
+}
+
+function outcomeOf(vote: VoteReplay, sums: Sums, at: number): ContestOutcome {
+  const { title = '', options = [] } = vote.defined.contests[at] ?? {};
+  const decision = decisionOf(vote, sums, at);
+  return {
+    contest: at,
+    title,
+    isMotion: questionOf(vote.terms, at).motion,
+    isWithheld: sums.isWithheld ?? false,
+    options: options.map(({ name }, option) => ({
+      name,
+      votes: Number(sums.options[option]),
+      seats: decision ? seatsOf(decision, option) : 0,
+    })),
+    blank: Number(sums.blank),
+    isDecided: decision !== null,
+  };
+}

@@ -1,0 +1,72 @@
+/** Shows what the ledger says about a meeting's votes: who could vote, the quorum, and the result. */
+import { useTranslations } from 'use-intl';
+import type { ContestOutcome, Members, VoteSummary } from 'voting-sdk/audit/votes';
+import { Link } from 'wouter';
+import { formatNumber } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+
+export function MeetingFindings({ votes }: { votes: VoteSummary[] }) {
+  return (
+    <ol className="stack">
+      {votes.map((vote) => (
+        <li key={vote.id} className="stack-tight verify-vote">
+          <h3>{vote.call ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
+          <VoteFacts vote={vote} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+export function VoteFacts({ vote }: { vote: VoteSummary }) {
+  const t = useTranslations('verify.votes');
+  const { phase, isSecret, isPrepared, call, voted, byProxy, paper, result } = vote;
+  const members = ({ voters, weight }: Members): string => t(weight === voters ? 'members' : 'weighed', { voters, weight });
+  const needed = ({ voters, weight }: Members): string =>
+    [voters > 0 && t('members', { voters }), weight > 0 && t('weight', { weight })].filter(Boolean).join(', ');
+  const stage = phase === 'cancelled' ? 'cancelled' : !call ? 'notCalled' : phase === 'open' ? 'open' : 'uncounted';
+  const facts: [string, string | false | undefined][] = [
+    [t('kind'), `${t(isSecret ? 'secret' : 'byName')}, ${t(isPrepared ? 'prepared' : 'floor')}`],
+    [t('present'), call ? members(call.present) : false],
+    [t('represented'), call?.represented.voters ? members(call.represented) : false],
+    [t('ahead'), call?.ahead.voters ? members(call.ahead) : false],
+    [t('quorum'), call ? needed(call.needed) && t('met', { counted: members(call.counted), needed: needed(call.needed) }) : false],
+    [t('ballots'), (call !== null || voted > 0) && t('cast', { voted, byProxy, paper: paper?.counted ?? 0 })],
+  ];
+  return (
+    <dl className="facts small">
+      {facts.flatMap(([term, fact]) => (fact ? [<dt key={term}>{term}</dt>, <dd key={`${term}:`}>{fact}</dd>] : []))}
+      <dt>{t('result')}</dt>
+      <dd>
+        {result?.map((outcome) => <Outcome key={outcome.contest} outcome={outcome} hasTitle={outcome.title !== vote.title} />) ??
+          t(stage)}
+        {paper?.contests.map(
+          ({ contest, tellers }) => tellers && <p key={contest}>{t('tellers', { first: tellers[0], second: tellers[1] })}</p>,
+        )}
+      </dd>
+    </dl>
+  );
+}
+
+function Outcome({ outcome, hasTitle }: { outcome: ContestOutcome; hasTitle: boolean }) {
+  const t = useTranslations('verify');
+  const locale = useRegion();
+  const { title, isMotion, isWithheld, isDecided, options, blank } = outcome;
+  const elected = options.flatMap(({ name, seats }) => (seats > 0 ? name : []));
+  const decision = (): string => {
+    if (isWithheld) return t('votes.withheld');
+    if (!isDecided) return t('votes.notRecounted');
+    if (isMotion) return t(options[0]?.seats ? 'votes.carried' : 'votes.lost');
+    return elected.length > 0 ? t('votes.elected', { names: elected.join(', ') }) : t('votes.nobody');
+  };
+  const sums = [...options, ...(blank > 0 ? [{ name: t(isMotion ? 'abstentions' : 'blank'), votes: blank }] : [])];
+  return (
+    <>
+      <p>
+        {hasTitle && `${title}: `}
+        <strong>{decision()}</strong>
+      </p>
+      {!isWithheld && <p>{sums.map(({ name, votes }) => `${name}: ${formatNumber(votes, locale)}`).join(' · ')}</p>}
+    </>
+  );
+}
