@@ -9,6 +9,7 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
+use voting_core::ballot::proxy_sequence;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Act, PaperMark, PaperStep};
 use voting_core::seams::{Condition, KeyClass, Op};
@@ -286,6 +287,38 @@ async fn no_reminder_goes_to_somebody_who_has_voted_on_paper() {
     assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
     assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["voted"], 1);
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("bob@example.com", 1)]));
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_ballot_by_proxy_stops_reminders_but_only_ones_own_is_confirmed() {
+    let server = Arc::new(MailServer::start());
+    let gateway = posting(&server).await;
+    let admin = gateway.login("admin").await;
+    let id = gateway.open(&admin, |new| new["proxies"] = json!({"most_held": 1})).await;
+    let (mailings, settings) = (format!("/elections/{id}/mailings"), json!({"recorded": true, "language": "en"}));
+    assert_eq!(gateway.ask(reqwest::Method::PUT, &mailings, Some(&admin), Some(settings)).await.0, 200);
+    let proxy = json!({"member": "bob@example.com", "holder": "alice@example.com"});
+    assert_eq!(gateway.post(&format!("/elections/{id}/proxies"), Some(&admin), proxy).await.0, 200);
+    for (name, key) in [("alice", 1), ("bob", 2)] {
+        gateway.certify(&id, &gateway.login(name).await, &key_of(key)).await;
+    }
+    let cast = async |key, sequence| gateway.cast(&id, &gateway.ballot(&id, &key_of(key), sequence, marks(&[0])).await).await.1;
+    let received = async |count| {
+        let server = Arc::clone(&server);
+        tokio::task::spawn_blocking(move || server.wait_for(count)).await.unwrap()
+    };
+    cast(1, proxy_sequence(1, 1)).await;
+    cast(1, 1).await;
+    received(1).await;
+    assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
+    assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["voted"], 2);
+    assert_eq!(recipients(&server.taken()), BTreeMap::from([("alice@example.com", 1)]));
+
+    let receipt = cast(2, 1).await;
+    let mail = received(2).await.remove(1);
+    assert_eq!(mail.to, "bob@example.com");
+    assert!(mail.data.replace("=\r\n", "").contains(receipt["code"].as_str().unwrap()), "{}", mail.data);
     gateway.stop().await;
 }
 

@@ -55,3 +55,13 @@ async fn a_restore_shows_in_its_election_in_the_servers_list_and_in_the_reminder
     drop(page);
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_sequence_after_a_restore_names_no_proxy() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let id = gateway.open(&admin, |new| (new["revote"], new["proxies"]) = (json!("last-counts"), json!({"most_held": 1}))).await;
+    record(&gateway, &id, "2020-01-01T08:00:00Z", false).await;
+    assert_eq!(gateway.get(&format!("/elections/{id}"), None).await.1["least_sequence"], 100);
+    gateway.stop().await;
+}
