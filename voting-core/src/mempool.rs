@@ -15,6 +15,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::crypto::PublicKey;
+use crate::election::Terms;
 use crate::entry::{Entry, VerifiedEntry};
 use crate::ids::{BlockHash, ElectionId, EntryHash};
 use crate::state::{BlockDraft, EntryEffect, LedgerState, Refusal};
@@ -203,11 +204,15 @@ impl Mempool {
     }
 
     /// Removes the entries of a finalized block and revalidates those that it may affect: other ballots of its voters, all
-    /// entries of an election with a new act, and held entries. Returns the entries that are now refused.
+    /// entries of an election with a new act, of a meeting or with proxies, and held entries. Returns the entries that are now refused.
     pub fn finalized(&mut self, block: &[Arc<VerifiedEntry>], tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
-        let mut suspects = Vec::new();
+        let (mut suspects, mut meetings) = (Vec::new(), HashSet::new());
         for entry in block {
             self.remove(&entry.hash());
+            if let Some(meeting) = meeting_of(entry, &tip.state) {
+                meetings.insert(meeting);
+                continue;
+            }
             match entry.entry() {
                 Entry::Cast(_) | Entry::Challenge(_) => {
                     if let Some(others) = voter_of(entry).and_then(|voter| self.by_voter.get(&voter)) {
@@ -229,6 +234,11 @@ impl Mempool {
                 Entry::Change(_) => suspects.extend(self.changes.iter().chain(self.lead_requests.values())),
                 Entry::Accuse(_) => suspects.extend(self.accused.values()),
             }
+        }
+        if !meetings.is_empty() {
+            let affected =
+                self.ready.values().filter(|entry| meeting_of(entry, &tip.state).is_some_and(|id| meetings.contains(&id)));
+            suspects.extend(affected.map(|entry| entry.hash()));
         }
         let mut refused = self.revalidate(suspects, tip, now);
         refused.extend(self.expire(tip, now));
@@ -319,6 +329,15 @@ fn hold_time(entry: &VerifiedEntry, refusal: &Refusal) -> Option<Duration> {
         refusal if refusal.is_permanent() => None,
         _ => Some(MAX_HOLD_TIME),
     }
+}
+
+/// Returns the meeting, or the election with proxies, that an entry belongs to. There, any entry can invalidate any other: a
+/// revocation or the member's own ballot that of a holder, and one vote's opening another's.
+fn meeting_of(entry: &VerifiedEntry, state: &LedgerState) -> Option<ElectionId> {
+    let named = if let Entry::Act(signed) = entry.entry() { signed.content.act.terms().and_then(Terms::vote) } else { None };
+    let id = entry.entry().election()?;
+    let Some(election) = state.election(id) else { return named.map(|vote| vote.meeting) };
+    election.meeting_id().or_else(|| election.terms().have_attendance().then_some(id))
 }
 
 fn voter_of(entry: &VerifiedEntry) -> Option<(ElectionId, PublicKey)> {

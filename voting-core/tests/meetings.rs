@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 use proptest::prelude::*;
 use voting_core::archive::{Anchor, Archive};
@@ -12,6 +13,7 @@ use voting_core::count::{MajorityBase, RequiredMajority};
 use voting_core::election::{Charter, Headcount, Phase, Precedence, ProxyRules, Question, Quorum, RevoteRule, Terms, VoteOf};
 use voting_core::entry::AttendanceChange::{Arrive, Leave, Revoke};
 use voting_core::entry::{Act, AttendanceStep, Entry, KeyReplacement, PaperMark, PaperStep, VerifiedEntry};
+use voting_core::mempool::{Admission, Mempool, Tip};
 use voting_core::state::{ElectionState, Refusal};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::meetings::{self, PROXIES, grant, opening};
@@ -127,6 +129,29 @@ fn a_revoked_proxy_casts_no_more() {
     meeting.attend([4], grant(0)).unwrap();
     assert_eq!(code(meeting.cast_in(vote, (0, 2), FOR)), "not_present");
     meeting.cast_in(vote, (4, 0), FOR).unwrap();
+}
+
+#[test]
+fn the_loser_of_a_race_leaves_the_mempool() {
+    let mut meeting = in_session();
+    let loses = |meeting: &mut SealedChain, loser: Entry, winner: Entry| {
+        let verified = |entry: &Entry| Arc::new(VerifiedEntry::verify(entry.to_bytes(), meeting.chain.chain()).unwrap());
+        let (mut pool, loser, block) = (Mempool::default(), verified(&loser), [verified(&winner)]);
+        let tip = |chain: &TestChain| Tip { hash: chain.head().unwrap().hash, state: chain.state.clone() };
+        assert_eq!(pool.admit(loser, &tip(&meeting.chain), Duration::ZERO), Admission::Ready);
+        meeting.chain.append(&[winner]).unwrap();
+        pool.finalized(&block, &tip(&meeting.chain), Duration::ZERO).remove(0).1.code()
+    };
+    let vote = ElectionId([2; 16]);
+    let [first, second] = [2, 3].map(|number| {
+        meeting.chain.act(ElectionId([number; 16]), opening(meeting.motion(number, false, MajorityBase::Cast), false))
+    });
+    assert_eq!(loses(&mut meeting, second, first), "vote_in_progress");
+    let (by_holder, in_person) = (meeting.ballot_in(vote, (0, 1), FOR), meeting.ballot_in(vote, (4, 0), AGAINST));
+    let mut other = SealedChain { chain: meeting.chain.clone(), id: meeting.id, dealers: Vec::new() };
+    let revocation = meeting.chain.act(meeting.id, Act::Attendance(vec![meeting.step(4, Revoke)]));
+    assert_eq!(loses(&mut meeting, by_holder.clone(), in_person), "voted_in_person");
+    assert_eq!(loses(&mut other, by_holder, revocation), "not_the_holder");
 }
 
 #[test]

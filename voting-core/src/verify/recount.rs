@@ -1,4 +1,4 @@
-//! Recomputes the tally independently of the state machine, for checks 11, 12 and 14.
+//! Recomputes the tally independently of the state machine, for checks 10, 11, 12 and 14.
 //!
 //! A ballot that cannot be replaced is tallied with its batch, so its content need not be stored.
 
@@ -120,4 +120,25 @@ fn add_up(
         }
     });
     total.into_inner()
+}
+
+/// Checks that ballot codes are unique, so that each code finds its ballot.
+pub(super) fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
+    election.shared_code().map_or(Ok(()), |code| Err(Failure::new(Check::Codes, at, format!("two ballots have the code {code}"))))
+}
+
+/// Checks the recomputed tally against the state machine's and returns it. A sealed election has none until it is decrypted.
+pub(super) fn check_tally(
+    election: &ElectionState,
+    counted: Recount,
+    decrypted: Option<ElectionTally>,
+    at: Location,
+) -> Result<Option<ElectionTally>, Failure> {
+    let is_sealed = election.definition().secrecy.trustees().is_some();
+    let with_paper = |online| election.with_paper(online).map_err(|error| Failure::new(Check::Totals, at, error));
+    let recounted = if is_sealed { decrypted } else { counted.tally.map(with_paper).transpose()? };
+    if recounted.as_ref() != election.tally() {
+        return Err(Failure::new(Check::LastVote, at, "counting the last ballot of each voter differs from the running count"));
+    }
+    Ok(recounted)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::check::Checklist;
-use super::recount::{CountedBallot, Recount};
+use super::recount::{CountedBallot, Recount, check_codes, check_tally};
 use super::replay::Replay;
 use super::{AuthoritySummary, BallotFinding, Check, Failure, KnownBlock, Location, Options, Runner, Summary, Verified, sealed};
 use crate::block::BlockHeader;
@@ -148,11 +148,6 @@ fn check_counts(replay: &Replay<'_>, closing: &Closing, election: &ElectionState
     Ok(())
 }
 
-/// Checks that ballot codes are unique, so that each code finds its ballot.
-pub(super) fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
-    election.shared_code().map_or(Ok(()), |code| Err(Failure::new(Check::Codes, at, format!("two ballots have the code {code}"))))
-}
-
 /// Tallies each voter's last ballot, unless it was already tallied during the replay.
 fn tally_last_ballots(
     mut counted: Recount,
@@ -178,22 +173,6 @@ fn counted_ballots(replay: &Replay<'_>, election: &ElectionState) -> impl Iterat
     let online =
         replay.voters.iter().filter(move |(_, voter)| paper.is_none_or(|paper| !paper.has_replaced_ballot(&voter.pseudonym)));
     online.filter_map(|(_, voter)| Some((voter.weight, voter.counted?)))
-}
-
-/// Checks the recomputed tally against the state machine's and returns it. A sealed election has none until it is decrypted.
-pub(super) fn check_tally(
-    election: &ElectionState,
-    counted: Recount,
-    decrypted: Option<ElectionTally>,
-    at: Location,
-) -> Result<Option<ElectionTally>, Failure> {
-    let is_sealed = election.definition().secrecy.trustees().is_some();
-    let with_paper = |online| election.with_paper(online).map_err(|error| Failure::new(Check::Totals, at, error));
-    let recounted = if is_sealed { decrypted } else { counted.tally.map(with_paper).transpose()? };
-    if recounted.as_ref() != election.tally() {
-        return Err(Failure::new(Check::LastVote, at, "counting the last ballot of each voter differs from the running count"));
-    }
-    Ok(recounted)
 }
 
 fn check_report(

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::check::Checklist;
-use super::recount::{BallotContent, Recount};
+use super::recount::{BallotContent, Recount, check_codes, check_tally};
 use super::sealed_history::SealedHistory;
-use super::{Check, Failure, Location, Runner, result, sealed};
+use super::{Check, Failure, Location, Runner, sealed};
 use crate::codec::Canonical as _;
 use crate::entry::Entry;
 use crate::epoch::Epoch;
@@ -44,14 +44,14 @@ impl VoteHistory {
         at: Location,
         checklist: &mut Checklist,
     ) -> Result<(), Failure> {
-        result::check_codes(vote, at)?;
+        check_codes(vote, at)?;
         let mut counted = Recount::default();
         counted.add(self.counted(vote).map(|(weight, _, content)| (*weight, content)), vote, runner, at)?;
         let decrypted = sealed::check((chain, &self.sealed), vote, &counted, at, &mut Checklist::default())?;
         if decrypted.is_some() {
             checklist.pass(Check::Decryptions);
         }
-        let recount = result::check_tally(vote, counted, decrypted, at)?;
+        let recount = check_tally(vote, counted, decrypted, at)?;
         if let Some(((report, seed), recount)) = vote.report().zip(vote.lot_seed()).zip(recount) {
             if vote.count_as_certified(&recount, report.digest(), seed).0 != **report {
                 return Err(Failure::new(
