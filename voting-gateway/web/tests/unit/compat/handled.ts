@@ -24,7 +24,7 @@ export const HANDLED: readonly Handled[] = [
 
   { feature: /AbortSignal\.timeout_static|BroadcastChannel|Navigator\.locks/, where: /^index-/, why: 'asked for first' },
   { feature: /Intl\.(DisplayNames|ListFormat)/, where: /^application-/, why: 'asked for first, or unused' },
-  { feature: /BarcodeDetector/, where: /^Paper-/, why: 'asked for first' },
+  { feature: /BarcodeDetector/, where: /^Paper(Problem)?-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
   { feature: /Navigator\.share/, where: /^Receipt-/, why: 'asked for first' },
   { feature: /isConditionalMediationAvailable_static/, where: /^LoginForm-/, why: 'only offers passkeys, and may fail' },
