@@ -12,7 +12,8 @@ export class ClosedElection {
      */
     steps(key: Uint8Array | number[], seed: Uint8Array | number[], listener: { progress(done: number, of: number): void }): Steps;
     /**
-     * Verifies a bundle. It must be of the network with the digest `genesis`, and of the election with this `charter`.
+     * Verifies a bundle. It must be of the network with the digest `genesis`, and have the election with this `charter`, which
+     * may be a vote of the bundle's meeting.
      */
     constructor(bundle: Uint8Array | number[], genesis: string, charter: Uint8Array | number[], seed: Uint8Array | number[], listener: { progress(done: number, of: number): void });
     /**

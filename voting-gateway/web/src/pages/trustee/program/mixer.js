@@ -40,7 +40,8 @@ export class ClosedElection {
         return Steps.__wrap(ret[0]);
     }
     /**
-     * Verifies a bundle. It must be of the network with the digest `genesis`, and of the election with this `charter`.
+     * Verifies a bundle. It must be of the network with the digest `genesis`, and have the election with this `charter`, which
+     * may be a vote of the bundle's meeting.
      * @param {Uint8Array | number[]} bundle
      * @param {string} genesis
      * @param {Uint8Array | number[]} charter

@@ -1,1 +1,0 @@
-import{s as e,st as t,t as n}from"./ballot-BKHDySrS.js";import{on as r}from"./application-Cw9upRWR.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!t(s)&&(0,i.jsx)(n,{contest:r,draft:e(s)},r.title+o.toString())})})}export{a as t};

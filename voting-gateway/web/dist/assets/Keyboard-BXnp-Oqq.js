@@ -1,1 +1,0 @@
-import{on as e,xt as t,zt as n}from"./application-Cw9upRWR.js";import r from"./ShortcutTable-BS82b7Rq.js";var i=e();function a(){let e=n(`keyboard`);return(0,i.jsx)(t,{title:e(`title`),lead:e(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{kt as e,on as t,xt as n,zt as r}from"./application-Cw9upRWR.js";import i from"./MissingNotice-ww6am3vB.js";var a=t();function o({ballot:t,onAgain:o}){let s=r();return(0,a.jsxs)(n,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:t}),(0,a.jsx)(`div`,{children:(0,a.jsx)(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

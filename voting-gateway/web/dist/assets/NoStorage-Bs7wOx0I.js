@@ -1,1 +1,0 @@
-import{mt as e,on as t,zt as n}from"./application-Cw9upRWR.js";var r=t();function i({of:t}){let i=n(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(e,{tone:`warning`,title:i(`${t}.title`),children:(0,r.jsx)(`p`,{children:i(`${t}.body`)})})})}export{i as default};
