@@ -7,15 +7,21 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
+use voting_cluster::EmbeddedConfig;
+use voting_cluster::clock::SystemClock;
+use voting_cluster::store::RedbStore;
+use voting_core::ballot::Selection;
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::HashRng;
 use voting_core::election::Phase;
 use voting_core::entry::{Entry, TrusteeAct};
+use voting_core::ranking::Ranking;
 use voting_core::state::ElectionState;
 use voting_core::verify::{Options, verify};
+use voting_gateway::backup::{self, Rebuild, Source};
 use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
-use voting_gateway::{Config, Limits, Role};
+use voting_gateway::{Backend, Config, GatewayState, Limits, Role};
 
 use crate::organisers::someone;
 use crate::support::mailing::{post, until};
@@ -111,7 +117,11 @@ impl Hall {
     }
 
     async fn cast(&self, vote: &str, member: u64, option: u16) {
-        let (key, selections) = (key_of(member), marks(&[option]));
+        self.cast_selections(vote, member, marks(&[option])).await;
+    }
+
+    async fn cast_selections(&self, vote: &str, member: u64, selections: Vec<Selection>) {
+        let key = key_of(member);
         let ballot = match self.state(vote).sealer() {
             Some(sealer) => sealer.seal(key.public(), 1, &selections, &mut HashRng::new(&member.to_le_bytes())).unwrap().cast(&key),
             None => self.gateway.ballot(vote, &key, 1, selections).await,
@@ -220,6 +230,7 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
         (&json!("published"), &json!(again), &json!("published"))
     );
     assert_eq!(hall.state(&unused).phase(), Phase::Cancelled);
+    assert_eq!(hall.post("open", json!({})).await.1["detail"], "the meeting is over");
     let bundle = hall.bundle(&run_off).await;
     assert!(bundle.headers()["content-disposition"].to_str().unwrap().contains(&hall.id));
     let report = verify(bundle.bytes().await.unwrap().as_ref(), &Options::default());
@@ -231,6 +242,8 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
 async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_meeting() {
     let trustees = json!({"min_ballots": 2, "trustees": [{"name": "Tess", "key": key_of(TRUSTEE).public()}]});
     let hall = Hall::draft(Gateway::start().await, json!({"trustees": trustees})).await;
+    let (path, tess) = (format!("/elections/{}/trustees/mail", hall.id), json!({"name": "Tess", "email": "tess@example.org"}));
+    ok(hall.gateway.ask(Method::PUT, &path, Some(&hall.chair), Some(json!({"trustees": [tess]}))).await);
     assert_eq!(hall.step("announce").await["phase"], "ready");
     hall.visit(&hall.id).await;
     hall.open_with_everybody().await;
@@ -245,6 +258,8 @@ async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_mee
     }
     let closed = hall.step("close").await;
     assert_eq!((&closed["phase"], &closed["votes"][0]["phase"]), (&json!("closed"), &json!("cancelled")));
+    let mail = ok(hall.gateway.get(&format!("/elections/{}/trustees/mail", votes[1]), Some(&hall.chair)).await);
+    assert_eq!(mail["trustees"][0]["email"], "tess@example.org", "the address is the meeting's");
     hall.visit(&votes[1]).await;
     let over = until("the meeting ends", async || Some(hall.shown("").await).filter(|now| now["phase"] == "published")).await;
     assert_eq!(over["votes"][1]["phase"], "published");
@@ -256,14 +271,12 @@ async fn a_hall_behind_one_address_waits_for_the_question_but_not_for_each_arriv
     let limits = Limits { connections_per_address: 8, ..roomy().limits };
     let hall = Hall::draft(Gateway::with(Config { limits, ..roomy() }, |_| {}).await, json!({"secrecy": "open"})).await;
     let height = hall.step("open").await["height"].clone();
+    // The chair's page comes first, and its connection stays open.
+    hall.shown("").await;
     let mut phones = Vec::new();
     for _ in 0..40 {
         let mut phone = TcpStream::connect(hall.gateway.address).await.unwrap();
         let request = format!("GET /meetings/{}?after={height} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", hall.id);
-        // The chair's page comes first, as it would in a hall.
-        if phones.is_empty() {
-            hall.shown("").await;
-        }
         phone.write_all(request.as_bytes()).await.unwrap();
         phones.push(phone);
     }
@@ -357,10 +370,7 @@ async fn an_invitation_names_the_meeting_and_its_start() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_demonstration_has_one_meeting_in_session() {
-    let gateway = Gateway::without_accounts(voting_cluster::EmbeddedConfig::default(), |backend| {
-        voting_gateway::GatewayState::new(backend, roomy())
-    });
-    let gateway = gateway.await;
+    let gateway = Gateway::without_accounts(EmbeddedConfig::default(), |backend| GatewayState::new(backend, roomy())).await;
     for _ in 0..2 {
         voting_gateway::demo::seed(&gateway.state).await.unwrap();
     }
@@ -368,4 +378,41 @@ async fn the_demonstration_has_one_meeting_in_session() {
     let [meeting] = meetings.as_slice() else { panic!("{meetings:?}") };
     assert_eq!((&meeting["phase"], &meeting["votes"][1]["prepared"]), (&json!("open"), &json!(true)));
     gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_secret_ranking_is_counted_after_a_restore_in_the_middle_of_it() {
+    let (folder, mut source) = (tempfile::tempdir().unwrap(), None);
+    let [lost, restored, file] = ["lost", "restored", "server.backup"].map(|name| folder.path().join(name));
+    let on = |data: &std::path::Path| EmbeddedConfig { data: Some(data.to_owned()), ..EmbeddedConfig::default() };
+    let state = |mut backend: Backend| {
+        source = Some(Source::attach(&mut backend));
+        GatewayState::new(backend, roomy())
+    };
+    let hall = Hall::draft(Gateway::on_network(on(&lost), state).await, json!({})).await;
+    hall.open_with_everybody().await;
+    hall.ask(json!({"contests": motion("Adjourn"), "when": "later"})).await;
+    let contest = json!({"title": "Chair", "method": "instant-runoff", "options": [{"name": "Ada"}, {"name": "Grace"}]});
+    let vote = hall.ask(json!({"contests": [contest]})).await;
+    let ada_first = || vec![Selection::Ranking(Ranking::strict([0, 1]))];
+    hall.cast_selections(&vote, 0, ada_first()).await;
+    source.take().unwrap().moment().await.unwrap().write(&file, false).await.unwrap();
+    let Hall { gateway, id, .. } = hall;
+    gateway.stop().await;
+
+    std::fs::create_dir(&restored).unwrap();
+    std::fs::copy(lost.join("identity.json"), restored.join("identity.json")).unwrap();
+    let rebuild = Rebuild::prepare(&file, &restored).await.unwrap().unwrap();
+    let store = RedbStore::open(restored.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+    rebuild.finish(&store, backup::Options::default(), None).await.unwrap();
+    drop(store);
+    let gateway = Gateway::without_accounts(on(&restored), |backend| GatewayState::new(backend, roomy())).await;
+    let hall = Hall { chair: someone(&gateway, "olga", Role::Organiser).await, gateway, id };
+    assert_eq!(hall.state(&vote).restores().len(), 1);
+    hall.cast_selections(&vote, 1, ada_first()).await;
+    assert_eq!(hall.close(&vote).await, (vec![2, 0], true));
+    assert_eq!(hall.step("close").await["phase"], "published");
+    let report = verify(hall.bundle(&hall.id).await.bytes().await.unwrap().as_ref(), &Options::default());
+    assert!(report.failure.is_none(), "{:?}", report.failure);
+    hall.gateway.stop().await;
 }

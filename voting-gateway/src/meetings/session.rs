@@ -26,7 +26,8 @@ impl Meetings {
         let meeting = self.current(id)?;
         match meeting.phase() {
             Phase::Scheduled | Phase::Open => Ok(()),
-            _ => self.elections.publish(&meeting, None).await,
+            Phase::Draft | Phase::Ready => self.elections.publish(&meeting, None).await,
+            _ => Err(Problem::new(Code::WrongPhase, "the meeting is over")),
         }
     }
 
