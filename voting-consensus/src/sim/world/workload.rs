@@ -72,9 +72,10 @@ impl World {
         self.offer(entry, heard_by);
     }
 
-    /// Sometimes starts a race in the meeting. Each of its two entries reaches every other node.
+    /// Sometimes starts a race in the meeting. Each of its two entries reaches half of the nodes first.
     fn submit_race(&mut self, node: usize, heard_by: u64) {
         const EVERY_OTHER: u64 = u64::MAX / 3;
+        const HEAD_START_MS: u64 = 30;
         let mut rng = self.rng(&[44, node as u64]);
         let race = rng.chance(250).then(|| self.nodes[node].finalized.elections.race(&mut rng));
         let Some((name, entries)) = race.flatten() else { return };
@@ -82,7 +83,9 @@ impl World {
         for (entry, nodes) in entries.iter().zip([EVERY_OTHER, !EVERY_OTHER]) {
             let entry = Register::number(entry);
             self.submissions.others.push(entry);
-            self.offer(entry, heard_by & nodes);
+            for node in (0..self.nodes.len()).filter(|node| (heard_by >> node) & 1 == 1) {
+                self.schedule(if (nodes >> node) & 1 == 1 { 1 } else { HEAD_START_MS }, node, Event::Offer { entry });
+            }
         }
     }
 
