@@ -11,7 +11,7 @@ use voting_core::receipt::ReceiptError;
 
 use crate::address;
 use crate::exit::{CliError, Exit};
-use crate::problem::{VOTED_ON_PAPER, explain_refusal};
+use crate::problem::{NOT_PRESENT, VOTED_ON_PAPER, explain_refusal};
 
 /// The advice when a server presents another network.
 const OTHER_NETWORK: &str = "do not vote here before you know why. If the operator founded the network anew, compare the new digest \
@@ -166,6 +166,8 @@ fn for_vote(error: &VoteError, what: &mut String) -> Advice {
             };
             (Exit::Refused, next)
         }
+        VoteError::IsMeeting { meeting } => advise(Exit::Usage, format!("see its votes: voting meetings show {meeting}")),
+        VoteError::NotEntitled { .. } => advise(Exit::Refused, NOT_PRESENT),
         VoteError::InDoubt { election } => advise(Exit::Unknown, format!("settle that one first: voting vote {election}")),
         VoteError::AlreadyVoted { ballot, .. } => {
             advise(Exit::Refused, format!("nothing to do; its receipt: voting receipt show {ballot}"))

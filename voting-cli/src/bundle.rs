@@ -7,12 +7,11 @@ use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
 use sha2::{Digest as _, Sha256};
-use voting_client::audit::{self, Extent};
+use voting_client::audit::{self, Extent, Replay};
 use voting_cluster::scratch::ScratchFile;
 use voting_core::ElectionId;
 use voting_core::seams::Scratch;
-use voting_core::state::ElectionState;
-use voting_core::verify::{Options, Progress, Report};
+use voting_core::verify::{Options, Progress};
 
 use crate::client::Client;
 use crate::context::Context;
@@ -20,14 +19,14 @@ use crate::exit::Result;
 use crate::files::make_readable;
 use crate::state;
 
-/// Verifies a bundle on all cores. Also returns the replayed election if all checks pass.
-pub(crate) fn verify(path: &Path, options: Options, context: &Context) -> Result<(Report, Option<Arc<ElectionState>>)> {
+/// Verifies a bundle on all cores.
+pub(crate) fn verify(path: &Path, options: Options, context: &Context) -> Result<Replay> {
     let scratch: Arc<dyn Scratch> = Arc::new(ScratchFile::default());
     let options = Options { scratch: Some(scratch), ..options };
     let file = File::open(path).map_err(|error| state::io_error("read", path, &error))?;
     let length = file.metadata().map_or(0, |metadata| metadata.len());
     let bar = context.out.progress(length, "verifying {bar:40} {percent:>3} %  {msg}");
-    let verified = audit::verify(file, options, |progress: Progress| {
+    let verified = audit::replay(file, options, |progress: Progress| {
         bar.set_position(progress.bytes);
         bar.set_message(format!("{} blocks, {} entries", progress.blocks, progress.entries));
     });

@@ -121,6 +121,8 @@ impl ContestSummary<'_> {
                 "everyone on the roll, whether they voted or not"
             }
             (MajorityBase::Entitled, false) => "what all votes on the roll weigh together, cast or not",
+            (MajorityBase::Present, true) => "the most points that one option could get from the members present",
+            (MajorityBase::Present, false) => "the votes of the members present or represented, cast or not",
             (MajorityBase::WithAbstentions, true) => "the most points that one option could get from all ballots, blank or not",
             (MajorityBase::WithAbstentions, false) => "all votes, including abstentions",
             (_, true) => "the most points that one option could get from the ballots that are not blank",

@@ -1,12 +1,12 @@
 //! Finds the election, question or option that a user names. An election is named by its title, its id, or a prefix of either.
 
-use voting_client::naming::{Named as _, matching};
+use voting_client::naming::{Named, matching};
 use voting_client::office::Election;
 use voting_client::voter::option_named;
 use voting_core::count::Lot;
 use voting_core::election::{Contest, Order};
 use voting_core::{Digest, ElectionId};
-use voting_gateway::api::ParsedListItem;
+use voting_gateway::api::{Meeting, MeetingVote, ParsedListItem};
 
 use crate::client::Client;
 use crate::exit::{CliError, Result};
@@ -14,12 +14,54 @@ use crate::exit::{CliError, Result};
 /// Maximum number of elections listed when a name is ambiguous.
 const LISTED_MAX: usize = 10;
 
-/// Resolves the name that the user typed to an election id.
+/// An election, a meeting or a vote that a user may mean.
+#[derive(Debug, Clone)]
+pub(crate) struct Listed {
+    id: ElectionId,
+    title: String,
+    phase: String,
+}
+
+impl Listed {
+    fn of_election(election: &ParsedListItem) -> Self {
+        Self { id: election.id, title: election.model.title.clone(), phase: election.phase.to_string() }
+    }
+
+    pub(crate) fn of_meeting(meeting: &Meeting) -> Option<Self> {
+        Some(Self { id: meeting.id.parse().ok()?, title: meeting.title.clone(), phase: meeting.phase.clone() })
+    }
+
+    pub(crate) fn of_vote(vote: &MeetingVote) -> Option<Self> {
+        Some(Self { id: vote.id.parse().ok()?, title: vote.title.clone(), phase: vote.phase.clone() })
+    }
+}
+
+impl Named for Listed {
+    fn id(&self) -> ElectionId {
+        self.id
+    }
+
+    fn title(&self) -> &str {
+        &self.title
+    }
+}
+
+/// Resolves the name that the user typed to the id of an election or a meeting, or else of a meeting's vote.
 pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> {
     if let Ok(id) = typed.trim().parse() {
         return Ok(id);
     }
-    pick(&client.elections().await?, typed)
+    let mut listed: Vec<_> = client.elections().await?.iter().map(Listed::of_election).collect();
+    // An older gateway has no meetings, and a token may be unable to list them.
+    let meetings = match client.meetings().await {
+        Err(voting_client::Error::Refused(problem)) if problem.status < 500 => Vec::new(),
+        meetings => meetings?,
+    };
+    listed.extend(meetings.iter().filter_map(Listed::of_meeting));
+    if matching(&listed, typed).is_empty() {
+        listed = meetings.iter().flat_map(|meeting| &meeting.votes).filter_map(Listed::of_vote).collect();
+    }
+    pick(&listed, typed)
 }
 
 /// Returns the handle of the election that an organiser names.
@@ -28,22 +70,24 @@ pub(crate) async fn managed(client: &Client, typed: &str) -> Result<Election> {
     Ok(client.office().election(resolve(client, typed).await?))
 }
 
-fn pick(elections: &[ParsedListItem], typed: &str) -> Result<ElectionId> {
-    let found = matching(elections, typed);
+fn pick(elections: &[Listed], typed: &str) -> Result<ElectionId> {
+    pick_a("election", elections, typed, "`voting elections list` shows them; drafts are shown to those who run them, signed in")
+}
+
+/// Finds the one that the user means. `kind` says what they are, and `next` where to see them.
+pub(crate) fn pick_a(kind: &str, listed: &[Listed], typed: &str, next: &str) -> Result<ElectionId> {
+    let found = matching(listed, typed);
     match found.as_slice() {
         [one] => Ok(one.id),
-        [] => Err(CliError::usage(
-            format!("there is no election `{typed}` that you may see"),
-            "`voting elections list` shows them; drafts are shown to those who run them, signed in",
-        )),
+        [] => Err(CliError::usage(format!("there is no {kind} `{typed}` that you may see"), next)),
         several => {
-            let line = |election: &&ParsedListItem| format!("\n  {} ({}) {}", election.title(), election.phase, election.id);
+            let line = |election: &&Listed| format!("\n  {} ({}) {}", election.title(), election.phase, election.id);
             let mut lines: String = several.iter().take(LISTED_MAX).map(line).collect();
             if several.len() > LISTED_MAX {
                 lines.push_str(&format!("\n  … and {} more", several.len() - LISTED_MAX));
             }
             Err(CliError::usage(
-                format!("`{typed}` can mean {} elections:{lines}", several.len()),
+                format!("`{typed}` can mean {} {kind}s:{lines}", several.len()),
                 "type more of the title, or the id",
             ))
         }
@@ -100,13 +144,13 @@ mod tests {
 
     use super::*;
 
-    fn list<const N: usize>(elections: [(u8, &str); N]) -> [ParsedListItem; N] {
+    fn list<const N: usize>(elections: [(u8, &str); N]) -> [Listed; N] {
         elections.map(|(id, title)| {
-            serde_json::from_value(json!({
+            let item = serde_json::from_value(json!({
                 "id": ElectionId([id; 16]), "title": title, "phase": "open",
                 "start_date": "2026-05-01T08:00:00Z", "end_date": "2026-05-02T08:00:00Z",
-            }))
-            .unwrap()
+            }));
+            Listed::of_election(&item.unwrap())
         })
     }
 

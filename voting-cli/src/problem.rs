@@ -8,6 +8,9 @@ use crate::program_token;
 /// The advice for a voter whom the office has marked as having voted on paper.
 pub(crate) const VOTED_ON_PAPER: &str = "nothing to do: your paper ballot counts. If you sent none, tell whoever runs the election";
 
+/// The advice for a member who is not entitled in a meeting's vote.
+pub(crate) const NOT_PRESENT: &str = "a vote is for those who were present or represented when it was called; check in for the next one: voting meetings check-in LINK";
+
 /// The next step for each error code. Other codes get general advice by HTTP status.
 const ADVICE: &[(&str, &str)] = &[
     ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
@@ -51,6 +54,11 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("no_account", "sign in to an account with `voting login`"),
     ("no_members", "an administrator creates it with `voting members import FILE`"),
+    ("no_proxies", "proxies must be allowed from the start, with --proxies"),
+    ("no_quorum", "check more members in; `voting meetings show MEETING` says how many are needed"),
+    ("not_present", NOT_PRESENT),
+    ("proxy_cap", "choose another holder"),
+    ("vote_in_progress", "close that vote first: voting meetings close-vote MEETING"),
     ("no_paper", "create the election again with --paper"),
     ("no_run_off", "`voting elections run-off ELECTION` lists what is on offer"),
     ("no_such_route", "the gateway may be older than this program: `voting doctor` compares the versions"),

@@ -1,6 +1,6 @@
 //! Describes a question as it stands on the ballot.
 
-use voting_core::election::{BallotForm, Contest, Precedence, Presentation, Question};
+use voting_core::election::{BallotForm, Contest, Precedence, Presentation, ProxyRules, Question};
 
 use crate::decision::{ABSTAIN, BY_HEAD, rules};
 
@@ -50,6 +50,16 @@ pub(crate) const fn describe_paper(precedence: Precedence) -> &'static str {
         Precedence::PaperWins => "allowed; if somebody votes both ways, the paper ballot counts",
         Precedence::OnlineWins => "allowed; if somebody votes both ways, the online ballot counts",
         Precedence::FirstWins => "allowed; if somebody votes both ways, the ballot that was recorded first counts",
+    }
+}
+
+/// States the limits on proxies.
+pub(crate) fn describe_proxies(ProxyRules { most_held, most_percent, is_either }: ProxyRules) -> String {
+    let held = format!("allowed; a member may hold {most_held}");
+    match most_percent {
+        Some(percent) if is_either => format!("{held}, or more while they have at most {percent} % of all votes"),
+        Some(percent) => format!("{held}, and have at most {percent} % of all votes"),
+        None => held,
     }
 }
 

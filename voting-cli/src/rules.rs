@@ -12,7 +12,7 @@ use voting_core::count::{
 use voting_core::crypto::PublicKey;
 use voting_core::election::{CountMethodId, Order, Precedence, ResultVisibility, RevoteRule, Timing};
 use voting_core::report::Rules;
-use voting_gateway::api::{NewSealing, NewTrustee, RunOffKeep};
+use voting_gateway::api::{NewSealing, NewTrustee, ProxyRulesModel, RunOffKeep};
 
 use crate::exit::Result;
 
@@ -114,6 +114,29 @@ impl SealingArgs {
     }
 }
 
+/// The limits on proxies.
+#[derive(Debug, Clone, Copy, clap::Args)]
+#[group(skip)]
+pub(crate) struct ProxyArgs {
+    /// Allow proxies, and let one member hold at most this many. Older programs cannot read such an election [default number: 2]
+    #[arg(long, value_name = "MOST", num_args = 0..=1, default_missing_value = "2", value_parser = clap::value_parser!(u16).range(1..=1_000))]
+    proxies: Option<u16>,
+    /// Also limit a holder's votes, including their own, to this percentage of all votes
+    #[arg(long, value_name = "PERCENT", requires = "proxies", value_parser = clap::value_parser!(u8).range(1..=100))]
+    proxy_percent: Option<u8>,
+    /// Let a holder exceed one of the two limits while they stay within the other
+    #[arg(long, requires = "proxy_percent")]
+    proxy_either: bool,
+}
+
+impl ProxyArgs {
+    /// Returns the limits for the request, or `None` if there are no proxies.
+    pub(crate) fn to_model(self) -> Option<ProxyRulesModel> {
+        let (most_percent, either) = (self.proxy_percent, self.proxy_either.then_some(true));
+        self.proxies.map(|most_held| ProxyRulesModel { most_held, most_percent, either })
+    }
+}
+
 fn parse_trustee(text: &str) -> Result<NewTrustee, String> {
     let Some((name, key)) = text.rsplit_once('=') else {
         let has_key = text.split(|c: char| !c.is_ascii_hexdigit()).any(|digits| digits.len() == 64);
@@ -145,7 +168,9 @@ choices!(BaseChoice for MajorityBase {
     /// The votes cast and the abstentions
     WithAbstentions,
     /// The votes of all who are entitled, cast or not
-    Entitled
+    Entitled,
+    /// In a meeting: the votes of the members who are present or represented, cast or not
+    Present
 });
 
 choices!(PrecedenceChoice for Precedence {

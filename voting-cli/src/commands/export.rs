@@ -29,7 +29,7 @@ Examples:
   voting export 3f9a -o board.bundle && voting verify board.bundle
   voting export \"Board 2026\" --format blt -o board.blt && voting count board.blt --method scottish-stv")]
 pub(crate) struct Args {
-    /// The election: its title, its id, or a prefix of either
+    /// The election or meeting: its title, its id, or a prefix of either
     election: String,
     /// The file to write
     #[arg(long, short = 'o', value_name = "BUNDLE")]

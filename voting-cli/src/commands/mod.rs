@@ -21,6 +21,7 @@ pub(crate) mod login;
 pub(crate) mod logout;
 pub(crate) mod mail;
 pub(crate) mod man;
+pub(crate) mod meetings;
 pub(crate) mod members;
 pub(crate) mod node;
 pub(crate) mod paper;

@@ -248,7 +248,13 @@ async fn check(who: &TrusteeArgs, context: &Context) -> Result<()> {
 }
 
 async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
-    let ((trustee, client, id), out) = (args.who.connect(context).await?, &context.out);
+    let ((mut trustee, client, mut id), out) = (args.who.connect(context).await?, &context.out);
+    if args.bundle.is_none() && client.meeting(id).await.is_ok() {
+        let Some(vote) = trustee.due_vote().await? else {
+            return out.result(&json!({ "election": id, "needed": false }), || "No vote is waiting for you.\n".to_owned());
+        };
+        (trustee, id) = (trustee.in_vote(vote), vote);
+    }
     let (mut saved, mut has_mixed, mut has_waited) = (args.bundle.as_deref(), false, false);
     let election = loop {
         let Some(election) = audit(&client, id, saved.take(), context).await? else { return not_needed(out, id) };
@@ -312,7 +318,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
 /// Verifies a saved bundle, or fetches one. Returns `None` if the result is decrypted, but held back until it is published.
 async fn audit(client: &Client, id: ElectionId, saved: Option<&Path>, context: &Context) -> Result<Option<VerifiedElection>> {
     let options = Options { genesis: Some(client.genesis().await?.digest()), ..Options::default() };
-    let (report, state) = match saved {
+    let replay = match saved {
         Some(path) => bundle::verify(path, options, context)?,
         None => {
             let dir = tempfile::tempdir().map_err(|error| state::io_error("write", &std::env::temp_dir(), &error))?;
@@ -324,7 +330,7 @@ async fn audit(client: &Client, id: ElectionId, saved: Option<&Path>, context: &
             bundle::verify(&path, options, context)?
         }
     };
-    Ok(Some(VerifiedElection::new(id, report, state)?))
+    Ok(Some(replay.accept(id)?))
 }
 
 fn not_needed(out: &Output, id: ElectionId) -> Result<()> {

@@ -1,5 +1,6 @@
 //! `voting verify`: checks a bundle offline, on all cores, and trusts no server.
 
+mod meeting;
 mod paper;
 
 use std::fs::File;
@@ -8,15 +9,17 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use voting_client::api::LevelOfSecrecy;
+use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
 use voting_core::bundle::BundleReader;
 use voting_core::election::{BallotForm, Contest, Phase};
 use voting_core::state::{ElectionState, Restore, RollExtension, Withdrawal};
-use voting_core::tally::{ContestReport, OptionResult};
+use voting_core::tally::{ContestReport, ElectionReport, OptionResult};
 use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summary};
 use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
+use self::meeting::{Steps, VotePart, describe_votes};
 use self::paper::PaperPart;
 use crate::advice::invalid_receipt;
 use crate::bundle::verify;
@@ -36,6 +39,9 @@ use crate::state;
 /// printed for you to compare. The command also checks that the bundle contains the ballots signed on this machine,
 /// and says if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
 /// many there are, and names the tellers who counted them.
+///
+/// For a meeting, the command replays who was entitled in each vote, its quorum and its majority. It also says how many check-ins
+/// and proxies the members signed, and how many rest on the officer's word.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -62,6 +68,10 @@ struct Shown<'a> {
     /// The indices of the contests whose result is withheld.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     withheld: Vec<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    steps: Option<Steps>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    votes: Vec<VotePart<'a>>,
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
@@ -78,13 +88,20 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     };
     let ballots = own_ballots.hashes().collect();
     let options = Options { genesis, ballots, ..Options::default() };
-    let (report, election) = verify(path, options, context)?;
+    let Replay { report, election, votes, .. } = verify(path, options, context)?;
     let findings = Findings::new(report, election.as_deref());
     let secrecy = election.as_ref().map(|election| election.definition().secrecy.level().into());
     let paper = election.as_deref().and_then(ElectionState::paper).map(PaperPart::of);
     let withheld = |election: &ElectionState| (0..election.rules().contests.len()).filter(|at| election.is_withheld(*at)).collect();
-    let shown = Shown { findings: &findings, secrecy, paper, withheld: election.as_deref().map(withheld).unwrap_or_default() };
-    context.out.result(&shown, || describe(&findings.report, election.as_deref()))?;
+    let shown = Shown {
+        findings: &findings,
+        secrecy,
+        paper,
+        withheld: election.as_deref().map(withheld).unwrap_or_default(),
+        steps: election.as_deref().and_then(Steps::of),
+        votes: votes.iter().map(VotePart::of).collect(),
+    };
+    context.out.result(&shown, || describe(&findings.report, election.as_deref(), &shown.votes))?;
     let Findings { report, restores, .. } = findings;
     if let Some(failure) = report.failure.as_ref().filter(|failure| failure.of_machine) {
         let next = "nothing was found wrong with the bundle; see that the file can be read and that there is room on the disk \
@@ -149,11 +166,11 @@ fn lost(code: &str, recorded_at: Timestamp, restore: &Restore, summary: &Summary
     CliError::verification(what, next).with_code("ballot_lost")
 }
 
-fn describe(report: &Report, election: Option<&ElectionState>) -> String {
+fn describe(report: &Report, election: Option<&ElectionState>, votes: &[VotePart<'_>]) -> String {
     let mut text = table(["", "check", "proves", "outcome"], report.checks.iter().map(check_row));
     text.push('\n');
     if let Some(summary) = &report.summary {
-        text.push_str(&describe_summary(summary, election));
+        text.push_str(&describe_summary(summary, election, votes));
     }
     text
 }
@@ -218,20 +235,26 @@ fn check_row(check: &CheckResult) -> [String; 4] {
     [check.number.to_string(), check.code.to_owned(), check.title.to_owned(), outcome.to_owned()]
 }
 
-fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> String {
+fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: &[VotePart<'_>]) -> String {
     let counts = &summary.counts;
     let pinned = if summary.genesis_pinned { "the one relied on" } else { "NOT pinned: compare it with the published digest" };
-    let mut text = fields(&[
+    let is_meeting = election.is_some_and(ElectionState::is_meeting);
+    let mut rows = vec![
         ("network", summary.network.clone()),
         ("genesis", format!("{} ({pinned})", summary.genesis)),
         ("authorities", format!("{} of {} make a quorum", summary.quorum, summary.authorities.len())),
-        ("election", format!("{} ({})", summary.title, summary.election)),
+        (if is_meeting { "meeting" } else { "election" }, format!("{} ({})", summary.title, summary.election)),
         ("secrecy", election.map_or_else(|| "unknown".to_owned(), |election| describe_secrecy(&election.definition().secrecy))),
         ("phase", summary.phase.to_string()),
         ("blocks", format!("{} to {}, until {}", summary.first_height, summary.last.height, summary.last_timestamp)),
-        ("ballots", counts.ballots.to_string()),
-        ("voters", format!("{} voted, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size)),
-    ]);
+    ];
+    if is_meeting {
+        rows.extend([("members", format!("{} on the roll", counts.roll_size)), ("votes", votes.len().to_string())]);
+    } else {
+        let voters = format!("{} voted, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size);
+        rows.extend([("ballots", counts.ballots.to_string()), ("voters", voters)]);
+    }
+    let mut text = fields(&rows);
     let rows = summary
         .authorities
         .iter()
@@ -251,14 +274,18 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> Stri
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }
-    if let Some((report, election)) = summary.report.as_ref().zip(election) {
-        for (place, (contest, rules)) in report.contests.iter().zip(&election.rules().contests).enumerate() {
-            text.push_str(&describe_contest(contest, &summarize(place, contest, rules, election)));
-        }
-    }
-    if let Some(paper) = election.and_then(ElectionState::paper) {
-        text.push_str(&format!("\n{}", PaperPart::of(paper).describe()));
-    }
+    text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election)));
+    text.push_str(&describe_votes(votes));
+    text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
     text.push_str("\nEvery check holds.\n");
+    text
+}
+
+/// Formats the recounted contests of an election or a vote, and its paper ballots.
+fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState) -> String {
+    let contests = report.into_iter().flat_map(|report| &report.contests).zip(&election.rules().contests).enumerate();
+    let mut text: String =
+        contests.map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election))).collect();
+    text.extend(election.paper().map(|paper| format!("\n{}", PaperPart::of(paper).describe())));
     text
 }

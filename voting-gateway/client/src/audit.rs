@@ -1,7 +1,7 @@
 //! Exporting an election as a bundle, and recounting it.
 //!
 //! A bundle holds every act, certification and ballot of one election, with the authorities' signatures. Verifying it replays the
-//! election, so its result rests on no server's word.
+//! election, so its result rests on no server's word. A meeting's bundle holds all its votes, which have none of their own.
 
 use std::io::{self, BufReader, Seek as _, Write as _};
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use http::Method;
 use rayon::iter::{IntoParallelIterator as _, ParallelIterator as _};
 use voting_core::state::ElectionState;
-use voting_core::verify::{Options, Progress, Report, Summary, verify_election};
+use voting_core::verify::{Options, Progress, Report, Summary, verify_meeting};
 use voting_core::{Canonical as _, ElectionId};
 
 use crate::client::{Client, Download};
@@ -34,6 +34,19 @@ pub enum Extent {
 pub struct VerifiedElection {
     summary: Summary,
     state: Arc<ElectionState>,
+    votes: Vec<Arc<ElectionState>>,
+}
+
+/// The outcome of [`replay`].
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Replay {
+    /// The checks, and what they prove.
+    pub report: Report,
+    /// The election or meeting, if all checks pass.
+    pub election: Option<Arc<ElectionState>>,
+    /// A meeting's votes, in the order in which they were set up.
+    pub votes: Vec<Arc<ElectionState>>,
 }
 
 impl Client {
@@ -55,9 +68,29 @@ impl Client {
             file.write_all(&piece).map_err(cannot)?;
         }
         file.rewind().map_err(cannot)?;
-        let verifying = tokio::task::spawn_blocking(move || verify(file, options, |_| ()));
-        let (report, state) = verifying.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?;
-        VerifiedElection::new(election, report, state)
+        let verifying = tokio::task::spawn_blocking(move || replay(file, options, |_| ()));
+        verifying.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?.accept(election)
+    }
+}
+
+impl Replay {
+    /// Returns the election, meeting or vote with this id, if every check has passed and the bundle holds it.
+    pub fn accept(self, id: ElectionId) -> Result<VerifiedElection> {
+        let Self { report, election, votes } = self;
+        let Some((meeting, vote)) = election.clone().zip(votes.iter().find(|vote| vote.id() == id).cloned()) else {
+            return Ok(VerifiedElection { votes, ..VerifiedElection::new(id, report, election)? });
+        };
+        let summary = Summary {
+            election: id,
+            title: vote.definition().title.clone(),
+            phase: vote.phase(),
+            cancel_reason: vote.cancel_reason().map(str::to_owned),
+            withdrawals: vote.withdrawals().to_vec(),
+            report: vote.report().map(|report| (**report).clone()),
+            report_digest: vote.report().map(|report| report.digest()),
+            ..VerifiedElection::new(meeting.id(), report, Some(meeting))?.summary
+        };
+        Ok(VerifiedElection { summary, state: vote, votes: Vec::new() })
     }
 }
 
@@ -68,10 +101,11 @@ impl VerifiedElection {
             return Err(TrustError::Bundle(Box::new(failure)).into());
         }
         let (summary, state) = report.summary.zip(state.filter(|state| state.id() == election)).ok_or(TrustError::OtherBundle)?;
-        Ok(Self { summary, state })
+        Ok(Self { summary, state, votes: Vec::new() })
     }
 
-    /// The facts that the bundle proves. Its `report` is the recounted result, once the election is tallied.
+    /// The facts that the bundle proves. Its `report` is the recounted result, once the election is tallied. The `counts`
+    /// of a vote are those of its meeting.
     #[must_use]
     pub const fn summary(&self) -> &Summary {
         &self.summary
@@ -82,15 +116,28 @@ impl VerifiedElection {
     pub fn state(&self) -> &ElectionState {
         &self.state
     }
+
+    /// The votes of a meeting, each with its recounted [report](ElectionState::report).
+    #[must_use]
+    pub fn votes(&self) -> &[Arc<ElectionState>] {
+        &self.votes
+    }
 }
 
 /// Verifies a bundle on all cores, and blocks meanwhile. Also returns the replayed election if all checks pass.
 pub fn verify(
     bundle: impl io::Read,
     options: Options,
-    mut progress: impl FnMut(Progress),
+    progress: impl FnMut(Progress),
 ) -> Result<(Report, Option<Arc<ElectionState>>)> {
+    replay(bundle, options, progress).map(|Replay { report, election, .. }| (report, election))
+}
+
+/// Like [`verify`], but also returns the votes of a meeting.
+pub fn replay(bundle: impl io::Read, options: Options, mut progress: impl FnMut(Progress)) -> Result<Replay> {
     let options = Options { randomness: Some(*random_seed()?), ..options };
     let all_cores = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).into_par_iter().for_each(job);
-    Ok(verify_election(BufReader::with_capacity(BUFFER_BYTES, bundle), &options, &all_cores, &mut progress))
+    let bundle = BufReader::with_capacity(BUFFER_BYTES, bundle);
+    let (report, election, votes) = verify_meeting(bundle, &options, &all_cores, &mut progress);
+    Ok(Replay { report, election, votes })
 }

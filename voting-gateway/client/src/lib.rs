@@ -20,6 +20,8 @@
 //! |---|---|
 //! | vote | [`Client::with_link`], [`Client::voter`], or [`Client::with_key`] |
 //! | create and run elections | [`Client::office`] |
+//! | run a meeting | [`Office::create_meeting`] |
+//! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
 //! | check the receipts in a wallet | [`receipts::HeldBallots`] |
 //! | manage accounts | [`Client::people`], or [`Client::account`] for your own |
@@ -42,6 +44,7 @@ pub mod files;
 pub mod link;
 #[cfg(feature = "live")]
 pub mod live;
+pub mod meeting;
 mod missing;
 pub mod naming;
 mod network;
@@ -94,6 +97,7 @@ mod tests {
         let _ = |client: Client, voter: Voter, trustee: Trustee, witness: Witness, id| {
             sent((client.with_link(""), client.post::<()>("/", &1), client.audit(id), client.sign_in("", "")));
             sent((voter.cast([Choice::Blank]), trustee.step(), trustee.make_key(), witness.cosign(&client, &[])));
+            sent((voter.check_in(), voter.next_question(), voter.cast_for_all([Choice::Blank])));
             sent(board::BoardCopy::new("").update(&client, id));
             sent(async { client.sign_in_by_approval().await?.wait().await });
             shared((client, voter, trustee, witness));

@@ -21,6 +21,8 @@
 mod draft;
 mod election;
 mod list;
+mod meeting;
+mod meeting_vote;
 mod members;
 mod paper;
 mod question;
@@ -43,6 +45,8 @@ use voting_core::{ElectionId, Timestamp};
 pub use self::draft::Draft;
 pub use self::election::{DEFAULT_PATIENCE, Election, Progress};
 pub use self::list::VoterList;
+pub use self::meeting::Meeting;
+pub use self::meeting_vote::{MeetingVote, VoteDraft};
 pub use self::members::{MemberImport, Members};
 pub use self::question::{Audience, Question};
 pub use self::roll::{Invitation, Member, Registered};
@@ -122,7 +126,7 @@ impl Office {
     }
 
     async fn send_new(&self, new: &NewCharter, key: Option<String>) -> Result<ShownElection> {
-        let key = key.map_or_else(|| random_seed().map(|seed| HEXLOWER.encode(&seed[..16])), Ok)?;
+        let key = key.map_or_else(random_request_key, Ok)?;
         let request = self.client.request(Method::POST, "/elections").header("idempotency-key", key).json(new);
         let mut sent = request.send().await;
         let may_repeat = matches!(sent, Err(Error::Lost { .. })) && self.honours_keys().await;
@@ -155,6 +159,11 @@ impl Office {
     pub const fn client(&self) -> &Client {
         &self.client
     }
+}
+
+/// Returns a fresh `Idempotency-Key`.
+fn random_request_key() -> Result<String> {
+    random_seed().map(|seed| HEXLOWER.encode(&seed[..16]))
 }
 
 impl fmt::Debug for Office {

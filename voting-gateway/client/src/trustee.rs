@@ -12,10 +12,13 @@
 //!
 //! It decrypts only sums and mixed rankings that it has computed itself from a verified bundle. Its wallet remembers them, because two different sums
 //! of one election would reveal the ballots in between. Give a trustee a wallet that lasts.
+//!
+//! The trustee of a meeting makes one key, and decrypts each secret vote when it closes.
 
 mod ceremony;
 mod decryption;
 mod invitation;
+mod meeting;
 mod mixing;
 
 use std::collections::BTreeSet;
@@ -109,6 +112,7 @@ impl Trustee {
         // The gateway's word only saves a download: the decryption checks the phase in the bundle.
         let phase = match self.client.election(self.election).await {
             Err(error) if error.has_code("unknown_election") => Phase::Ready, // not announced yet
+            Ok(shown) if shown.notes.quorum_rule.is_some() => return self.step_in_meeting(&ceremony).await,
             Ok(shown) if shown.notes.awaits_paper.is_some() => return Ok(Step::Waiting(Awaited::Paper)),
             shown => shown?.election.phase,
         };

@@ -13,10 +13,13 @@
 //!
 //! [`Voter::cast`] takes all the steps. Take them yourself to ask the voter in between, or to test the seal.
 
+mod attendance;
 mod booth;
 mod cast;
 mod choice;
+mod key;
 mod marked;
+mod meeting;
 mod questions;
 mod restores;
 mod sealing;
@@ -36,6 +39,7 @@ pub use self::booth::{Booth, NewBallot, Plan, Signed};
 pub use self::cast::{Caster, RecordedBallot};
 pub use self::choice::{Choice, option_named};
 pub use self::marked::Marked;
+pub use self::meeting::OpenBallot;
 pub use self::sealing::BallotSealer;
 use crate::client::Client;
 use crate::election::ShownElection;
@@ -46,11 +50,17 @@ use crate::wallet::VoterWallet;
 /// Long enough for a gateway to restart.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// One voter in one election.
+/// One voter in one election or meeting.
 #[derive(Debug, Clone)]
 pub struct Voter {
     client: Client,
     election: ElectionId,
+    /// The meeting, if the election is known to be one of its votes.
+    meeting: Option<ElectionId>,
+    /// Names the voter's folders in the wallet.
+    account: String,
+    /// The number of the proxy under which ballots are cast, or 0 for the voter's own.
+    proxy: u32,
     wallet: VoterWallet,
     /// The voter's key, if it was registered beforehand.
     credential: Option<SigningKey>,
@@ -110,7 +120,14 @@ impl Client {
 
 impl Voter {
     fn new(client: Client, election: ElectionId, account: &str, credential: Option<SigningKey>) -> Self {
-        Self { wallet: client.wallet().voter(election, account), client, election, credential, timeout: DEFAULT_TIMEOUT }
+        let (wallet, account) = (client.wallet().voter(election, account), account.to_owned());
+        Self { client, election, meeting: None, account, proxy: 0, wallet, credential, timeout: DEFAULT_TIMEOUT }
+    }
+
+    /// The id of the election, meeting or vote.
+    #[must_use]
+    pub const fn election_id(&self) -> ElectionId {
+        self.election
     }
 
     /// Sets how long to wait for a ballot's outcome. The default is two minutes.

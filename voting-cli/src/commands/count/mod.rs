@@ -141,13 +141,20 @@ pub(crate) struct Args {
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let method =
         args.settings.method(args.method).ok_or_else(|| CliError::usage("nothing says how to count", "say --method or --rules"))?;
+    let required = args.majority.required()?;
+    if required.is_some_and(|required| required.base() == voting_core::count::MajorityBase::Present) {
+        return Err(CliError::usage(
+            "a file does not say who was present",
+            "say --majority-of entitled, and give their number with --roll",
+        ));
+    }
     let mut source = ballots::read(&args.file, &args.columns.reading(method), &context.out)?;
     source.file = args.marks.apply_to(source.file);
     let thresholds = Thresholds { quorum_percent: args.quorum, ..Thresholds::default() }.with_quorum_of(args.quorum_of.into());
     let mut rules = Rules {
         seats: args.seats,
         withdrawn: args.withdrawn,
-        thresholds: args.majority.required()?.map_or(thresholds, |required| thresholds.with_required(required)),
+        thresholds: required.map_or(thresholds, |required| thresholds.with_required(required)),
         ties: args.motion.then_some(Ties::Fail).or(args.ties.map(Ties::from)),
         roll: args.roll,
         is_weighted: args.weighted,

@@ -9,15 +9,21 @@ use crate::client::Client;
 use crate::context::Context;
 use crate::decision::describe_audience;
 use crate::election::{Noted, describe_secrecy, explain_reason, fetch_noted, vote_option};
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 use crate::naming::resolve;
 use crate::output::{Output, fields, pluralize, sanitize};
-use crate::question::{self, describe_paper, has_files, indented};
+use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
 
 pub(super) async fn run(client: &Client, context: &Context, which: &ElectionArg) -> Result<()> {
     let noted = fetch_noted(client, resolve(client, &which.election).await?).await?;
     let Noted { election, notes } = &noted;
+    if notes.quorum_rule.is_some() {
+        return Err(CliError::usage(
+            format!("`{}` is a meeting", election.model.title),
+            format!("voting meetings show {}", election.id),
+        ));
+    }
     let mut warnings = restores::describe(&notes.restores);
     if notes.weights_may_reveal == Some(true) {
         warnings.push_str("Votes have different weights, so the result may reveal how some people voted.\n");
@@ -76,6 +82,7 @@ pub(super) fn describe(shown: &Noted, out: &Output) -> Result<String> {
     let secrecy = election.secrecy().map_or_else(|| election.model.secrecy.clone(), describe_secrecy);
     rows.extend([("set up by", election.model.created_by.clone()), ("ballots", secrecy)]);
     rows.extend(terms.paper().map(|precedence| ("paper", describe_paper(precedence).to_owned())));
+    rows.extend(terms.proxies().map(|rules| ("proxies", describe_proxies(rules))));
     let mut text = fields(&rows);
     let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
     for RollExtensionModel { voters, reason, at: added, .. } in &election.model.roll_extensions {

@@ -6,7 +6,7 @@ use std::iter::repeat_n;
 use std::path::Path;
 
 use serde_json::json;
-use voting_client::audit::Extent;
+use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
 use voting_core::bundle::{BundleReader, ballots_that_count};
@@ -29,12 +29,18 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let folder = tempfile::tempdir().map_err(|error| state::io_error("make a folder in", &std::env::temp_dir(), &error))?;
     let bundle = folder.path().join("election.bundle");
     download(client, id, Extent::Election, &bundle, context).await?;
-    let (report, election) = verify(&bundle, Options::default(), context)?;
+    let Replay { report, election, .. } = verify(&bundle, Options::default(), context)?;
     if let Some(failure) = &report.failure {
         let next = "export it again, from another gateway too, and tell whoever runs it";
         return Err(CliError::verification(format!("the election does not verify: {failure}"), next));
     }
     let Some(election) = election else { return Err(CliError::failure("the bundle has no election", "export it again")) };
+    if election.is_meeting() {
+        return Err(CliError::usage(
+            "a meeting's ballots cannot be exported on their own",
+            "leave --format out to save its bundle",
+        ));
+    }
     let contests = &election.rules().contests;
     let at = find_question(contests, args.question.as_deref())?;
     if election.is_withheld(at) {

@@ -2,6 +2,7 @@
 
 mod choices;
 mod lost;
+mod meeting;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -9,7 +10,7 @@ use std::time::Duration;
 use serde::Serialize;
 use voting_client::api::{CastBallot, ParsedElection};
 use voting_client::error::VoteError;
-use voting_client::voter::{Marked, NewBallot, Plan};
+use voting_client::voter::{Booth, Marked, NewBallot, Plan};
 use voting_client::{Error, Link, Vote, Voter, json_body};
 use voting_cluster::deploy::read_key;
 use voting_core::election::{Precedence, Secrecy, Terms};
@@ -42,6 +43,9 @@ election, and those weights are public. From them and the totals, others may be 
 ///
 /// A choice is the name of an option, or its number as `voting elections show` prints it. In a motion it is For, Against or
 /// Abstain. If some questions are only for a group, you answer just your own. Without a choice, the command lists them.
+///
+/// In a meeting, you vote on the question that is open. Check in first, with `voting meetings check-in`. If you hold proxies, cast
+/// one ballot for each member with --for, or the same for all with --for-all.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -56,6 +60,7 @@ Examples:
   voting vote Shed --choice Yes --test-seal 1               sealed ballots: test one seal, then vote
   voting vote \"Board 2026\" --choice Ada --credential 0017.key     with a key that was handed out
   voting vote 'https://vote.example.org/vote/3f9a…#…' --choice Ada  with the link from a mail, without an account
+  voting vote \"Annual Meeting\" --choice For --for-all       in a meeting, for yourself and all whom you represent
   voting vote \"Board 2026\"                                  settle a ballot whose outcome is unknown
   voting vote 3f9a --choice 2 --sign-only > ballot.json     to be sent from elsewhere: PUT /votes/ELECTION
 
@@ -70,7 +75,7 @@ Files:
   N.lost         the restore of the server in which the recorded ballot was lost
   N.bad-receipt  an invalid receipt, kept as evidence")]
 pub(crate) struct Args {
-    /// The election: its title, its id, or a prefix of either; or the link from a mail or letter, in single quotes
+    /// The election or meeting: its title, its id, or a prefix of either; or the link from a mail or letter, in single quotes
     election: String,
     /// Mark this option; repeat it where several may be marked
     #[arg(long, short, value_name = "NAME_OR_NUMBER")]
@@ -87,6 +92,15 @@ pub(crate) struct Args {
     /// Leave all questions without a choice blank
     #[arg(long)]
     blank: bool,
+    /// In a meeting: the vote, by number, title or id. If it is closed, nothing is cast [default: the one that is open]
+    #[arg(long, value_name = "VOTE")]
+    vote: Option<String>,
+    /// Cast the ballot of this member, whose proxy you hold
+    #[arg(long = "for", value_name = "NAME")]
+    for_member: Option<String>,
+    /// Cast the same choices for yourself and for every member whom you represent
+    #[arg(long, conflicts_with_all = ["for_member", "sign_only"])]
+    for_all: bool,
     #[command(flatten)]
     consent: Consent,
     /// In a sealed election, first test the encryption of this many ballots. Each is opened publicly, so that anyone can
@@ -115,6 +129,9 @@ impl Args {
 struct VoteSummary {
     election: ElectionId,
     title: String,
+    /// The member for whom it was cast by proxy.
+    #[serde(rename = "for", skip_serializing_if = "Option::is_none")]
+    for_member: Option<String>,
     ballot_hash: BallotHash,
     code: String,
     height: Height,
@@ -131,18 +148,53 @@ struct VoteSummary {
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let out = &context.out;
-    let entered = async { Ok(identify_voter(&args, context).await?.with_timeout(Duration::from_secs(args.wait)).booth().await?) };
-    let booth = match entered.await {
-        Ok(booth) => booth,
+    let (voter, booth) = match enter(&args, context).await {
+        Ok(entered) => entered,
         Err(error) => return Err(lost::explain(error, &args.election, context).await),
     };
+    let ballots = match &args.for_member {
+        Some(name) => vec![meeting::ballot_for(&voter, name).await?],
+        None if args.for_all => voter.ballots_to_cast().await?,
+        None => return cast(booth, &args, out).await?.map_or(Ok(()), |summary| out.result(&summary, || summary.describe())),
+    };
+    drop(booth); // it locks the voter's own part of the wallet
+    let mut summaries = Vec::new();
+    for ballot in ballots {
+        out.note(ballot.for_member.as_ref().map_or_else(|| "your own ballot:".to_owned(), |name| format!("the ballot of {name}:")));
+        let summary = cast(ballot.voter.booth().await?, &args, out).await?;
+        summaries.extend(summary.map(|summary| VoteSummary { for_member: ballot.for_member, ..summary }));
+    }
+    match summaries.as_slice() {
+        [] if args.sign_only => Ok(()),
+        [] => out.result(&summaries, || "All your ballots were cast elsewhere already.".to_owned()),
+        [only] if !args.for_all => out.result(only, || only.describe()),
+        all => out.result(&all, || all.iter().map(VoteSummary::describe).collect::<Vec<_>>().join("\n")),
+    }
+}
+
+/// Returns the voter in the election, or in the meeting's vote, and the booth for their own ballot.
+async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
+    let mut voter = identify_voter(args, context).await?.with_timeout(Duration::from_secs(args.wait));
+    let booth = match voter.booth().await {
+        Err(Error::Vote(VoteError::IsMeeting { meeting })) => {
+            voter = meeting::in_vote(&voter, meeting, args.vote.as_deref(), args.has_choice()).await?;
+            voter.booth().await?
+        }
+        Ok(_) if args.vote.is_some() => return Err(CliError::usage("only a meeting has votes to choose from", "leave --vote out")),
+        booth => booth?,
+    };
+    Ok((voter, booth))
+}
+
+/// Casts one ballot. Returns `None` if it is only signed.
+async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSummary>> {
     let (election, order_seed) = (booth.election().clone(), booth.order_seed()?);
     let weights_may_reveal = booth.notes().weights_may_reveal == Some(true);
     let (terms, is_on_paper) = (booth.terms().clone(), booth.is_on_paper());
     // Settling an earlier ballot needs no questions, so it goes on even if the gateway no longer tells them.
     let questions = booth.questions().map_err(CliError::from);
     let wanted = match args.has_choice() {
-        true => Some(booth.complete(choices(&args, &questions.clone()?, election.contests.len(), order_seed)?)?),
+        true => Some(booth.complete(choices(args, &questions.clone()?, election.contests.len(), order_seed)?)?),
         false => None,
     };
     let plan = match booth.plan(wanted).await {
@@ -157,7 +209,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         plan => plan?,
     };
     let signed = match plan {
-        Plan::Recorded(vote) => return print_summary(&election, &vote, out),
+        Plan::Recorded(vote) => return Ok(Some(VoteSummary::of(&election, &vote))),
         Plan::Resend(signed) => {
             out.note("sending the ballot signed earlier again, byte for byte");
             if signed.is_earlier_seal() {
@@ -175,14 +227,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             if is_on_paper {
                 out.warn("you have also voted on paper; this ballot will count instead");
             }
-            confirm(*new, &election, &questions, &args, out).await?.sign()?
+            confirm(*new, &election, &questions, args, out).await?.sign()?
         }
     };
     if args.sign_only {
         out.note(format!("the ballot is signed and not sent; `voting vote {}` sends it or asks for its receipt", args.election));
-        return out.raw(format!("{}\n", json_body(&CastBallot::from(signed.ballot()))?).as_bytes());
+        return out.raw(format!("{}\n", json_body(&CastBallot::from(signed.ballot()))?).as_bytes()).map(|()| None);
     }
-    print_summary(&election, &signed.send().await?, out)
+    Ok(Some(VoteSummary::of(&election, &signed.send().await?)))
 }
 
 /// Identifies the voter. A link or a pre-registered key needs no account.
@@ -237,6 +289,7 @@ fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms
         out.note(format!("your vote weighs {weight}"));
     }
     match election.secrecy() {
+        Some(Secrecy::Open) if terms.vote().is_some() => out.note("this is a vote by name: the record shows how you vote"),
         Some(Secrecy::Open) => out.note("ballots are open: the office can see how you vote"),
         Some(sealed) => out.note(format!("ballots are {}", describe_secrecy(sealed))),
         None => {}
@@ -281,34 +334,39 @@ async fn confirm(
     Ok(marked)
 }
 
-fn print_summary(election: &ParsedElection, vote: &Vote, out: &Output) -> Result<()> {
-    let answer = VoteSummary {
-        election: election.id,
-        title: election.model.title.clone(),
-        ballot_hash: vote.hash(),
-        code: vote.code(),
-        height: vote.recorded.height,
-        index: vote.recorded.index,
-        recorded_at: vote.recorded.timestamp,
-        signers: vote.recorded.signers.clone(),
-        sequence: vote.ballot.ballot.sequence,
-        new: vote.is_new,
-        choice_not_cast: vote.is_earlier_seal,
-    };
-    out.result(&answer, || {
-        let heading = match (answer.new, answer.choice_not_cast) {
+impl VoteSummary {
+    fn of(election: &ParsedElection, vote: &Vote) -> Self {
+        Self {
+            election: election.id,
+            title: election.model.title.clone(),
+            for_member: None,
+            ballot_hash: vote.hash(),
+            code: vote.code(),
+            height: vote.recorded.height,
+            index: vote.recorded.index,
+            recorded_at: vote.recorded.timestamp,
+            signers: vote.recorded.signers.clone(),
+            sequence: vote.ballot.ballot.sequence,
+            new: vote.is_new,
+            choice_not_cast: vote.is_earlier_seal,
+        }
+    }
+
+    fn describe(&self) -> String {
+        let heading = match (self.new, self.choice_not_cast) {
             (true, false) => "Your vote is recorded.",
             (true, true) => "Your vote is recorded, as you sealed it earlier. The choice that you gave now was not cast.",
             (false, false) => "Your vote was recorded already.",
             (false, true) => "Your vote was recorded already. The choice that you gave now was not cast: the first ballot counts.",
         };
-        let rows = [
-            ("election", answer.title.clone()),
-            ("code", answer.code.clone()),
-            ("place", format!("block {}, entry {}", answer.height, answer.index)),
-            ("time", answer.recorded_at.to_string()),
-            ("proved by", answer.signers.join(", ")),
+        let mut rows = vec![
+            ("election", self.title.clone()),
+            ("code", self.code.clone()),
+            ("place", format!("block {}, entry {}", self.height, self.index)),
+            ("time", self.recorded_at.to_string()),
+            ("proved by", self.signers.join(", ")),
         ];
+        rows.extend(self.for_member.clone().map(|name| ("cast for", name)));
         format!("{heading}\n{}", fields(&rows))
-    })
+    }
 }

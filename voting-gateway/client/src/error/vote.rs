@@ -61,6 +61,20 @@ pub enum VoteError {
         /// The name of a [`CannotVoteReason`], or a reason of a newer gateway.
         reason: String,
     },
+    /// A meeting takes no ballots itself. [`Voter::in_vote`](crate::Voter::in_vote) gives a voter in one of its votes.
+    #[error("this is a meeting: ballots are cast in its votes")]
+    IsMeeting {
+        /// The meeting.
+        meeting: ElectionId,
+    },
+    /// The member was not present when the vote was called, does not hold that proxy, or may answer none of the questions.
+    #[error("you are not entitled to cast this ballot in `{title}`")]
+    NotEntitled {
+        /// The vote or election.
+        election: ElectionId,
+        /// Its title.
+        title: String,
+    },
     /// An earlier ballot with other choices must be settled first.
     #[error("a ballot with other choices was signed earlier, and whether it is recorded is not known yet")]
     InDoubt {
@@ -139,6 +153,7 @@ impl VoteError {
     pub(super) fn code(&self) -> Option<&str> {
         match self {
             Self::CannotVote { reason, .. } => Some(reason),
+            Self::NotEntitled { .. } => Some("not_entitled"),
             Self::AlreadyVoted { .. } => Some("already_voted"),
             Self::VotedOnPaper { .. } => Some("voted_on_paper"),
             Self::Missing(missing) => Some(missing.code()),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use voting_api::{NO_END, NO_START, NewCharter, NewElection, NewElectionNotes, NewSealing, NewTerms, NewTrustee, SecrecyRule};
 use voting_core::crypto::PublicKey;
-use voting_core::election::{Precedence, ResultVisibility, RevoteRule, SERVER_TRUSTEE, Timing};
+use voting_core::election::{Precedence, ProxyRules, ResultVisibility, RevoteRule, SERVER_TRUSTEE, Timing};
 use voting_core::{ElectionId, Timestamp};
 
 use super::question::Question;
@@ -50,6 +50,12 @@ impl Draft {
     /// Allows paper ballots beside online ones, and says which counts if somebody votes both ways.
     pub fn paper(mut self, precedence: Precedence) -> Self {
         self.notes.paper = Some(precedence.into());
+        self
+    }
+
+    /// Lets voters grant each other proxies, within these limits. Older clients cannot read such an election.
+    pub fn proxies(mut self, rules: ProxyRules) -> Self {
+        self.notes.proxies = Some(rules.into());
         self
     }
 

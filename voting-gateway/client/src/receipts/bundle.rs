@@ -10,9 +10,16 @@ use voting_core::{BallotHash, ElectionId, Height, Timestamp};
 use crate::error::Result;
 use crate::wallet::{ServerWallet, StoredBallot, Wallet};
 
-/// The ballots that a wallet holds for one election, through whichever gateway they were cast.
+/// The ballots that a wallet holds for one election or for all votes of one meeting, through whichever gateway they were cast.
 #[derive(Debug, Clone, Default)]
-pub struct OwnBallots(Vec<StoredBallot>);
+pub struct OwnBallots(Vec<OwnBallot>);
+
+#[derive(Debug, Clone)]
+struct OwnBallot {
+    stored: StoredBallot,
+    /// The number of the proxy under which it was cast, or 0.
+    proxy: u32,
+}
 
 /// What a bundle says of a ballot that has a receipt.
 #[derive(Debug)]
@@ -42,7 +49,10 @@ impl OwnBallots {
         let mut own = Vec::new();
         for server in ServerWallet::all(wallet)? {
             for voter in server.voters()? {
-                own.extend(voter.ballots()?.into_iter().filter(|stored| stored.ballot.ballot.election == election));
+                let (is_in_meeting, proxy) = (voter.meeting()? == Some(election), voter.proxy());
+                let ballots =
+                    voter.ballots()?.into_iter().filter(|stored| is_in_meeting || stored.ballot.ballot.election == election);
+                own.extend(ballots.map(|stored| OwnBallot { stored, proxy }));
             }
         }
         Ok(Self(own))
@@ -50,7 +60,7 @@ impl OwnBallots {
 
     /// Their hashes, for the verifier to [look for](voting_core::verify::Options::ballots).
     pub fn hashes(&self) -> impl Iterator<Item = BallotHash> {
-        self.0.iter().map(|stored| stored.ballot.hash())
+        self.0.iter().map(|own| own.stored.ballot.hash())
     }
 
     /// Says what became of each ballot that has a receipt. The bundle must have been verified with [`Self::hashes`].
@@ -58,10 +68,11 @@ impl OwnBallots {
     pub fn compare<'a>(&self, opening: &Opening, summary: &Summary, restores: &'a [Restore]) -> Vec<(BallotHash, InBundle<'a>)> {
         // This cannot fail for a verified bundle.
         let Ok(epochs) = Epochs::proved(&opening.genesis, opening.partition, &opening.handovers) else { return Vec::new() };
-        self.0.iter().filter_map(|stored| Some((stored.ballot.hash(), self.find(stored, &epochs, summary, restores)?))).collect()
+        self.0.iter().filter_map(|own| Some((own.stored.ballot.hash(), self.find(own, &epochs, summary, restores)?))).collect()
     }
 
-    fn find<'a>(&self, stored: &StoredBallot, epochs: &Epochs, summary: &Summary, restores: &'a [Restore]) -> Option<InBundle<'a>> {
+    fn find<'a>(&self, own: &OwnBallot, epochs: &Epochs, summary: &Summary, restores: &'a [Restore]) -> Option<InBundle<'a>> {
+        let stored = &own.stored;
         let (receipt, hash) = (stored.receipt.as_ref()?, stored.ballot.hash());
         let is_later = receipt.position.height > summary.last.height;
         let recorded_at = match receipt.verify(epochs, Some(&stored.ballot)) {
@@ -74,17 +85,18 @@ impl OwnBallots {
         // A restored ledger uses the heights of its lost blocks again, so only the time shows that a receipt is from before it.
         Some(match restores.iter().find(|restore| recorded_at < restore.timestamp) {
             _ if found == Some(receipt.position) => InBundle::Present,
-            Some(restore) if found.is_none() && !self.has_voted_again(stored, summary) => InBundle::Lost { recorded_at, restore },
+            Some(restore) if found.is_none() && !self.has_voted_again(own, summary) => InBundle::Lost { recorded_at, restore },
             Some(_) => InBundle::Replaced,
             None if is_later => InBundle::Later,
             None => InBundle::Absent(receipt.position.height),
         })
     }
 
-    /// Whether a ballot counts that the same key signed later than `lost`.
-    fn has_voted_again(&self, lost: &StoredBallot, summary: &Summary) -> bool {
-        let lost = &lost.ballot.ballot;
-        let own = self.0.iter().map(|other| &other.ballot.ballot);
+    /// Whether a ballot counts that the same key signed later than `lost`, in the same election and for the same member.
+    fn has_voted_again(&self, lost: &OwnBallot, summary: &Summary) -> bool {
+        let own = self.0.iter().filter(|other| other.proxy == lost.proxy).map(|other| &other.stored.ballot.ballot);
+        let lost = &lost.stored.ballot.ballot;
+        let own = own.filter(|other| other.election == lost.election);
         let mut later = own.filter(|other| other.voter == lost.voter && other.sequence >= lost.sequence);
         later.any(|other| summary.ballots.iter().any(|finding| finding.counts && finding.ballot == other.hash()))
     }

@@ -1,14 +1,14 @@
 //! Deciding what to do about a voter's ballot, given those in the wallet, and sending it.
 
-use voting_api::{CannotVoteReason, CeremonyModel, CertifiedKey, ElectionNotes, NewKey, ParsedElection};
+use voting_api::{CannotVoteReason, CeremonyModel, ElectionNotes, ParsedElection};
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SignedBallot};
-use voting_core::crypto::SigningKey;
-use voting_core::election::{Charter, Contest, Order, RevoteRule, Terms};
+use voting_core::election::{Charter, Contest, Order, Phase, RevoteRule, Terms};
 use voting_core::receipt::{Receipt, VerifiedReceipt};
 
 use super::cast::{Caster, RecordedBallot};
-use super::standing::Standing;
+use super::key::{KEY_REPLACED, Keyring};
+use super::standing::{Seat, Standing};
 use super::{Vote, Voter};
 use crate::election::ShownElection;
 use crate::error::{CastError, Error, Result, TrustError, VoteError};
@@ -17,9 +17,6 @@ use crate::notice::Notice;
 use crate::system::now;
 use crate::trust::ProofVerifier;
 use crate::wallet::{Lock, Refusal, StoredBallot};
-
-/// The error code for a key and its ballots after the voter has switched to another device.
-const KEY_REPLACED: &str = "key_replaced";
 
 /// The refusals after which the same bytes can never count: the voter has switched devices, or a restore has lost the key's
 /// certification or the election's key.
@@ -36,6 +33,8 @@ pub struct Booth {
     /// The contests as they are counted.
     pub(super) contests: Vec<Contest>,
     pub(super) standing: Standing,
+    pub(super) seat: Seat,
+    pub(super) keyring: Keyring,
     _lock: Lock,
 }
 
@@ -71,7 +70,12 @@ pub struct Signed {
 impl Voter {
     /// Begins an attempt to vote: fetches the election, checks that it belongs to the trusted network, and locks the wallet.
     pub async fn booth(&self) -> Result<Booth> {
-        let shown = self.election().await?;
+        let mut shown = self.election().await?;
+        if shown.notes.quorum_rule.is_some() {
+            return Err(VoteError::IsMeeting { meeting: self.election }.into());
+        }
+        let home = self.home_of(&shown)?;
+        let seat = self.seat(&mut shown, home).await?;
         let contests = shown.rules().map_err(|error| self.client.malformed(error))?;
         let ShownElection { election, notes } = shown;
         let trusted = self.client.verifier(election.chain).await?;
@@ -80,8 +84,9 @@ impl Voter {
         if election.id != self.election {
             return Err(self.client.malformed("it shows another election"));
         }
-        let standing = self.standing(&terms).await?;
-        Ok(Booth { voter: self.clone(), trusted, election, notes, terms, contests, standing, _lock: self.wallet.lock().await? })
+        let (standing, keyring) = (self.entitlement(&terms).await?, Keyring::new(self, home, election.my_key));
+        let lock = self.wallet.lock().await?;
+        Ok(Booth { voter: self.clone(), trusted, election, notes, terms, contests, standing, seat, keyring, _lock: lock })
     }
 
     /// Returns the terms that the gateway claims. Those for questions and paper come from what the voter is shown, so the context
@@ -117,7 +122,7 @@ impl Booth {
         if self.election.contests.iter().all(|contest| contest.order() == Order::Listed) {
             return Ok(Digest::ZERO);
         }
-        let key = self.voter.credential.clone().map_or_else(|| self.voter.wallet.key(), Ok)?;
+        let key = self.keyring.key()?;
         Ok(Digest::of_parts("voting/order-of-names/v1", &[&key.to_seed()]))
     }
 
@@ -180,6 +185,13 @@ impl Booth {
 
     pub(super) fn check_eligible(&self) -> Result<(), VoteError> {
         let ParsedElection { id, opens_at, model, .. } = &self.election;
+        match self.seat {
+            Seat::Entitled(_) if self.election.phase == Phase::Open => return Ok(()),
+            Seat::NotEntitled if self.election.phase == Phase::Open => {
+                return Err(VoteError::NotEntitled { election: *id, title: model.title.clone() });
+            }
+            _ => {}
+        }
         let Some(reason) = &model.reason else { return Ok(()) };
         match CannotVoteReason::named(reason) {
             Some(CannotVoteReason::AlreadyVoted) => Ok(()),
@@ -215,37 +227,8 @@ impl Booth {
         if !is_lost || self.voter.credential.is_some() {
             return Ok(());
         }
-        let key = self.voter.wallet.key()?;
-        if key.public() == ballot.ballot.voter { self.certify(&key).await } else { Ok(()) }
-    }
-
-    /// Returns the voter's certified key. Creates a new one if another device has replaced it.
-    pub(super) async fn certified_key(&self) -> Result<SigningKey> {
-        if let Some(key) = &self.voter.credential {
-            return Ok(key.clone());
-        }
-        let key = self.voter.wallet.key()?;
-        match self.certify(&key).await {
-            Err(error) if error.has_code(KEY_REPLACED) => {
-                let key = self.voter.wallet.replace_key()?;
-                self.certify(&key).await.map(|()| key)
-            }
-            certified => certified.map(|()| key),
-        }
-    }
-
-    /// Asks the registrar to certify the key. This is idempotent.
-    async fn certify(&self, key: &SigningKey) -> Result<()> {
-        if self.election.my_key == Some(key.public()) {
-            return Ok(());
-        }
-        let (client, request) = (&self.voter.client, NewKey { key: key.public().to_string() });
-        let answer: CertifiedKey = client.post(&format!("/elections/{}/key", self.election.id), &request).await?;
-        if answer.key != request.key {
-            return Err(TrustError::OtherKey { certified: answer.key }.into());
-        }
-        client.notify(Notice::KeyCertified(&answer));
-        Ok(())
+        let key = self.keyring.key()?;
+        if key.public() == ballot.ballot.voter { self.keyring.certify(&key).await } else { Ok(()) }
     }
 }
 

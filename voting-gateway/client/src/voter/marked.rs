@@ -42,7 +42,7 @@ impl NewBallot {
     /// Verifies that the authorities have certified the election, has the voter's key certified, and seals the selections.
     pub async fn mark(self) -> Result<Marked> {
         let sealer = BallotSealer::fetch_under(&self.booth.trusted, &self.booth.election, self.booth.terms.clone()).await?;
-        let key = self.booth.certified_key().await?;
+        let key = self.booth.keyring.certified_key().await?;
         let prepared = sealer.as_ref().map(|sealer| sealer.seal(key.public(), self.sequence, &self.selections)).transpose()?;
         Ok(Marked { new: self, key, seal: sealer.zip(prepared) })
     }
@@ -73,7 +73,7 @@ impl Marked {
     /// Signs the ballot and stores it. From now on it is in doubt until it has been sent.
     pub fn sign(self) -> Result<Signed> {
         let Self { new: NewBallot { booth, selections, sequence }, key, seal } = self;
-        let Booth { voter, election, .. } = &booth;
+        let Booth { voter, election, terms, .. } = &booth;
         let ballot = match seal {
             Some((_, prepared)) => prepared.cast(&key),
             None => {
@@ -81,6 +81,9 @@ impl Marked {
             }
         };
         voter.wallet.store_election(election)?;
+        if let Some(vote) = terms.vote() {
+            voter.wallet.store_meeting(vote.meeting)?;
+        }
         voter.wallet.add(&ballot)?;
         Ok(Signed { booth, ballot, is_earlier: false, is_earlier_seal: false })
     }

@@ -6,7 +6,7 @@ use voting_core::election::{Contest, Precedence, Terms};
 
 use super::booth::Booth;
 use super::choice::{self, Choice};
-use super::standing::Standing;
+use super::standing::{Seat, Standing};
 use crate::error::{ChoiceError, Error, Result, VoteError};
 
 impl Booth {
@@ -57,6 +57,9 @@ impl Booth {
     }
 
     fn may_answer(&self, contest: usize) -> Result<bool> {
+        if let Seat::Entitled(ballot) = &self.seat {
+            return Ok(ballot.contests.get(contest).copied().unwrap_or_default());
+        }
         match &self.standing {
             _ if self.terms.question(contest).audience.is_none() => Ok(true),
             Standing::Known(entitlement) => Ok(entitlement.contests.get(contest).copied().unwrap_or_default()),

@@ -1,10 +1,14 @@
 //! Asking the gateway what a voter is entitled to.
 
 use http::Method;
-use voting_api::EntitlementModel;
+use voting_api::{EntitlementModel, StandingBallot};
+use voting_core::ElectionId;
+use voting_core::ballot::{proxy_sequence, split_sequence};
 use voting_core::election::Terms;
 
 use super::Voter;
+use super::meeting::ballots_in;
+use crate::election::ShownElection;
 use crate::error::{Error, Result};
 use crate::problem::Problem;
 
@@ -17,9 +21,41 @@ pub(super) enum Standing {
     Refused(Box<Problem>),
 }
 
+/// What the gateway says about one ballot, in a vote or in an election with proxies.
+#[derive(Debug)]
+pub(super) enum Seat {
+    /// It is an ordinary election, or the gateway does not know who asks.
+    Unasked,
+    Entitled(StandingBallot),
+    NotEntitled,
+}
+
 impl Voter {
-    pub(super) async fn standing(&self, terms: &Terms) -> Result<Standing> {
-        if terms.audiences().is_empty() && terms.paper().is_none() {
+    /// Asks whether this ballot may be cast. What `shown` says about the caller is replaced by what holds for that ballot.
+    pub(super) async fn seat(&self, shown: &mut ShownElection, home: ElectionId) -> Result<Seat> {
+        let ShownElection { election, notes } = shown;
+        if notes.meeting.is_none() && notes.proxies.is_none() {
+            return Ok(if self.proxy == 0 { Seat::Unasked } else { Seat::NotEntitled });
+        }
+        // A number beyond the voter's own range would name somebody else's proxy.
+        notes.least_sequence = notes.least_sequence.map(|least| proxy_sequence(self.proxy, split_sequence(least).1));
+        let standing = match self.standing_in(home).await {
+            Err(Error::Refused(problem)) if self.proxy == 0 && problem.status < 500 && !problem.is_busy() => {
+                election.model.my_sequence = None;
+                return Ok(Seat::Unasked);
+            }
+            standing => standing?,
+        };
+        let ballot = ballots_in(&standing, &self.election.to_string()).find(|ballot| ballot.proxy == self.proxy).cloned();
+        let last = ballot.as_ref().map_or(0, |ballot| split_sequence(ballot.last_sequence).1);
+        election.my_key = self.key_in(&standing)?;
+        election.model.my_sequence = Some(proxy_sequence(self.proxy, last));
+        election.model.my_weight = election.model.my_weight.filter(|_| self.proxy == 0);
+        Ok(ballot.map_or(Seat::NotEntitled, Seat::Entitled))
+    }
+
+    pub(super) async fn entitlement(&self, terms: &Terms) -> Result<Standing> {
+        if self.proxy > 0 || (terms.audiences().is_empty() && terms.paper().is_none()) {
             return Ok(Standing::Unasked);
         }
         let path = format!("/elections/{}/entitlement", self.election);

@@ -10,6 +10,7 @@ use voting_core::epoch::change::{Epochs, Handover};
 use voting_core::{Canonical as _, ChainId, Digest, ElectionId, PartitionId};
 
 use super::section::{Section, safe_name};
+use super::voter::PROXY;
 use super::{Lock, Session, VoterWallet, Wallet};
 use crate::error::Result;
 use crate::system::random_seed;
@@ -75,6 +76,11 @@ impl ServerWallet {
     #[must_use]
     pub fn voter(&self, election: ElectionId, account: &str) -> VoterWallet {
         VoterWallet::new(self.0.child(&format!("elections/{election}/{}", safe_name(account))))
+    }
+
+    /// The ballots that an account casts under one proxy.
+    pub(crate) fn holder(&self, election: ElectionId, account: &str, proxy: u32) -> VoterWallet {
+        VoterWallet::new(self.0.child(&format!("elections/{election}/{}{PROXY}{proxy}", safe_name(account))))
     }
 
     /// The records of all accounts in all elections.

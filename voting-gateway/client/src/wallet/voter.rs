@@ -8,7 +8,11 @@
 //!       1.refused      why the server refused them      ┘ of these
 //!       1.lost         the restore that lost them, beside their receipt
 //!       election.json  the election at the time of voting
+//!       meeting.json   the meeting's id, if the election is one of its votes
 //! ```
+//!
+//! The key for all votes of a meeting is in the meeting's folder. Ballots that are cast by proxy are in a folder of their own,
+//! `<account>.proxy-<number>`.
 
 use std::path::PathBuf;
 
@@ -18,7 +22,7 @@ use voting_api::{ParsedElection, RestoreModel};
 use voting_core::ballot::SignedBallot;
 use voting_core::crypto::SigningKey;
 use voting_core::receipt::Receipt;
-use voting_core::{Canonical as _, Timestamp};
+use voting_core::{Canonical as _, ElectionId, Timestamp};
 use zeroize::Zeroizing;
 
 use super::Lock;
@@ -29,6 +33,9 @@ use crate::system::random_seed;
 
 const KEY: &str = "key";
 const ELECTION: &str = "election.json";
+/// Stands between the account and the number in the name of a proxy's folder.
+pub(super) const PROXY: &str = ".proxy-";
+const MEETING: &str = "meeting.json";
 
 /// One account's part of a wallet, for one election.
 #[derive(Debug, Clone)]
@@ -105,6 +112,18 @@ impl VoterWallet {
         self.0.read_json(ELECTION)
     }
 
+    /// The meeting, if the election is one of its votes.
+    pub fn meeting(&self) -> Result<Option<ElectionId>> {
+        self.0.read_json(MEETING)
+    }
+
+    /// The number of the proxy under which these ballots were cast, or 0 if they are the voter's own.
+    #[must_use]
+    pub fn proxy(&self) -> u32 {
+        let place = self.place();
+        place.file_name().and_then(|name| name.to_str()?.rsplit_once(PROXY)?.1.parse().ok()).unwrap_or(0)
+    }
+
     /// Notes whether a recorded ballot is missing because of a restore. The receipt stays.
     pub fn note_loss(&self, ballot: &SignedBallot, missing: Option<&MissingBallot>) -> Result<()> {
         match missing.and_then(|missing| missing.restore.as_ref()) {
@@ -161,6 +180,10 @@ impl VoterWallet {
         self.0.write_json(ELECTION, election)
     }
 
+    pub(crate) fn store_meeting(&self, meeting: ElectionId) -> Result<()> {
+        self.0.write_json(MEETING, &meeting)
+    }
+
     fn load_ballot(&self, sequence: u32) -> Result<Option<StoredBallot>> {
         let name = |kind: &str| format!("{sequence}.{kind}");
         let Some(ballot) = self.0.read_canonical(&name("ballot"))? else { return Ok(None) };
@@ -175,7 +198,6 @@ fn name(ballot: &SignedBallot, kind: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use voting_core::ElectionId;
     use voting_core::testing::chain::key;
     use voting_core::testing::{TestChain, ballot, definition};
 

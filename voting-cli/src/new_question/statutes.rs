@@ -1,4 +1,4 @@
-//! The options of `voting elections create` that statutes may call for.
+//! The options of a new question that statutes may call for.
 
 use std::path::PathBuf;
 

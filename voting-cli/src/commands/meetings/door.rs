@@ -1,0 +1,106 @@
+//! `voting meetings check-in` and `check-out`.
+
+use voting_client::api::{MeetingMember, Presence, Standing};
+use voting_client::{Link, Voter};
+
+use super::MeetingArg;
+use crate::client::Client;
+use crate::context::Context;
+use crate::exit::{CliError, Result};
+use crate::meeting::resolve_meeting;
+use crate::output::{fields, table};
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Args {
+    /// Your link, in single quotes; or the meeting: its title, its id, or a prefix of either
+    #[arg(value_name = "MEETING")]
+    meeting: String,
+    /// The members, by number or e-mail address (organisers and helpers) [default: yourself]
+    #[arg(value_name = "MEMBER")]
+    members: Vec<String>,
+}
+
+/// The direction in which a member passes the door.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Way {
+    In,
+    Out,
+}
+
+pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> {
+    if args.members.is_empty() {
+        let member = match by_link(&args.meeting, context).await? {
+            Some(member) => member,
+            None => {
+                let client = context.client()?;
+                client.user()?;
+                client.voter(resolve_meeting(&client, &args.meeting).await?)?
+            }
+        };
+        let standing = match way {
+            Way::In => member.check_in().await?,
+            Way::Out => member.check_out().await?,
+        };
+        return context.out.result(&standing, || describe_standing(&standing, true));
+    }
+    refuse_link(&args.meeting)?;
+    let meeting = MeetingArg { meeting: args.meeting.clone() }.managed(&context.client()?).await?;
+    let mut members = Vec::new();
+    for label in &args.members {
+        let member = match way {
+            Way::In => meeting.check_in(label).await,
+            Way::Out => meeting.check_out(label).await,
+        };
+        members.push(member.map_err(CliError::from).map_err(|error| {
+            let earlier = if members.is_empty() { "" } else { " (those named earlier are recorded)" };
+            CliError { what: format!("{label}: {}{earlier}", error.what), ..error }
+        })?);
+    }
+    context.out.result(&members, || members_table(&members))
+}
+
+/// Returns the member whose link this is, or `None` if it is no link.
+pub(super) async fn by_link(typed: &str, context: &Context) -> Result<Option<Voter>> {
+    let Some(link) = Link::parse(typed)? else { return Ok(None) };
+    Ok(Some(Client::new(&link.server, context.out)?.with_link(typed).await?))
+}
+
+/// Fails if a link stands where other members are named.
+pub(super) fn refuse_link(typed: &str) -> Result<()> {
+    match Link::parse(typed)? {
+        Some(_) => {
+            Err(CliError::usage("a link acts only for its own member", "leave the members out, or name the meeting instead"))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Formats a member's own attendance and proxies.
+pub(super) fn describe_standing(standing: &Standing, has_attendance: bool) -> String {
+    let mut rows = vec![("member", standing.name.clone())];
+    rows.extend(has_attendance.then(|| ("attendance", if standing.present { "checked in" } else { "checked out" }.to_owned())));
+    match &standing.holder {
+        Some(holder) => rows.push(("your proxy", format!("held by {holder}"))),
+        None if !has_attendance => rows.push(("your proxy", "none".to_owned())),
+        None => {}
+    }
+    rows.extend(standing.holds.iter().map(|proxy| ("you represent", proxy.name.clone())));
+    fields(&rows)
+}
+
+pub(super) fn members_table(members: &[MeetingMember]) -> String {
+    let rows = members.iter().map(|member| {
+        let status = match member.status {
+            Presence::Present => "present",
+            Presence::Represented => "represented",
+            Presence::Absent => "absent",
+        };
+        [member.label.clone(), member.name.clone(), status.to_owned(), holder_of(member), member.holds.to_string()]
+    });
+    table(["member", "name", "attendance", "proxy held by", "holds"], rows)
+}
+
+/// Names the holder of a member's proxy, if there is one.
+pub(super) fn holder_of(member: &MeetingMember) -> String {
+    member.holder.as_ref().map_or_else(String::new, |holder| format!("{} {}", holder.label, holder.name).trim_end().to_owned())
+}

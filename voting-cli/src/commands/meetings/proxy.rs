@@ -1,0 +1,93 @@
+//! `voting meetings proxy`: grants, records, revokes and lists proxies.
+
+use voting_client::Voter;
+use voting_client::api::{Holder, MeetingMember};
+
+use super::door::{by_link, describe_standing, holder_of, refuse_link};
+use crate::context::Context;
+use crate::exit::{CliError, Result};
+use crate::naming::{managed, resolve};
+use crate::output::table;
+
+/// Grant or revoke a proxy, in a meeting or in an election that allows them.
+///
+/// Members do so with their own link, and name the holder by name. Organisers record a written proxy, and name both members by
+/// number or e-mail address. A new proxy ends the member's earlier one, and a member who turns up votes in person. Without
+/// --holder or --revoke, the command shows the proxies.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting meetings proxy 'https://vote.example.org/vote/3f9a…#…' --holder \"Ada Archer\"
+  voting meetings proxy 'https://vote.example.org/vote/3f9a…#…' --revoke
+  voting meetings proxy \"Annual Meeting\" 1017 --holder 1042
+  voting meetings proxy \"Annual Meeting\"")]
+pub(super) struct Args {
+    /// Your link, in single quotes; or the meeting or election: its title, its id, or a prefix of either
+    meeting: String,
+    /// The member who grants the proxy (organisers) [default: yourself]
+    #[arg(requires = "change")]
+    member: Option<String>,
+    /// The member who is to vote in their place
+    #[arg(long, value_name = "MEMBER", group = "change")]
+    holder: Option<String>,
+    /// End the proxy
+    #[arg(long, group = "change")]
+    revoke: bool,
+}
+
+pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
+    if let Some(member) = &args.member {
+        refuse_link(&args.meeting)?;
+        let member = managed(&context.client()?, &args.meeting).await?.record_proxy(member, args.holder.as_deref()).await?;
+        return context.out.result(&member, || match &member.holder {
+            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(&member)),
+            None => format!("{} has granted no proxy.", member.label),
+        });
+    }
+    let member = match by_link(&args.meeting, context).await? {
+        Some(member) => member,
+        None if args.holder.is_none() && !args.revoke => {
+            let members = managed(&context.client()?, &args.meeting).await?.proxies().await?;
+            return context.out.result(&members, || proxies_table(&members));
+        }
+        None => {
+            let client = context.client()?;
+            client.user()?;
+            client.voter(resolve(&client, &args.meeting).await?)?
+        }
+    };
+    let standing = match &args.holder {
+        Some(name) => member.grant_proxy(&find_holder(&member, name).await?).await?,
+        None if args.revoke => member.revoke_proxy().await?,
+        None => member.standing().await?,
+    };
+    context.out.result(&standing, || describe_standing(&standing, false))
+}
+
+/// Finds the only member with this name, or with a name that contains it.
+async fn find_holder(member: &Voter, name: &str) -> Result<Holder> {
+    let mut found = member.find_holders(name).await?;
+    let is_exact = |holder: &Holder| holder.name.to_lowercase() == name.trim().to_lowercase();
+    if found.iter().any(is_exact) {
+        found.retain(is_exact);
+    }
+    match found.as_slice() {
+        [only] => Ok(only.clone()),
+        [] => Err(CliError::usage(format!("no other member is called `{name}`"), "give the name as it is on the roll")),
+        several => {
+            let names: Vec<_> = several.iter().map(|holder| holder.name.as_str()).collect();
+            let what = format!("`{name}` can mean several members: {}", names.join(", "));
+            Err(CliError::usage(what, "type more of the name, or ask the office to record the proxy"))
+        }
+    }
+}
+
+fn proxies_table(members: &[MeetingMember]) -> String {
+    if members.is_empty() {
+        return "Nobody has granted a proxy.".to_owned();
+    }
+    table(
+        ["member", "name", "proxy held by"],
+        members.iter().map(|member| [member.label.clone(), member.name.clone(), holder_of(member)]),
+    )
+}

@@ -1,0 +1,93 @@
+//! `voting meetings list` and `show`.
+
+use voting_client::api::{Meeting, MeetingVote};
+use voting_core::election::Phase;
+
+use super::{MeetingArg, door};
+use crate::context::Context;
+use crate::exit::Result;
+use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, resolve_meeting};
+use crate::output::{fields, table};
+use crate::question::describe_proxies;
+
+/// Show a meeting: its attendance, its quorum and its votes.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting meetings show \"Annual Meeting\"
+  voting meetings show 3f9a --members")]
+pub(super) struct Args {
+    #[command(flatten)]
+    which: MeetingArg,
+    /// List the members with their attendance instead (organisers)
+    #[arg(long)]
+    members: bool,
+}
+
+pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
+    let client = context.client()?;
+    if args.members {
+        let members = args.which.managed(&client).await?.members(None).await?;
+        return context.out.result(&members, || door::members_table(&members));
+    }
+    let meeting = client.meeting(resolve_meeting(&client, &args.which.meeting).await?).await?;
+    context.out.result(&meeting, || describe(&meeting))
+}
+
+pub(super) async fn list(context: &Context) -> Result<()> {
+    let meetings = context.client()?.meetings().await?;
+    context.out.result(&meetings, || {
+        if meetings.is_empty() {
+            return "no meetings that you may see".to_owned();
+        }
+        let rows = meetings.iter().map(|meeting| {
+            let attendance = format!("{} of {}", meeting.present.voters + meeting.represented.voters, meeting.roll.voters);
+            [meeting.id.clone(), meeting.title.clone(), meeting.phase.clone(), attendance, meeting.votes.len().to_string()]
+        });
+        table(["id", "title", "phase", "attending", "votes"], rows)
+    })
+}
+
+/// Formats a meeting as text.
+pub(super) fn describe(meeting: &Meeting) -> String {
+    let mut rows = vec![("id", meeting.id.clone()), ("title", meeting.title.clone()), ("phase", meeting.phase.clone())];
+    rows.extend(meeting.starts_at.clone().map(|time| ("starts", time)));
+    rows.extend(meeting.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
+    // Before that, the ledger knows neither the roll nor the quorum that follows from it.
+    if meeting.phase.parse().is_ok_and(|phase: Phase| phase >= Phase::Scheduled) {
+        rows.extend([("roll", describe_members(meeting.roll)), ("present", describe_members(meeting.present))]);
+        rows.extend(meeting.proxies.map(|_| ("represented", describe_members(meeting.represented))));
+        rows.push(("quorum", describe_quorum(meeting.quorum)));
+    }
+    if meeting.votes.is_empty() {
+        return fields(&rows);
+    }
+    let votes = (1u32..).zip(&meeting.votes).map(|(number, vote)| {
+        [
+            number.to_string(),
+            vote.title.clone(),
+            describe_kind(vote.secret, vote.prepared),
+            describe_stage(vote).to_owned(),
+            turnout(vote),
+        ]
+    });
+    format!("{}\n{}\n", fields(&rows), table(["", "vote", "kind", "phase", "voted"], votes))
+}
+
+/// Formats how many have voted, and of how many if that is fixed.
+pub(super) fn turnout(vote: &MeetingVote) -> String {
+    vote.entitled.map_or_else(|| vote.voted.to_string(), |entitled| format!("{} of {}", vote.voted, entitled.voters))
+}
+
+/// Tells an organiser how to go on.
+pub(super) fn next_steps(Meeting { id, phase, .. }: &Meeting) -> String {
+    let steps = match phase.parse() {
+        Ok(Phase::Draft) => format!("voting voters add {id} FILE\n  voting meetings open {id}"),
+        Ok(Phase::Ready) => format!("each trustee: voting trustee ceremony {id} --key FILE\n  then run this command again"),
+        Ok(Phase::Scheduled) => format!("voting meetings open {id}"),
+        Ok(Phase::Open) => format!("voting meetings check-in {id} MEMBER\n  voting meetings ask {id} --title TITLE --motion"),
+        Ok(Phase::Published) => format!("voting export {id} -o meeting.bundle\n  voting verify meeting.bundle"),
+        _ => return String::new(),
+    };
+    format!("\nNext:\n  {steps}\n")
+}

@@ -1,0 +1,226 @@
+//! The chair's commands: `voting meetings ask`, `open-vote`, `close-vote`, `cancel-vote` and `repeat`.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use voting_client::ShownResult;
+use voting_client::api::{self, NewCharter, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, VoteObstacle, VoteTime};
+use voting_client::meeting::MeetingChanges;
+use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
+use voting_core::election::{Phase, RevoteRule};
+
+use super::MeetingArg;
+use super::show::turnout;
+use crate::client::Client;
+use crate::context::Context;
+use crate::exit::{CliError, Result};
+use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, find_vote, find_vote_or_current};
+use crate::new_question::QuestionArgs;
+use crate::output::fields;
+use crate::result;
+use crate::rules::{KeepChoice, RevoteChoice};
+
+/// Put a question to the meeting (organisers).
+///
+/// The vote is called at once. That needs the quorum, and fixes who is entitled: the members who are present or represented.
+/// It is secret unless you say --by-name. The options for the question are those of `voting elections create`.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting meetings ask \"Annual Meeting\" --title \"Buy a boat\" --motion
+  voting meetings ask \"Annual Meeting\" --title \"Amend section 5\" --motion --majority 2/3 --majority-of present --by-name
+  voting meetings ask \"Annual Meeting\" --title Chair --candidate Ada --candidate Bob --majority simple --later")]
+pub(super) struct AskArgs {
+    #[command(flatten)]
+    which: MeetingArg,
+    #[command(flatten)]
+    question: QuestionArgs,
+    /// Do not seal the ballots: the record shows how each member voted
+    #[arg(long, visible_alias = "open")]
+    by_name: bool,
+    /// Which of a member's ballots counts [default: first-counts]
+    #[arg(long, value_enum)]
+    revote: Option<RevoteChoice>,
+    /// Only put the question on the agenda
+    #[arg(long)]
+    later: bool,
+    /// Open it now for members who cannot come, and call it in the meeting with open-vote
+    #[arg(long, conflicts_with = "later")]
+    ahead: bool,
+}
+
+/// Call a vote that is on the agenda or open ahead (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting meetings open-vote \"Annual Meeting\" Chair
+  voting meetings open-vote \"Annual Meeting\" 2 --ahead")]
+pub(super) struct OpenArgs {
+    #[command(flatten)]
+    which: MeetingArg,
+    /// The vote: its number, its title, its id, or a prefix of either
+    vote: String,
+    /// Only open it for members who cannot come
+    #[arg(long)]
+    ahead: bool,
+}
+
+/// Close a vote, count it and publish the result (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "Examples:\n  voting meetings close-vote \"Annual Meeting\"")]
+pub(super) struct CloseArgs {
+    #[command(flatten)]
+    which: VoteArg,
+    /// How many seconds to wait for trustees to decrypt
+    #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_PATIENCE.as_secs())]
+    wait: u64,
+}
+
+/// End a vote without a result (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "Examples:\n  voting meetings cancel-vote \"Annual Meeting\" --reason \"The motion was withdrawn.\"")]
+pub(super) struct CancelArgs {
+    #[command(flatten)]
+    which: VoteArg,
+    /// The reason, which is public
+    #[arg(long)]
+    reason: String,
+}
+
+/// Call a finished vote again, or its run-off (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting meetings repeat \"Annual Meeting\"
+  voting meetings repeat \"Annual Meeting\" Chair --keep top-two")]
+pub(super) struct RepeatArgs {
+    #[command(flatten)]
+    which: VoteArg,
+    /// The candidates who stand again
+    #[arg(long, value_enum, value_name = "WHO", default_value_t = KeepChoice::All)]
+    keep: KeepChoice,
+}
+
+#[derive(Debug, clap::Args)]
+struct VoteArg {
+    #[command(flatten)]
+    meeting: MeetingArg,
+    /// The vote: its number, its title, its id, or a prefix of either [default: the one that was called last]
+    vote: Option<String>,
+}
+
+/// A closed vote, with its result.
+#[derive(Serialize)]
+struct Closed<'a> {
+    #[serde(flatten)]
+    vote: &'a api::MeetingVote,
+    result: &'a ShownResult,
+}
+
+pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
+    let client = context.client()?;
+    let meeting = args.which.managed(&client).await?;
+    let NewCharter { election, notes } = args.question.into_charter(&client).await?;
+    if !election.description.is_empty() || election.sealing.is_some() || notes.proxies.is_some() {
+        let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
+        return Err(CliError::usage("a vote has no description, trustees or proxies of its own", next));
+    }
+    let vote = NewVote {
+        title: Some(election.title),
+        contests: election.contests.unwrap_or_default(),
+        secret: if args.by_name { Some(false) } else { election.secrecy.map(|secrecy| secrecy != SecrecyRule::Open) },
+        paper: notes.paper,
+        revote: args.revote.map(|choice| RevoteRule::from(choice).into()).or(election.revote),
+        when: args.later.then_some(VoteTime::Later).or(args.ahead.then_some(VoteTime::Ahead)),
+    };
+    let vote = meeting.ask(NewVoteCharter { vote, notes: NewVoteNotes { contests: notes.contests } }).await?;
+    print(&meeting, &vote.show().await?, context)
+}
+
+pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
+    let meeting = args.which.managed(&context.client()?).await?;
+    let vote = meeting.vote(find_vote(&meeting.show().await?, &args.vote)?);
+    print(&meeting, &if args.ahead { vote.open_ahead().await? } else { vote.open().await? }, context)
+}
+
+pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
+    let client = context.client()?;
+    let (meeting, handle) = args.which.managed(&client).await?;
+    let mut vote = handle.close().await?;
+    if is_being_counted(&vote) {
+        if let Ok(counted) = tokio::time::timeout(Duration::from_secs(args.wait), wait_for_count(&client, &meeting, &vote.id)).await
+        {
+            counted?;
+        }
+        vote = handle.close().await?;
+    }
+    if vote.phase != Phase::Published.to_string() {
+        return print(&meeting, &vote, context);
+    }
+    let (result, text) = result::fetch(&client, &client.election(handle.id()).await?).await?;
+    context.out.result(&Closed { vote: &vote, result: &result }, || format!("{}\n{text}", describe(&vote)))?;
+    // Only a hint: the result stands without it.
+    if handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
+        context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
+    }
+    Ok(())
+}
+
+pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
+    let (meeting, vote) = args.which.managed(&context.client()?).await?;
+    print(&meeting, &vote.cancel(&args.reason).await?, context)
+}
+
+pub(super) async fn repeat(args: &RepeatArgs, context: &Context) -> Result<()> {
+    let (meeting, vote) = args.which.managed(&context.client()?).await?;
+    print(&meeting, &vote.repeat(args.keep.into()).await?.show().await?, context)
+}
+
+impl VoteArg {
+    async fn managed(&self, client: &Client) -> Result<(Meeting, MeetingVote)> {
+        let meeting = self.meeting.managed(client).await?;
+        let vote = meeting.vote(find_vote_or_current(&meeting.show().await?, self.vote.as_deref())?);
+        Ok((meeting, vote))
+    }
+}
+
+fn is_being_counted(vote: &api::MeetingVote) -> bool {
+    vote.phase == Phase::Closed.to_string() && matches!(vote.waiting_for, None | Some(VoteObstacle::Trustees))
+}
+
+async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<()> {
+    let mut shown = meeting.show().await?;
+    while shown.votes.iter().any(|vote| vote.id == id && is_being_counted(vote)) {
+        shown = client.meeting_after(&shown, MeetingChanges::Votes).await?;
+    }
+    Ok(())
+}
+
+fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
+    let (meeting, id) = (meeting.id(), &vote.id);
+    let next = match (vote.phase.parse(), vote.waiting_for) {
+        (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
+        (_, Some(VoteObstacle::Trustees)) => format!("each trustee: voting trustee decrypt {meeting} --key FILE"),
+        (_, Some(VoteObstacle::Ballots)) => {
+            format!("too few have voted to keep their votes secret: voting meetings cancel-vote {meeting} {id} --reason TEXT")
+        }
+        (Ok(Phase::Cancelled), _) => String::new(),
+        (Ok(phase), _) if phase < Phase::Open || vote.ahead => format!("voting meetings open-vote {meeting} {id}"),
+        _ => format!("voting meetings close-vote {meeting}"),
+    };
+    let next = if next.is_empty() { next } else { format!("\nNext:\n  {next}\n") };
+    context.out.result(vote, || describe(vote) + &next)
+}
+
+fn describe(vote: &api::MeetingVote) -> String {
+    let mut rows = vec![
+        ("id", vote.id.clone()),
+        ("vote", format!("{} ({})", vote.title, describe_kind(vote.secret, vote.prepared))),
+        ("phase", describe_stage(vote).to_owned()),
+    ];
+    rows.extend(vote.cancel_reason.clone().map(|reason| ("reason", reason)));
+    rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled))));
+    rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum))));
+    rows.push(("voted", turnout(vote)));
+    fields(&rows)
+}

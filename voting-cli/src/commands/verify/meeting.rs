@@ -1,0 +1,138 @@
+//! What a bundle proves about attendance, proxies and a meeting's votes, and what rests on the officer's word.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+use voting_client::api::QuorumStatus;
+use voting_core::election::{Headcount, Phase};
+use voting_core::state::{ElectionState, VoteState};
+use voting_core::tally::ElectionReport;
+use voting_core::{ElectionId, Timestamp};
+
+use super::describe_outcome;
+use super::paper::PaperPart;
+use crate::meeting::{describe_kind, describe_members, describe_quorum};
+use crate::output::{fields, pluralize};
+use crate::question::conditions;
+
+/// The arrivals, departures, grants and revocations of a meeting, or of an election with proxies.
+#[derive(Debug, Clone, Copy, Serialize)]
+pub(super) struct Steps {
+    signed_by_members: u64,
+    on_officers_word: u64,
+}
+
+/// One vote of a meeting.
+#[derive(Serialize)]
+pub(super) struct VotePart<'a> {
+    id: ElectionId,
+    title: &'a str,
+    phase: Phase,
+    secret: bool,
+    prepared: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    follows: Option<ElectionId>,
+    #[serde(flatten)]
+    call: Option<CallPart>,
+    voted: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cancel_reason: Option<&'a str>,
+    report: Option<&'a ElectionReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    paper: Option<PaperPart<'a>>,
+    #[serde(skip)]
+    state: &'a ElectionState,
+}
+
+/// The attendance when a vote was called.
+#[derive(Serialize)]
+struct CallPart {
+    called_at: Timestamp,
+    present: Headcount,
+    represented: Headcount,
+    ahead: Headcount,
+    quorum: QuorumStatus,
+}
+
+impl Steps {
+    /// Returns `None` for an ordinary election without proxies.
+    pub(super) fn of(election: &ElectionState) -> Option<Self> {
+        let count = |is_signed| {
+            let steps = election.attendance().members().flat_map(|(_, attendee)| &attendee.steps);
+            steps.filter(|step| step.is_signed == is_signed).count() as u64
+        };
+        let has_steps = election.is_meeting() || election.terms().proxies().is_some();
+        has_steps.then(|| Self { signed_by_members: count(true), on_officers_word: count(false) })
+    }
+
+    pub(super) fn describe(self) -> String {
+        let Self { signed_by_members, on_officers_word } = self;
+        let all = pluralize(signed_by_members + on_officers_word, "step", "steps");
+        let text = format!("Attendance and proxies: {all}, of which members signed {signed_by_members}.");
+        match on_officers_word {
+            0 => text + "\n",
+            steps => {
+                let rest = pluralize(steps, "step rests", "steps rest");
+                format!("{text} {rest} on the officer's word: compare with the attendance list and the written proxies.\n")
+            }
+        }
+    }
+}
+
+impl<'a> VotePart<'a> {
+    pub(super) fn of(vote: &'a Arc<ElectionState>) -> Self {
+        let call = vote.vote().and_then(VoteState::call).map(|call| CallPart {
+            called_at: call.timestamp,
+            present: call.present,
+            represented: call.represented,
+            ahead: call.ahead,
+            quorum: QuorumStatus {
+                counted: call.quorum.counted.into(),
+                needed: call.quorum.needed.into(),
+                met: call.quorum.is_met(),
+            },
+        });
+        Self {
+            id: vote.id(),
+            title: &vote.definition().title,
+            phase: vote.phase(),
+            secret: vote.definition().secrecy.trustees().is_some(),
+            prepared: vote.vote().is_some_and(VoteState::is_prepared),
+            follows: vote.terms().vote().and_then(|of| of.follows),
+            call,
+            voted: vote.voted(),
+            cancel_reason: vote.cancel_reason(),
+            report: vote.report().map(Arc::as_ref),
+            paper: vote.paper().map(PaperPart::of),
+            state: vote,
+        }
+    }
+
+    fn describe(&self, number: usize, all: &[Self]) -> String {
+        let mut rows = Vec::new();
+        let earlier = all.iter().position(|other| Some(other.id) == self.follows);
+        rows.extend(earlier.map(|at| ("follows", format!("vote {}", at + 1))));
+        if let Some(call) = &self.call {
+            rows.extend([("called", call.called_at.to_string()), ("present", describe_members(call.present.into()))]);
+            let others = [("represented", call.represented), ("voted ahead", call.ahead)];
+            rows.extend(
+                others.into_iter().filter(|(_, some)| some.voters > 0).map(|(name, some)| (name, describe_members(some.into()))),
+            );
+            rows.push(("quorum", describe_quorum(call.quorum)));
+        }
+        for (at, contest) in self.state.rules().contests.iter().enumerate() {
+            rows.extend(conditions(contest, self.state.terms().question(at)).into_iter().map(|rule| ("rule", rule)));
+        }
+        rows.extend(self.cancel_reason.map(|reason| ("cancelled", reason.to_owned())));
+        if self.report.is_none() && self.cancel_reason.is_none() {
+            rows.push(("phase", self.phase.to_string()));
+        }
+        let heading = format!("Vote {number}: {} ({})", self.title, describe_kind(self.secret, self.prepared));
+        format!("\n{heading}\n{}{}", fields(&rows), describe_outcome(self.report, self.state))
+    }
+}
+
+/// Formats the votes, in the order in which they were set up.
+pub(super) fn describe_votes(votes: &[VotePart<'_>]) -> String {
+    (1..).zip(votes).map(|(number, vote)| vote.describe(number, votes)).collect()
+}

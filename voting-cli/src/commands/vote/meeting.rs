@@ -1,0 +1,52 @@
+//! Finds the ballots that `voting vote` is to cast: in which vote of a meeting, and for whom.
+
+use voting_client::Voter;
+use voting_client::meeting::open_votes;
+use voting_client::voter::OpenBallot;
+use voting_core::ElectionId;
+
+use crate::exit::{CliError, Exit, Result};
+use crate::meeting::{find_vote, find_vote_or_current};
+
+/// Returns a member as a voter in the vote that they name, or else in the one that is open.
+pub(super) async fn in_vote(member: &Voter, meeting: ElectionId, typed: Option<&str>, has_choice: bool) -> Result<Voter> {
+    let shown = member.client().meeting(meeting).await?;
+    let vote = match (typed, open_votes(&shown).as_slice()) {
+        (Some(typed), _) => find_vote(&shown, typed)?,
+        (None, [called, ..]) if !called.ahead => find_vote(&shown, &called.id)?,
+        (None, [only]) => find_vote(&shown, &only.id)?,
+        // The ballot of the last vote may still have to be settled.
+        (None, []) if !has_choice && shown.current.is_some() => find_vote_or_current(&shown, None)?,
+        (None, []) => {
+            let next = format!("run the command again when the chair has called one; `voting meetings show {meeting}` lists them");
+            return Err(CliError::new(Exit::Refused, format!("no vote is open in `{}`", shown.title), next));
+        }
+        (None, several) => {
+            let titles: Vec<_> = several.iter().map(|vote| vote.title.as_str()).collect();
+            let what = format!("{} votes are open ahead of the meeting", several.len());
+            return Err(CliError::usage(what, format!("choose one with --vote: {}", titles.join(", "))));
+        }
+    };
+    Ok(member.in_vote(vote))
+}
+
+/// Returns the ballot of the represented member with this name, or with the only name that begins with it.
+pub(super) async fn ballot_for(voter: &Voter, name: &str) -> Result<OpenBallot> {
+    let (ballots, typed) = (voter.ballots().await?, name.trim().to_lowercase());
+    let named = |fits: &dyn Fn(&str) -> bool| -> Vec<_> {
+        ballots.iter().filter(|ballot| ballot.for_member.as_ref().is_some_and(|name| fits(&name.to_lowercase()))).collect()
+    };
+    let exact = named(&|name| name == typed);
+    let found = if exact.is_empty() { named(&|name| !typed.is_empty() && name.starts_with(&typed)) } else { exact };
+    if let [only] = found.as_slice() {
+        return Ok((*only).clone());
+    }
+    let names: Vec<_> = ballots.iter().filter_map(|ballot| ballot.for_member.as_deref()).collect();
+    Err(match names.as_slice() {
+        [] => CliError::usage("you represent nobody in this vote", "leave --for out to cast your own ballot"),
+        _ => CliError::usage(
+            format!("`{name}` does not name one member whom you represent"),
+            format!("choose one of: {}", names.join(", ")),
+        ),
+    })
+}

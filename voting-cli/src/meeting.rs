@@ -1,0 +1,64 @@
+//! Finds the meeting or the vote that a user names, and words attendance and quorum.
+
+use voting_client::api::{HeadcountModel, Meeting, MeetingVote, QuorumStatus};
+use voting_core::ElectionId;
+
+use crate::client::Client;
+use crate::exit::{CliError, Result};
+use crate::naming::{Listed, pick_a};
+use crate::output::pluralize;
+
+/// Resolves the name that the user typed to a meeting's id.
+pub(crate) async fn resolve_meeting(client: &Client, typed: &str) -> Result<ElectionId> {
+    if let Ok(id) = typed.trim().parse() {
+        return Ok(id);
+    }
+    let listed: Vec<_> = client.meetings().await?.iter().filter_map(Listed::of_meeting).collect();
+    pick_a("meeting", &listed, typed, "`voting meetings list` shows them; drafts are shown to those who run them, signed in")
+}
+
+/// Finds a vote by its number in the meeting, its title, its id, or a prefix of either.
+pub(crate) fn find_vote(meeting: &Meeting, typed: &str) -> Result<ElectionId> {
+    let listed: Vec<_> = meeting.votes.iter().filter_map(Listed::of_vote).collect();
+    let numbered = typed.parse::<usize>().ok().and_then(|number| meeting.votes.get(number.checked_sub(1)?));
+    pick_a("vote", &listed, numbered.map_or(typed, |vote| &vote.id), &format!("`voting meetings show {}` lists them", meeting.id))
+}
+
+/// Like [`find_vote`], but without a name it returns the vote that was called last.
+pub(crate) fn find_vote_or_current(meeting: &Meeting, typed: Option<&str>) -> Result<ElectionId> {
+    let none = || CliError::usage(format!("no vote has been called in `{}`", meeting.title), "name the vote that you mean");
+    find_vote(meeting, typed.or(meeting.current.as_deref()).ok_or_else(none)?)
+}
+
+/// Formats a number of members, with their weight if it says more.
+pub(crate) fn describe_members(HeadcountModel { voters, weight }: HeadcountModel) -> String {
+    let members = pluralize(voters, "member", "members");
+    if weight == voters { members } else { format!("{members} with {}", pluralize(weight, "vote", "votes")) }
+}
+
+/// Says whether the quorum is met, and what it takes.
+pub(crate) fn describe_quorum(QuorumStatus { counted, needed, met }: QuorumStatus) -> String {
+    let figures = [(counted.voters, needed.voters, "member", "members"), (counted.weight, needed.weight, "vote", "votes")];
+    let conditions = figures.into_iter().filter(|(_, needed, ..)| *needed > 0);
+    let conditions: Vec<_> =
+        conditions.map(|(has, needed, one, many)| format!("{}, {needed} needed", pluralize(has, one, many))).collect();
+    match (conditions.is_empty(), met) {
+        (true, _) => "none required".to_owned(),
+        (false, true) => format!("met: {}", conditions.join("; ")),
+        (false, false) => format!("NOT met: {}", conditions.join("; ")),
+    }
+}
+
+/// Says how a vote is held, and where it comes from.
+pub(crate) fn describe_kind(is_secret: bool, is_prepared: bool) -> String {
+    format!("{}, {}", if is_secret { "secret" } else { "by name" }, if is_prepared { "on the agenda" } else { "from the floor" })
+}
+
+/// Says where a vote stands.
+pub(crate) fn describe_stage(vote: &MeetingVote) -> &str {
+    match vote.phase.as_str() {
+        "open" if vote.ahead => "open ahead",
+        "draft" => "not open yet",
+        phase => phase,
+    }
+}

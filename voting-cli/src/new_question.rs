@@ -1,0 +1,149 @@
+//! The options that define what is asked, shared by `elections create` and `meetings ask`.
+
+mod local_files;
+mod statutes;
+
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+use voting_core::count::{QuorumOf, Thresholds, Ties};
+use voting_core::election::{Contest, CountMethodId, Majority, Order};
+use voting_gateway::api::{NewCharter, NewContest, NewElection, NewElectionNotes, NewQuestion};
+
+use self::local_files::LocalFiles;
+use self::statutes::StatuteArgs;
+use crate::client::Client;
+use crate::exit::{CliError, Result};
+use crate::majority::MajorityArgs;
+use crate::rules::{OrderChoice, QuorumOfChoice, SettingArgs, TiesChoice, methods};
+use crate::state;
+
+/// One question, or a file with several.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(crate) struct QuestionArgs {
+    /// Take everything from a JSON file
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["title", "candidate", "description", "question", "method", "rules", "unranked", "earlier_stages", "tie_order", "seats", "max", "max_score", "majority", "majority_of", "quorum", "quorum_of", "ties", "order", "no_blank"], conflicts_with_all = statutes::IDS)]
+    file: Option<PathBuf>,
+    /// Title
+    #[arg(long, required_unless_present = "file")]
+    title: Option<String>,
+    /// Description
+    #[arg(long)]
+    description: Option<String>,
+    /// The question, if it is not the title
+    #[arg(long)]
+    question: Option<String>,
+    /// A candidate or an answer; repeat it, in the order of the ballot
+    #[arg(long, value_name = "NAME", required_unless_present_any = ["file", "motion"])]
+    candidate: Vec<String>,
+    /// The count method [default: plurality]
+    #[arg(long, value_name = "METHOD", value_parser = methods())]
+    method: Option<CountMethodId>,
+    #[command(flatten)]
+    settings: SettingArgs,
+    /// Number of seats
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..))]
+    seats: u16,
+    /// Number of options that a voter may mark, rank or score [default: one with plurality and lists, otherwise all]
+    #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
+    max: Option<u16>,
+    /// Highest score, with --method score [default: 5]
+    #[arg(long, value_parser = clap::value_parser!(u16).range(1..=100))]
+    max_score: Option<u16>,
+    #[command(flatten)]
+    majority: MajorityArgs,
+    /// Percentage of the roll that must have voted for anyone to win
+    #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=100))]
+    quorum: u8,
+    /// The total that --quorum is a percentage of [default: voters]
+    #[arg(long, value_enum, value_name = "WHAT", requires = "quorum")]
+    quorum_of: Option<QuorumOfChoice>,
+    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot]
+    #[arg(long, value_enum, value_name = "RULE")]
+    ties: Option<TiesChoice>,
+    /// The order in which voters see the options
+    #[arg(long, value_enum, default_value_t = OrderChoice::Listed)]
+    order: OrderChoice,
+    /// Refuse blank ballots
+    #[arg(long)]
+    no_blank: bool,
+    #[command(flatten)]
+    statutes: StatuteArgs,
+}
+
+impl QuestionArgs {
+    /// Whether a file defines the whole request.
+    pub(crate) const fn is_from_file(&self) -> bool {
+        self.file.is_some()
+    }
+
+    /// Uploads the files that the questions name, and returns the request. Without --file, it has only texts, questions and paper.
+    pub(crate) async fn into_charter(self, client: &Client) -> Result<NewCharter> {
+        let (mut new, files) = match &self.file {
+            Some(path) => from_file(path)?,
+            None => from_options(self)?,
+        };
+        for (files, question) in files.into_iter().zip(&mut new.notes.contests) {
+            files.add_to(question, client).await?;
+        }
+        Ok(new)
+    }
+}
+
+/// Returns the request in a file, and the files of each of its contests.
+fn from_file(path: &Path) -> Result<(NewCharter, Vec<LocalFiles>)> {
+    let wrong = |reason: String| {
+        let what = format!("{} is no election: {reason}", path.display());
+        CliError::usage(what, "`voting elections create --help` shows the form of the file")
+    };
+    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+    let mut request: Value = serde_json::from_slice(&bytes).map_err(|error| wrong(error.to_string()))?;
+    let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
+    let files =
+        contests.map(|contest| LocalFiles::take_from(contest, state::parent(path))).collect::<Result<_, _>>().map_err(wrong)?;
+    Ok((serde_json::from_value(request).map_err(|error| wrong(error.to_string()))?, files))
+}
+
+/// Like [`from_file`], for the one question that the options define.
+fn from_options(args: QuestionArgs) -> Result<(NewCharter, Vec<LocalFiles>)> {
+    let names = args.statutes.options(args.candidate);
+    let title = args.title.unwrap_or_default();
+    let method = args.settings.method(args.method).unwrap_or(CountMethodId::Plurality);
+    let rules = args.settings.rules(method);
+    let (settings, tie_order) = (rules.checked_settings()?, rules.resolve_tie_order("the election", &names, &[])?);
+    let usual = Contest::new(title.as_str(), method, &names);
+    let (paper, required) = (args.statutes.paper(), args.majority.required()?);
+    let (question, files) = args.statutes.into_question(&usual)?;
+    // Older gateways know a majority only by its name.
+    let majority = required.map_or(Majority::MostVotes, |required| Thresholds::default().with_required(required).majority());
+    let question =
+        NewQuestion { required_majority: required.filter(|_| majority == Majority::MostVotes).map(Into::into), ..question };
+    let contest = NewContest {
+        seats: Some(args.seats),
+        min: Some(1),
+        max: Some(args.max.unwrap_or(usual.max)),
+        allow_blank: Some(!args.no_blank),
+        max_score: args.max_score,
+        majority: (majority != Majority::MostVotes).then(|| majority.into()),
+        quorum_percent: (args.quorum > 0).then_some(args.quorum),
+        quorum_of: args.quorum_of.map(|choice| QuorumOf::from(choice).into()),
+        ties: args.ties.map(|choice| Ties::from(choice).into()),
+        order: (args.order != OrderChoice::Listed).then(|| Order::from(args.order).into()),
+        unranked: settings.unranked.map(Into::into),
+        earlier_stages: settings.earlier_stages.map(Into::into),
+        tie_order: (!tie_order.is_empty())
+            .then(|| tie_order.iter().filter_map(|place| names.get(usize::from(*place)).cloned()).collect()),
+        ..NewContest::new(args.question.unwrap_or_else(|| title.clone()), method, &usual.options)
+    };
+    let election = NewElection {
+        title,
+        description: args.description.unwrap_or_default(),
+        contests: Some(vec![contest]),
+        ..NewElection::default()
+    };
+    Ok((
+        NewCharter { election, notes: NewElectionNotes { contests: vec![question], paper, ..NewElectionNotes::default() } },
+        vec![files],
+    ))
+}

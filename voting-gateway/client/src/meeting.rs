@@ -1,0 +1,78 @@
+//! Meetings as a gateway shows them, and waiting for them to change. Nothing here is verified.
+
+use std::time::Duration;
+
+use http::Method;
+use tokio::time::{Instant, sleep};
+use voting_api::{Meeting, MeetingList, MeetingVote};
+use voting_core::ElectionId;
+use voting_core::election::Phase;
+
+use crate::client::Client;
+use crate::error::Result;
+use crate::notice::Notice;
+use crate::system::jittered;
+
+/// How long a wait outlasts a gateway that does not answer: long enough for it to restart.
+const MAX_OUTAGE: Duration = Duration::from_secs(120);
+/// The pause before asking such a gateway again.
+const RETRY_INTERVAL: Duration = Duration::from_millis(500);
+
+/// The changes of a meeting that end a wait.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MeetingChanges {
+    /// Its phase, its votes, and their phases.
+    Votes,
+    /// Attendance and turnout too.
+    Turnout,
+}
+
+impl Client {
+    /// Lists the meetings that the caller may see.
+    pub async fn meetings(&self) -> Result<Vec<Meeting>> {
+        Ok(self.get::<MeetingList>("/meetings").await?.meetings)
+    }
+
+    /// Fetches a meeting with its attendance and its votes.
+    pub async fn meeting(&self, id: ElectionId) -> Result<Meeting> {
+        self.get(&format!("/meetings/{id}")).await
+    }
+
+    /// Returns a meeting as soon as it has changed since `seen`, or unchanged after about 25 seconds. It outlasts a restart of
+    /// the gateway.
+    pub async fn meeting_after(&self, seen: &Meeting, changes: MeetingChanges) -> Result<Meeting> {
+        let turnout = if changes == MeetingChanges::Turnout { "&turnout=true" } else { "" };
+        let path = format!("/meetings/{}?after={}{turnout}", self.parse_id(&seen.id)?, seen.height);
+        let mut failed_at = None;
+        loop {
+            match self.request(Method::GET, path.as_str()).fetch().await {
+                Err(error) if error.is_transient() && failed_at.is_none_or(|at: Instant| at.elapsed() < MAX_OUTAGE) => {
+                    if failed_at.is_none() {
+                        failed_at = Some(Instant::now());
+                        self.notify(Notice::Outage);
+                    }
+                    sleep(jittered(RETRY_INTERVAL)).await;
+                }
+                outcome => return outcome,
+            }
+        }
+    }
+
+    /// Parses an id in a response of this gateway.
+    pub fn parse_id(&self, id: &str) -> Result<ElectionId> {
+        id.parse().map_err(|_| self.malformed("an id is not 32 hexadecimal digits"))
+    }
+}
+
+/// Whether no further vote can open.
+pub(crate) fn is_over(meeting: &Meeting) -> bool {
+    matches!(meeting.phase.parse(), Ok(Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled))
+}
+
+/// Returns the votes that take ballots. The one that the chair has called comes first.
+#[must_use]
+pub fn open_votes(meeting: &Meeting) -> Vec<&MeetingVote> {
+    let mut open: Vec<_> = meeting.votes.iter().filter(|vote| matches!(vote.phase.parse(), Ok(Phase::Open))).collect();
+    open.sort_by_key(|vote| vote.ahead);
+    open
+}

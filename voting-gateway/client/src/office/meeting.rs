@@ -1,0 +1,136 @@
+//! Running a meeting: its roll, its door and its votes.
+//!
+//! ```no_run
+//! use voting_client::Question;
+//! use voting_client::api::NewMeeting;
+//!
+//! # async fn hold(office: voting_client::Office) -> voting_client::Result<()> {
+//! let meeting = office.create_meeting(&NewMeeting { title: "Annual Meeting".into(), ..NewMeeting::default() }).await?;
+//! meeting.roll().enrol(["ann@example.org", "ben@example.org"]).await?;
+//! meeting.open().await?;
+//! meeting.check_in("ann@example.org").await?;
+//! let vote = meeting.ask(Question::motion("Buy a boat")).await?;
+//! // The members vote.
+//! vote.close().await?;
+//! meeting.close().await?;
+//! # Ok(())
+//! # }
+//! ```
+
+use http::Method;
+use voting_api::{DoorRequest, Meeting as ShownMeeting, MeetingMember, MeetingMembers, NewMeeting, NewProxy};
+use voting_core::ElectionId;
+
+use super::meeting_vote::{MeetingVote, VoteDraft};
+use super::{Election, Office, random_request_key};
+use crate::client::{Client, with_query};
+use crate::error::Result;
+
+/// A handle on one meeting, for those who run it. Its steps, check-ins and proxies are safe to repeat.
+#[derive(Debug, Clone)]
+pub struct Meeting {
+    client: Client,
+    id: ElectionId,
+}
+
+impl Office {
+    /// Creates a meeting, as a draft that members do not see yet.
+    pub async fn create_meeting(&self, new: &NewMeeting) -> Result<Meeting> {
+        let request = self.client.request(Method::POST, "/meetings").header("idempotency-key", random_request_key()?);
+        let created: ShownMeeting = request.json(new).fetch().await?;
+        Ok(self.meeting(self.client.parse_id(&created.id)?))
+    }
+
+    /// Returns the handle of an existing meeting. It asks the gateway nothing yet.
+    #[must_use]
+    pub fn meeting(&self, id: ElectionId) -> Meeting {
+        Meeting { client: self.client.clone(), id }
+    }
+}
+
+impl Meeting {
+    /// The meeting's id.
+    #[must_use]
+    pub const fn id(&self) -> ElectionId {
+        self.id
+    }
+
+    /// The meeting as an election: for its roll, its links, its [proxies](Election::record_proxy) and its bundle.
+    #[must_use]
+    pub fn roll(&self) -> Election {
+        Election::new(self.client.clone(), self.id)
+    }
+
+    /// Fetches the meeting's attendance and votes. [`Client::meeting_after`] waits for them to change.
+    pub async fn show(&self) -> Result<ShownMeeting> {
+        self.client.meeting(self.id).await
+    }
+
+    /// Fixes the roll, and makes the links work: members can grant proxies and vote ahead. With trustees, the phase stays `ready`
+    /// until they have made the key.
+    pub async fn announce(&self) -> Result<ShownMeeting> {
+        self.client.act(self.path("/announce")).await
+    }
+
+    /// Opens the meeting for check-ins and votes, and announces it first if necessary.
+    pub async fn open(&self) -> Result<ShownMeeting> {
+        self.client.act(self.path("/open")).await
+    }
+
+    /// Ends the meeting, and cancels the votes on its agenda that were never opened.
+    pub async fn close(&self) -> Result<ShownMeeting> {
+        self.client.act(self.path("/close")).await
+    }
+
+    /// Lists the members with their attendance: all of them, or those who match a search.
+    pub async fn members(&self, search: Option<&str>) -> Result<Vec<MeetingMember>> {
+        Ok(self.client.get_private::<MeetingMembers>(with_query(&self.path("/members"), &[("q", search)])).await?.members)
+    }
+
+    /// Records, on the door's word, that the member with this number or address has arrived.
+    pub async fn check_in(&self, label: &str) -> Result<MeetingMember> {
+        self.at_the_door("/check-in", label).await
+    }
+
+    /// Records, on the door's word, that the member has left.
+    pub async fn check_out(&self, label: &str) -> Result<MeetingMember> {
+        self.at_the_door("/check-out", label).await
+    }
+
+    /// Sets up a vote. Unless the draft says otherwise, it is called at once, which fixes who is entitled.
+    pub async fn ask(&self, draft: impl Into<VoteDraft>) -> Result<MeetingVote> {
+        let (key, new) = draft.into().into_request()?;
+        let request = self.client.request(Method::POST, self.path("/votes")).header("idempotency-key", key);
+        let created: voting_api::MeetingVote = request.json(&new).fetch().await?;
+        Ok(self.vote(self.client.parse_id(&created.id)?))
+    }
+
+    /// Returns the handle of one of the meeting's votes. It asks the gateway nothing yet.
+    #[must_use]
+    pub fn vote(&self, id: ElectionId) -> MeetingVote {
+        MeetingVote::new(self.client.clone(), self.id, id)
+    }
+
+    async fn at_the_door(&self, route: &str, label: &str) -> Result<MeetingMember> {
+        self.client.post(&self.path(route), &DoorRequest { label: Some(label.to_owned()), code: None }).await
+    }
+
+    fn path(&self, below: &str) -> String {
+        format!("/meetings/{}{below}", self.id)
+    }
+}
+
+impl Election {
+    /// Records a member's written proxy, or revokes their proxy if there is no holder. Both are named by number or address.
+    pub async fn record_proxy(&self, member: &str, holder: Option<&str>) -> Result<MeetingMember> {
+        // A revocation says `null`, which `Request::json` would leave out.
+        let body = serde_json::json!(NewProxy { member: member.to_owned(), holder: holder.map(str::to_owned) }).to_string();
+        self.client().request(Method::POST, self.path("/proxies")).bytes("application/json", body).fetch().await
+    }
+
+    /// Lists the proxies that are in force, by the members who have granted them.
+    pub async fn proxies(&self) -> Result<Vec<MeetingMember>> {
+        let listed = self.client().get_private::<MeetingMembers>(self.path("/proxies")).await?.members;
+        Ok(listed.into_iter().filter(|member| member.holder.is_some()).collect())
+    }
+}

@@ -1,0 +1,147 @@
+//! The votes of a meeting: describing a new one, and its steps.
+//!
+//! ```text
+//!  on the agenda ─┬──────────── open ───────────▶ called ─ close ─▶ published ─ repeat ─▶ another vote
+//!                 └─ open_ahead ─▶ ahead ─ open ──┘
+//! ```
+
+use voting_api::{
+    Cancel, MeetingVote as ShownVote, NamedBallot, NewVote, NewVoteCharter, NewVoteNotes, OpenVote, RepeatVote, RunOffKeep,
+    VoteNames, VoteTime,
+};
+use voting_core::ElectionId;
+use voting_core::election::{Precedence, RevoteRule};
+
+use super::{Election, Question, random_request_key};
+use crate::client::Client;
+use crate::error::Result;
+
+/// A new vote. By default it is called at once, and is secret if the meeting has a key. A [`Question`] converts to one.
+#[derive(Debug, Clone)]
+#[must_use]
+pub struct VoteDraft {
+    new: NewVoteCharter,
+    key: Option<String>,
+}
+
+/// A handle on one vote of a meeting, for those who run it.
+#[derive(Debug, Clone)]
+pub struct MeetingVote {
+    client: Client,
+    meeting: ElectionId,
+    id: ElectionId,
+}
+
+impl VoteDraft {
+    /// Begins a vote with one question, whose title it takes.
+    pub fn new(question: impl Into<Question>) -> Self {
+        let Question { contest, notes } = question.into();
+        let vote = NewVote { contests: vec![contest], ..NewVote::default() };
+        NewVoteCharter { vote, notes: NewVoteNotes { contests: vec![notes] } }.into()
+    }
+
+    /// Leaves the ballots unsealed, so that the record shows how each member voted.
+    pub const fn by_name(mut self) -> Self {
+        self.new.vote.secret = Some(false);
+        self
+    }
+
+    /// Sets when the vote opens.
+    pub const fn when(mut self, time: VoteTime) -> Self {
+        self.new.vote.when = Some(time);
+        self
+    }
+
+    /// Allows paper ballots beside online ones, and says which counts if somebody votes both ways.
+    pub fn paper(mut self, precedence: Precedence) -> Self {
+        self.new.vote.paper = Some(precedence.into());
+        self
+    }
+
+    /// Sets which of a member's ballots counts. The default is the first.
+    pub fn revote(mut self, rule: RevoteRule) -> Self {
+        self.new.vote.revote = Some(rule.into());
+        self
+    }
+
+    /// Names this draft, so that asking it again returns the same vote. The key has up to 255 visible ASCII characters.
+    pub fn key(self, key: impl Into<String>) -> Self {
+        Self { key: Some(key.into()), ..self }
+    }
+
+    /// Returns the idempotency key and the request.
+    pub(super) fn into_request(self) -> Result<(String, NewVoteCharter)> {
+        Ok((self.key.map_or_else(random_request_key, Ok)?, self.new))
+    }
+}
+
+impl From<NewVoteCharter> for VoteDraft {
+    fn from(new: NewVoteCharter) -> Self {
+        Self { new, key: None }
+    }
+}
+
+impl From<Question> for VoteDraft {
+    fn from(question: Question) -> Self {
+        Self::new(question)
+    }
+}
+
+impl MeetingVote {
+    pub(super) const fn new(client: Client, meeting: ElectionId, id: ElectionId) -> Self {
+        Self { client, meeting, id }
+    }
+
+    /// The vote's id.
+    #[must_use]
+    pub const fn id(&self) -> ElectionId {
+        self.id
+    }
+
+    /// The vote as an election: for its paper ballots, its run-offs and its [recounted result](Election::result).
+    #[must_use]
+    pub fn election(&self) -> Election {
+        Election::new(self.client.clone(), self.id)
+    }
+
+    /// Fetches the vote's phase, attendance and turnout.
+    pub async fn show(&self) -> Result<ShownVote> {
+        let (meeting, id) = (self.client.meeting(self.meeting).await?, self.id.to_string());
+        meeting.votes.into_iter().find(|vote| vote.id == id).ok_or_else(|| self.client.malformed("the meeting lacks this vote"))
+    }
+
+    /// Calls a vote that is on the agenda or open ahead. That fixes who is entitled, and needs the quorum.
+    pub async fn open(&self) -> Result<ShownVote> {
+        self.client.act(self.path("/open")).await
+    }
+
+    /// Opens a vote that is on the agenda for those who cannot come. It must still be [called](Self::open) in the meeting.
+    pub async fn open_ahead(&self) -> Result<ShownVote> {
+        self.client.post(&self.path("/open"), &OpenVote { ahead: Some(true) }).await
+    }
+
+    /// Closes, counts and publishes the vote as far as possible. `waiting_for` says what it lacks. Safe to repeat.
+    pub async fn close(&self) -> Result<ShownVote> {
+        self.client.act(self.path("/close")).await
+    }
+
+    /// Ends the vote without a result. The reason is public.
+    pub async fn cancel(&self, reason: impl Into<String>) -> Result<ShownVote> {
+        self.client.post(&self.path("/cancel"), &Cancel { reason: reason.into() }).await
+    }
+
+    /// Calls the same vote again, or its run-off.
+    pub async fn repeat(&self, keep: RunOffKeep) -> Result<Self> {
+        let next: ShownVote = self.client.post(&self.path("/repeat"), &RepeatVote { keep, contest: None }).await?;
+        Ok(Self { id: self.client.parse_id(&next.id)?, ..self.clone() })
+    }
+
+    /// Returns how each member voted in a finished vote by name.
+    pub async fn names(&self) -> Result<Vec<NamedBallot>> {
+        Ok(self.client.get_private::<VoteNames>(self.path("/names")).await?.members)
+    }
+
+    fn path(&self, below: &str) -> String {
+        format!("/meetings/{}/votes/{}{below}", self.meeting, self.id)
+    }
+}

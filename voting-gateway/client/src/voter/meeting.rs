@@ -1,0 +1,118 @@
+//! Voting in a meeting, and for other members.
+//!
+//! ```no_run
+//! # use voting_client::{Choice, Client};
+//! # async fn attend(client: Client, link: &str) -> voting_client::Result<()> {
+//! let member = client.with_link(link).await?;
+//! member.check_in().await?;
+//! while let Some(voter) = member.next_question().await? {
+//!     voter.cast_for_all([Choice::one("For")]).await?;
+//! }
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! A [`Voter`] casts one member's ballot in one election. So each vote and each proxy has a `Voter` of its own, with its own
+//! ballots and receipts in the wallet. They all sign with the meeting's key.
+
+use voting_api::{Standing, StandingBallot};
+use voting_core::ElectionId;
+
+use super::{Choice, Vote, Voter};
+use crate::error::{Result, VoteError};
+use crate::meeting::{MeetingChanges, is_over, open_votes};
+
+/// A ballot that a member may cast: their own, or that of a member whom they represent.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct OpenBallot {
+    /// Casts it.
+    pub voter: Voter,
+    /// The name of the member whom it is for. `None` for one's own.
+    pub for_member: Option<String>,
+    /// Whether it is still to be cast. One's own is, even if a proxy has voted in one's place.
+    pub is_due: bool,
+}
+
+impl Voter {
+    /// Returns this member as a voter in one of the meeting's votes.
+    #[must_use]
+    pub fn in_vote(&self, vote: ElectionId) -> Self {
+        let meeting = Some(self.meeting.unwrap_or(self.election));
+        Self { election: vote, meeting, ..self.clone() }.by_proxy(0)
+    }
+
+    /// Returns the voter who casts the ballot of the proxy with this number, or one's own for 0. [`Self::ballots`] lists them.
+    #[must_use]
+    pub fn by_proxy(&self, proxy: u32) -> Self {
+        let (server, Self { election, account, .. }) = (self.client.wallet(), self);
+        let wallet = if proxy == 0 { server.voter(*election, account) } else { server.holder(*election, account, proxy) };
+        Self { wallet, proxy, ..self.clone() }
+    }
+
+    /// Waits until a vote of the meeting is open in which this member has a ballot to cast. Returns them as a voter in it, or
+    /// `None` when the meeting is over. It outlasts a restart of the gateway.
+    pub async fn next_question(&self) -> Result<Option<Self>> {
+        let id = self.home().await?;
+        let mut meeting = self.client.meeting(id).await?;
+        while !is_over(&meeting) {
+            let open = open_votes(&meeting);
+            if !open.is_empty() {
+                let standing = self.standing_in(id).await?;
+                if let Some(vote) = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(is_due)) {
+                    return Ok(Some(Self { meeting: Some(id), ..self.in_vote(self.client.parse_id(&vote.id)?) }));
+                }
+            }
+            meeting = self.client.meeting_after(&meeting, MeetingChanges::Votes).await?;
+        }
+        Ok(None)
+    }
+
+    /// Lists the ballots that this member may cast, in an open vote or in an election with proxies.
+    pub async fn ballots(&self) -> Result<Vec<OpenBallot>> {
+        let (standing, id) = (self.standing().await?, self.election.to_string());
+        let open = |ballot: &StandingBallot| OpenBallot {
+            voter: self.by_proxy(ballot.proxy),
+            for_member: ballot.for_member.clone(),
+            is_due: is_due(ballot),
+        };
+        Ok(ballots_in(&standing, &id).map(open).collect())
+    }
+
+    /// Like [`Self::ballots`], without those that were cast elsewhere. Those that this wallet has signed stay, because it may
+    /// still lack their receipts.
+    pub async fn ballots_to_cast(&self) -> Result<Vec<OpenBallot>> {
+        let all = self.ballots().await?;
+        if all.is_empty() {
+            let title = self.election().await?.election.model.title;
+            return Err(VoteError::NotEntitled { election: self.election, title }.into());
+        }
+        let mut left = Vec::new();
+        for ballot in all {
+            if ballot.is_due || ballot.voter.wallet.ballots()?.iter().any(|stored| stored.refused.is_none()) {
+                left.push(ballot);
+            }
+        }
+        Ok(left)
+    }
+
+    /// Casts the same choices on all [ballots that are left](Self::ballots_to_cast), while the vote is open. Like [`Self::cast`],
+    /// it is safe to call again.
+    pub async fn cast_for_all(&self, choices: impl IntoIterator<Item = Choice>) -> Result<Vec<Vote>> {
+        let (choices, mut votes) = (choices.into_iter().collect::<Vec<_>>(), Vec::new());
+        for ballot in self.ballots_to_cast().await? {
+            votes.push(ballot.voter.cast(choices.clone()).await?);
+        }
+        Ok(votes)
+    }
+}
+
+/// Returns a member's ballots in one vote, without those that may answer none of its questions.
+pub(super) fn ballots_in<'a>(standing: &'a Standing, vote: &'a str) -> impl Iterator<Item = &'a StandingBallot> {
+    let ballots = standing.votes.iter().filter(move |open| open.id == vote).flat_map(|open| &open.ballots);
+    ballots.filter(|ballot| ballot.contests.contains(&true))
+}
+
+const fn is_due(ballot: &StandingBallot) -> bool {
+    if ballot.proxy == 0 { !ballot.in_person } else { !ballot.voted }
+}
