@@ -217,7 +217,7 @@ BENCHES := target/release/examples
 BENCH_BUILD = $(CARGO) build --release --locked --workspace --exclude voting-examples --features voting-cluster/testing,voting-gateway/testing --bins
 
 .PHONY: bench
-bench: test-tools web-tools bench-backups bench-members bench-mix ## Votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
+bench: test-tools web-tools bench-backups bench-meeting bench-members bench-mix ## Votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
 	$(BENCH_BUILD) --examples
 	target/release/voting bench --runs 3 --etcd
 	target/release/voting bench --runs 3 --etcd --deployed
@@ -242,6 +242,11 @@ bench-backups: tools ## The part of bench that measures the continuous copy, bac
 	target/release/voting bench --runs 3 --copy
 	$(BENCHES)/backup_speed $(BENCH_BALLOTS)
 
+.PHONY: bench-meeting
+bench-meeting: tools ## The part of bench that measures a meeting of 300 and of 3,000 connected members
+	$(BENCH_BUILD) --example meeting_speed
+	ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed
+
 .PHONY: bench-members
 bench-members: tools ## The part of bench that measures importing and comparing 50,000 and 500,000 members
 	$(BENCH_BUILD) --example members_speed
@@ -257,12 +262,13 @@ model: tools ## The consensus engine's states by exhaustive search, further than
 	VOTING_MODEL_STEPS=$(MODEL_STEPS) $(CARGO) test --locked -p voting-consensus --all-features --test it -- --ignored --nocapture model::
 
 .PHONY: soak
-soak: test-tools web-tools tested-program model ## Slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; half an hour of killing processes; a club's ballot at full turnout
+soak: test-tools web-tools tested-program model ## Slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
 	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
+	VOTING_MEETING_MEMBERS=300 $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture meetings::evening
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives
 	cd $(WEB) && $(BROWSER_ENV) TURNOUT=488 node --test tests/browser/statutes.test.mjs
 

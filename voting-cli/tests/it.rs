@@ -30,6 +30,7 @@ mod login;
 mod lost_ballots;
 mod lost_server;
 mod mail;
+mod meetings;
 mod members;
 mod methods;
 mod order;

@@ -1,0 +1,168 @@
+//! Each command of a meeting, as a secretary and the members type it.
+
+use serde_json::{Value, json};
+
+use crate::statutes::{club, draft};
+use crate::support::network::Network;
+use crate::support::office::Office;
+use crate::support::running::Running;
+use crate::support::{Ended, Person};
+
+const ROLL: &str = "Member no;Name\n1;Ann\n2;Ben\n3;Cem\n4;Dan\n5;Eve\n6;Fay\n";
+
+/// A member with their link, on a machine of their own.
+struct Member {
+    person: Person,
+    link: String,
+}
+
+impl Member {
+    fn all<const N: usize>(office: &Office, id: &str) -> [Self; N] {
+        let links = office.links(id);
+        std::array::from_fn(|at| Self { person: Person::at(&office.admin.url), link: links[&(at + 1).to_string()].clone() })
+    }
+
+    /// Runs a command in which LINK stands for the link.
+    fn line(&self, line: &str) -> Ended {
+        self.person.line(&line.replace("LINK", &self.link))
+    }
+}
+
+/// Creates the meeting `Spring` with six members, and returns its id.
+fn spring(admin: &Person, options: &str) -> String {
+    let created = admin.line(&format!("meetings create --output json --title Spring {options}")).exits(0).json();
+    admin.with_stdin(ROLL, &["voters", "add", "Spring", "-"]).exits(0);
+    created["id"].as_str().unwrap().to_owned()
+}
+
+fn votes_for(result: &Value, name: &str) -> Value {
+    result["contests"][0]["options"].as_array().unwrap().iter().find(|option| option["name"] == name).unwrap()["votes"].clone()
+}
+
+#[test]
+fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
+    let network = Network::start();
+    let office = Office::of(&network);
+    let admin = &office.admin;
+    let id = spring(admin, "--quorum 1/2 --proxies 2");
+    admin
+        .line("meetings ask Spring --title Chair --candidate Ada --candidate Bob --candidate Cyd --majority simple --later")
+        .exits(0);
+    admin.line("meetings ask Spring --title Unused --motion --later").exits(0).says("not open yet");
+    admin.line("meetings announce Spring").exits(0).says("scheduled");
+    admin.line("meetings list").exits(0).says("Spring");
+    admin.line("elections show Spring").exits(2).says("voting meetings show");
+    let [ann, ben, cem, dan, _, fay] = Member::all(&office, &id);
+
+    admin.line("meetings ask Spring --title Dues --motion --by-name --ahead").exits(0).says("open ahead");
+    fay.line("vote LINK --choice Against").exits(0).says("vote by name");
+    dan.line("meetings proxy LINK --holder Nobody").exits(2).says("no other member");
+    dan.line("meetings proxy LINK --holder ben").exits(0).says("held by Ben");
+    dan.line("meetings proxy LINK --revoke").exits(0).says("none");
+    dan.line("meetings proxy LINK --holder Ann").exits(0);
+    admin.line("meetings proxy Spring 5 --holder 1").exits(0).says("held by 1 Ann");
+    admin.line("meetings proxy Spring 6 --holder 1").exits(3).says("proxy_cap");
+    admin.line("meetings proxy Spring 6 --holder 2").exits(0);
+    admin.line("meetings proxy Spring 6 --revoke").exits(0).says("no proxy");
+    assert_eq!(admin.json(&["meetings", "proxy", "Spring"]).as_array().unwrap().len(), 2);
+
+    admin.line("meetings open Spring").exits(0).says("NOT met: 0 members, 3 needed");
+    admin.line("meetings open-vote Spring Dues").exits(3).says("no_quorum");
+    for _ in 0..2 {
+        ann.line("meetings check-in LINK").exits(0).says("checked in").says("you represent");
+    }
+    admin.line("meetings check-in Spring 2 3").exits(0).says("Cem");
+    admin.line("meetings check-in Spring 99").exits(3).says("99");
+    cem.line("meetings check-out LINK").exits(0).says("checked out");
+    admin.line("meetings show Spring --members").exits(0).says("represented");
+    admin.line("meetings open-vote Spring Dues").exits(0).says("5 members");
+    cem.line("vote LINK --choice For").exits(3).says("not entitled");
+    ann.line("vote LINK --choice For --for-all").exits(0).says("cast for");
+    admin.line("meetings close-vote Spring").exits(0).says("4 of 5").says("The motion is carried.");
+    ann.line("vote LINK --choice For").exits(3).says("no vote is open");
+    ann.line("vote LINK").exits(0).says("recorded already");
+
+    admin.line("meetings check-in Spring 3").exits(0);
+    admin.line("meetings open-vote Spring 1").exits(0).says("secret, on the agenda");
+    admin.line("meetings ask Spring --title Boat --motion").exits(3).says("vote_in_progress");
+    ann.line("vote LINK --choice Ada --for Fay").exits(2).says("choose one of");
+    for (member, choice) in [(&ann, "Ada"), (&ann, "Ada --for dan"), (&ann, "Bob --for Eve"), (&ben, "Bob"), (&cem, "Cyd")] {
+        member.line(&format!("vote LINK --choice {choice}")).exits(0).says("Your vote is recorded.");
+    }
+    admin.line("meetings close-vote Spring --wait 60").exits(0).says("nobody is elected").says("voting meetings repeat");
+    admin.line("meetings repeat Spring --keep top-two").exits(0);
+    ann.line("vote LINK --choice Ada --for-all").exits(0);
+    ben.line("vote LINK --choice Cyd").exits(2).says("none of the options");
+    assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring", "--wait", "60"])["result"], "Ada"), 3);
+
+    // Three of five are less than two thirds of those present, although nobody is against.
+    admin.line("meetings ask Spring --title Boat --motion --majority 2/3 --majority-of present --by-name").exits(0);
+    ann.line("vote LINK --choice For --for-all").exits(0);
+    admin.line("meetings close-vote Spring").exits(0).says("it takes 4").says("The motion is rejected.");
+    assert_eq!(votes_for(&admin.json(&["elections", "results", "Boat"]), "For"), 3);
+    admin.line("meetings ask Spring --title Oars --motion").exits(0).says("from the floor");
+    admin.line("meetings cancel-vote Spring --reason Withdrawn").exits(0).says("cancelled");
+    admin.line("meetings check-out Spring 2").exits(0).says("absent");
+    admin.line("meetings close Spring").exits(0).says("published");
+
+    let bundle = ann.person.path("spring.bundle").display().to_string();
+    ann.line(&format!("export Spring -o {bundle}")).exits(0);
+    let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows");
+    let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted ahead");
+    let verified = verified.says("12 steps, of which members signed 5. 7 steps rest on the officer's word");
+    assert_eq!(verified.stderr.matches("is in the bundle").count(), 12, "{verified:#?}");
+    let shown = ann.person.json(&["verify", &bundle]);
+    assert_eq!((&shown["votes"][0]["prepared"], &shown["votes"][0]["represented"]["voters"]), (&json!(true), &json!(2)));
+    ann.line("receipt verify").exits(0);
+}
+
+#[test]
+fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
+    let network = Network::start();
+    let office = Office::of(&network);
+    let admin = &office.admin;
+    let trustees = [Person::at(&network.url), Person::at(&network.url)];
+    let file = |trustee: &Person| trustee.path("key").display().to_string();
+    let keys = trustees.each_ref().map(|it| it.json(&["trustee", "keygen", &file(it)])["public_key"].as_str().unwrap().to_owned());
+    let id = spring(admin, &format!("--trustee Gus={} --trustee Hal={} --threshold 2", keys[0], keys[1]));
+    admin.line("meetings announce Spring").exits(0).says("voting trustee ceremony");
+    for ceremony in trustees.each_ref().map(|it| Running::start(it, &["trustee", "ceremony", &id, "--key", &file(it)])) {
+        ceremony.end().exits(0);
+    }
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3").exits(0);
+    let members: [Member; 3] = Member::all(&office, &id);
+    for (title, in_favour) in [("Boat", 2), ("Oars", 1)] {
+        admin.line(&format!("meetings ask Spring --title {title} --motion")).exits(0);
+        for (at, member) in members.iter().enumerate() {
+            member.line(if at < in_favour { "vote LINK --choice For" } else { "vote LINK --choice Against" }).exits(0);
+        }
+        admin.line("meetings close-vote Spring --wait 0").exits(0).says("voting trustee decrypt");
+        for trustee in &trustees {
+            trustee.line(&format!("trustee decrypt Spring --key {}", file(trustee))).exits(0).says("decryption is recorded");
+        }
+        assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring", "--wait", "60"])["result"], "For"), in_favour);
+    }
+    trustees[0].line(&format!("trustee decrypt Spring --key {}", file(&trustees[0]))).exits(0).says("No vote is waiting");
+}
+
+#[test]
+fn in_an_ordinary_election_a_member_who_votes_in_person_overrules_their_proxy() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let id = draft(&office, "--title Treasurer --candidate Ada --candidate Bob --by-head --proxies");
+    office.open(&id);
+    admin.line("elections show Treasurer").exits(0).says("a member may hold 2");
+    let [ann, ben, _, dan] = Member::all(&office, &id);
+    ben.line("meetings proxy LINK --holder Ann").exits(0);
+    admin.line("meetings proxy Treasurer 3 --holder 1").exits(0);
+    dan.line("vote LINK --choice Bob --for Ben").exits(2).says("you represent nobody");
+    assert_eq!(ann.line("vote LINK --choice Ada --for-all --output json").exits(0).json().as_array().unwrap().len(), 3);
+    ben.line("vote LINK --choice Bob").exits(0).says("Your vote is recorded.");
+    office.close(&id);
+    let result = admin.json(&["elections", "results", &id]);
+    assert_eq!((votes_for(&result, "Ada"), votes_for(&result, "Bob")), (json!(2), json!(1)));
+    let bundle = admin.path("bundle").display().to_string();
+    admin.line(&format!("export {id} -o {bundle}")).exits(0);
+    admin.line(&format!("verify {bundle}")).exits(0).says("2 steps, of which members signed 1. 1 step rests");
+}

@@ -1,0 +1,4 @@
+//! Meetings and proxies with the real program.
+
+mod commands;
+mod evening;
