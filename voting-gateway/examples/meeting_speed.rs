@@ -19,6 +19,7 @@ use voting_client::api::NewMeeting;
 use voting_client::audit::Extent;
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
+use voting_client::sign_in::SignIn;
 use voting_client::voter::Plan;
 use voting_client::{Choice, Client, Question, Voter};
 use voting_core::ElectionId;
@@ -52,7 +53,7 @@ async fn main() {
 /// Opens a meeting, and checks all its members in.
 async fn assemble(url: &str, size: usize) -> (Meeting, Vec<Voter>) {
     let (chair, hall) = (Client::new(url).unwrap(), Client::new(url).unwrap());
-    chair.sign_in("admin@example.com", "adminpass").await.unwrap();
+    assert!(matches!(chair.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
     let meeting =
         chair.office().create_meeting(&NewMeeting { title: "Measured".to_owned(), ..NewMeeting::default() }).await.unwrap();
     meeting.roll().enrol((0..size).map(|member| format!("m{member}@example.org"))).await.unwrap();

@@ -10,6 +10,7 @@ use tokio::task::JoinSet;
 use voting_client::api::{NewMeeting, ProxyRulesModel, QuorumRule, RunOffKeep};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, Member, VoteDraft};
+use voting_client::sign_in::SignIn;
 use voting_client::{Choice, Client, Question, Voter};
 use voting_core::ElectionId;
 use voting_core::count::RequiredMajority;
@@ -53,7 +54,7 @@ const fn weight(member: usize) -> u64 {
 impl Hall {
     async fn announce(url: &str, size: usize) -> Self {
         let admin = Client::new(url).unwrap();
-        admin.sign_in("admin@example.com", "adminpass").await.unwrap();
+        assert!(matches!(admin.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
         let new = NewMeeting {
             title: "Evening".to_owned(),
             quorum: Some(QuorumRule {

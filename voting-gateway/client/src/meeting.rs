@@ -66,13 +66,13 @@ impl Client {
 
 /// Whether no further vote can open.
 pub(crate) fn is_over(meeting: &Meeting) -> bool {
-    matches!(meeting.phase.parse(), Ok(Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled))
+    matches!(meeting.phase(), Ok(Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled))
 }
 
 /// Returns the votes that take ballots. The one that the chair has called comes first.
 #[must_use]
 pub fn open_votes(meeting: &Meeting) -> Vec<&MeetingVote> {
-    let mut open: Vec<_> = meeting.votes.iter().filter(|vote| matches!(vote.phase.parse(), Ok(Phase::Open))).collect();
+    let mut open: Vec<_> = meeting.votes.iter().filter(|vote| matches!(vote.phase(), Ok(Phase::Open))).collect();
     open.sort_by_key(|vote| vote.ahead);
     open
 }

@@ -54,7 +54,7 @@ pub(super) fn describe(meeting: &Meeting) -> String {
     rows.extend(meeting.starts_at.clone().map(|time| ("starts", time)));
     rows.extend(meeting.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
     // Before that, the ledger knows neither the roll nor the quorum that follows from it.
-    if meeting.phase.parse().is_ok_and(|phase: Phase| phase >= Phase::Scheduled) {
+    if meeting.phase().is_ok_and(|phase| phase >= Phase::Scheduled) {
         rows.extend([("roll", describe_members(meeting.roll)), ("present", describe_members(meeting.present))]);
         rows.extend(meeting.proxies.map(|_| ("represented", describe_members(meeting.represented))));
         rows.push(("quorum", describe_quorum(meeting.quorum)));
@@ -80,8 +80,9 @@ pub(super) fn turnout(vote: &MeetingVote) -> String {
 }
 
 /// Tells an organiser how to go on.
-pub(super) fn next_steps(Meeting { id, phase, .. }: &Meeting) -> String {
-    let steps = match phase.parse() {
+pub(super) fn next_steps(meeting: &Meeting) -> String {
+    let id = &meeting.id;
+    let steps = match meeting.phase() {
         Ok(Phase::Draft) => format!("voting voters add {id} FILE\n  voting meetings open {id}"),
         Ok(Phase::Ready) => format!("each trustee: voting trustee ceremony {id} --key FILE\n  then run this command again"),
         Ok(Phase::Scheduled) => format!("voting meetings open {id}"),

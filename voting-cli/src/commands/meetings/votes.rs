@@ -154,7 +154,7 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
         }
         vote = handle.close().await?;
     }
-    if vote.phase != Phase::Published.to_string() {
+    if vote.phase()? != Phase::Published {
         return print(&meeting, &vote, context);
     }
     let (result, text) = result::fetch(&client, &client.election(handle.id()).await?).await?;
@@ -185,7 +185,7 @@ impl VoteArg {
 }
 
 fn is_being_counted(vote: &api::MeetingVote) -> bool {
-    vote.phase == Phase::Closed.to_string() && matches!(vote.waiting_for, None | Some(VoteObstacle::Trustees))
+    vote.phase() == Ok(Phase::Closed) && matches!(vote.waiting_for, None | Some(VoteObstacle::Trustees))
 }
 
 async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<()> {
@@ -198,7 +198,7 @@ async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<
 
 fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
     let (meeting, id) = (meeting.id(), &vote.id);
-    let next = match (vote.phase.parse(), vote.waiting_for) {
+    let next = match (vote.phase(), vote.waiting_for) {
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
         (_, Some(VoteObstacle::Trustees)) => format!("each trustee: voting trustee decrypt {meeting} --key FILE"),
         (_, Some(VoteObstacle::Ballots)) => {

@@ -5,10 +5,10 @@ use serde::ser::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
 use voting_core::count::{MajorityBase, RequiredMajority};
-use voting_core::election::{Headcount, ProxyRules, Quorum};
+use voting_core::election::{Headcount, Phase, ProxyRules, Quorum};
 
 use super::contests::NewContest;
-use super::fields::{InvalidField, merged, null_as_default};
+use super::fields::{InvalidField, merged, null_as_default, parse};
 use super::questions::{MajorityComparison, NewQuestion, PaperRule, take_questions};
 use super::rules::{Revote, SecrecyRule};
 use super::run_off::RunOffKeep;
@@ -211,6 +211,13 @@ pub struct Meeting {
     pub height: u64,
 }
 
+impl Meeting {
+    /// Parses the phase.
+    pub fn phase(&self) -> Result<Phase, InvalidField> {
+        parse("phase", &self.phase)
+    }
+}
+
 /// A list of meetings.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
@@ -266,6 +273,13 @@ pub struct MeetingVote {
     /// The reason for the cancellation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cancel_reason: Option<String>,
+}
+
+impl MeetingVote {
+    /// Parses the phase.
+    pub fn phase(&self) -> Result<Phase, InvalidField> {
+        parse("phase", &self.phase)
+    }
 }
 
 /// What a closed vote lacks.
