@@ -55,7 +55,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_account", "sign in to an account with `voting login`"),
     ("no_members", "an administrator creates it with `voting members import FILE`"),
     ("no_proxies", "proxies must be allowed from the start, with --proxies"),
-    ("no_quorum", "check more members in; `voting meetings show MEETING` says how many are needed"),
+    ("inquorate", "check more members in; `voting meetings show MEETING` says how many are needed"),
     ("not_present", NOT_PRESENT),
     ("proxy_cap", "choose another holder"),
     ("vote_in_progress", "close that vote first: voting meetings close-vote MEETING"),

@@ -67,7 +67,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     assert_eq!(admin.json(&["meetings", "proxy", "Spring"]).as_array().unwrap().len(), 2);
 
     admin.line("meetings open Spring").exits(0).says("NOT met: 0 members, 3 needed");
-    admin.line("meetings open-vote Spring Dues").exits(3).says("no_quorum");
+    admin.line("meetings open-vote Spring Dues").exits(3).says("inquorate");
     for _ in 0..2 {
         ann.line("meetings check-in LINK").exits(0).says("checked in").says("you represent");
     }

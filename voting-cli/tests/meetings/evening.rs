@@ -130,7 +130,7 @@ impl Hall {
                 self.pass(&[0, 1, 3], false).await;
                 assert!(!self.meeting.show().await.unwrap().quorum.met);
                 let refused = self.meeting.ask(Question::motion("Without a quorum")).await.unwrap_err();
-                assert!(refused.has_code("no_quorum"), "{refused}");
+                assert!(refused.has_code("inquorate"), "{refused}");
                 self.pass(&[1, 3], true).await;
             }
             13 => self.grant(7, None).await,
