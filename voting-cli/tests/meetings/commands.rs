@@ -93,7 +93,9 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("meetings repeat Spring --keep top-two").exits(0);
     ann.line("vote LINK --choice Ada --for-all").exits(0);
     ben.line("vote LINK --choice Cyd").exits(2).says("none of the options");
-    assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring", "--wait", "60"])["result"], "Ada"), 3);
+    // A unanimous result may be held back until the chair closes the vote again.
+    admin.line("meetings close-vote Spring --wait 60").exits(0);
+    assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring"])["result"], "Ada"), 3);
 
     // Three of five are less than two thirds of those present, although nobody is against.
     admin.line("meetings ask Spring --title Boat --motion --majority 2/3 --majority-of present --by-name").exits(0);

@@ -152,6 +152,10 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
         {
             counted?;
         }
+        vote = handle.show().await?;
+    }
+    // The server publishes a moment after it has counted, unless it holds the result back for the chair to look at.
+    if vote.phase()? == Phase::Tallied && client.election(handle.id()).await?.election.model.discloses.is_none() {
         vote = handle.close().await?;
     }
     if vote.phase()? != Phase::Published {
@@ -203,6 +207,11 @@ fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Resul
         (_, Some(VoteObstacle::Trustees)) => format!("each trustee: voting trustee decrypt {meeting} --key FILE"),
         (_, Some(VoteObstacle::Ballots)) => {
             format!("too few have voted to keep their votes secret: voting meetings cancel-vote {meeting} {id} --reason TEXT")
+        }
+        (Ok(Phase::Tallied), _) => {
+            format!(
+                "the result could reveal how members voted; to publish it all the same: voting meetings close-vote {meeting} {id}"
+            )
         }
         (Ok(Phase::Cancelled), _) => String::new(),
         (Ok(phase), _) if phase < Phase::Open || vote.ahead => format!("voting meetings open-vote {meeting} {id}"),
