@@ -70,6 +70,8 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
             };
             match done {
                 Ok(()) => info!(%election, ?step, "carried out on time"),
+                // A chair's request got there first.
+                Err(_) if !due(&chain.replica.state(), state.clock.now()).contains(&(election, step)) => {}
                 Err(problem) => warn!(%election, ?step, ?problem, "not carried out; it will be tried again"),
             }
         }
