@@ -50,8 +50,13 @@ pub(crate) fn describe_quorum(QuorumStatus { counted, needed, met }: QuorumStatu
 }
 
 /// Says how a vote is held, and where it comes from.
-pub(crate) fn describe_kind(is_secret: bool, is_prepared: bool) -> String {
-    format!("{}, {}", if is_secret { "secret" } else { "by name" }, if is_prepared { "on the agenda" } else { "from the floor" })
+pub(crate) fn describe_kind(is_secret: bool, is_prepared: bool, follows_another: bool) -> String {
+    let origin = match (follows_another, is_prepared) {
+        (true, _) => "repeat or run-off",
+        (false, true) => "on the agenda",
+        (false, false) => "from the floor",
+    };
+    format!("{}, {origin}", if is_secret { "secret" } else { "by name" })
 }
 
 /// Says where a vote stands.

@@ -76,7 +76,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     let create = ["backup", "create", "--config", config, "-o", text(&file), "--output", "json"];
     let made = admin.run(&create).exits(0).json();
     // Four accounts, four demo rolls of three voters, and the draft's roll. The backup also has its organisers and the server's key.
-    assert_eq!((&made["accounts"], &made["rolls"], &made["voters"]), (&4.into(), &5.into(), &132.into()), "{made}");
+    assert_eq!((&made["accounts"], &made["rolls"], &made["voters"]), (&4.into(), &6.into(), &135.into()), "{made}");
     assert_eq!(made["genesis"], network.genesis().digest().to_string());
     assert!(made["height"].as_u64().unwrap() > 0, "{made}");
     #[cfg(unix)]
@@ -143,7 +143,7 @@ fn a_gateway_makes_backups_by_itself_and_they_can_be_restored() {
     let person = Person::at(&network.urls()[0]);
     let (file, config) = (complete().unwrap(), text(&path).to_owned());
     let made = person.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json();
-    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &12.into()), "{made}");
+    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &15.into()), "{made}");
     let restored = person.run(&["backup", "restore", text(&file), "--config", &config, "--output", "json"]).exits(0);
     assert_eq!(numbers(&restored), [0, 17, 0, 0]);
 
@@ -164,7 +164,7 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
 
     let stopped = network.stopped();
     let made = alice.run(&create).exits(0).json();
-    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &12.into()), "{made}");
+    assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &15.into()), "{made}");
     for name in ["store.redb", "store.redb.identity"] {
         std::fs::remove_file(data.join(name)).unwrap();
     }

@@ -66,7 +66,7 @@ pub(super) fn describe(meeting: &Meeting) -> String {
         [
             number.to_string(),
             vote.title.clone(),
-            describe_kind(vote.secret, vote.prepared),
+            describe_kind(vote.secret, vote.prepared, vote.follows.is_some()),
             describe_stage(vote).to_owned(),
             turnout(vote),
         ]

@@ -224,7 +224,7 @@ fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Resul
 fn describe(vote: &api::MeetingVote) -> String {
     let mut rows = vec![
         ("id", vote.id.clone()),
-        ("vote", format!("{} ({})", vote.title, describe_kind(vote.secret, vote.prepared))),
+        ("vote", format!("{} ({})", vote.title, describe_kind(vote.secret, vote.prepared, vote.follows.is_some()))),
         ("phase", describe_stage(vote).to_owned()),
     ];
     rows.extend(vote.cancel_reason.clone().map(|reason| ("reason", reason)));

@@ -127,7 +127,8 @@ impl<'a> VotePart<'a> {
         if self.report.is_none() && self.cancel_reason.is_none() {
             rows.push(("phase", self.phase.to_string()));
         }
-        let heading = format!("Vote {number}: {} ({})", self.title, describe_kind(self.secret, self.prepared));
+        let heading =
+            format!("Vote {number}: {} ({})", self.title, describe_kind(self.secret, self.prepared, self.follows.is_some()));
         format!("\n{heading}\n{}{}", fields(&rows), describe_outcome(self.report, self.state))
     }
 }
