@@ -88,10 +88,10 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(admin.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json(), made);
 
     let restore = ["backup", "restore", text(&file), "--config", config, "--output", "json"];
-    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 138, 0, 0], "nothing is missing yet");
+    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 142, 0, 0], "nothing is missing yet");
     let deleted = network.servers.delete(ACCOUNT_KEYS);
     println!("{deleted} keys of Redis were deleted");
-    assert!(deleted >= 138 + 16, "values, and what lists them: {deleted}");
+    assert!(deleted >= 142 + 16, "values, and what lists them: {deleted}");
     assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0);
     assert_eq!(login(&url, "alice"), 401, "the fault took place");
     assert_eq!(admin.run(&["whoami"]).code, 3, "sessions are gone too");
@@ -108,12 +108,12 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0, "nothing was written");
 
     let dry = admin.run(&[&restore[..], &["--dry-run"]].concat()).exits(0);
-    assert_eq!(numbers(&dry), [138, 0, 0, 0]);
+    assert_eq!(numbers(&dry), [142, 0, 0, 0]);
     assert_eq!(network.servers.delete(ACCOUNT_KEYS), 0, "a dry run writes nothing");
     let restored = admin.run(&restore).exits(0);
     println!("{}", restored.stdout);
-    assert_eq!(numbers(&restored), [138, 0, 0, 0]);
-    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 138, 0, 0], "a second restore finds everything there");
+    assert_eq!(numbers(&restored), [142, 0, 0, 0]);
+    assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, 142, 0, 0], "a second restore finds everything there");
     assert_eq!(admin.run(&restore).json()["counts_corrected"], 0);
 
     alice_votes(&person(&network, 0, "alice@example.com", "alicepass"));
@@ -145,7 +145,7 @@ fn a_gateway_makes_backups_by_itself_and_they_can_be_restored() {
     let made = person.run(&["backup", "verify", text(&file), "--output", "json"]).exits(0).json();
     assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &15.into()), "{made}");
     let restored = person.run(&["backup", "restore", text(&file), "--config", &config, "--output", "json"]).exits(0);
-    assert_eq!(numbers(&restored), [0, 17, 0, 0]);
+    assert_eq!(numbers(&restored), [0, 21, 0, 0]);
 
     std::fs::write(&path, format!("{settings}\n[backup]\nfolder = \"backups\"\nkeep = 0\n")).unwrap();
     let refused = person.run(&["gateway", "--config", &config]).exits(2);
@@ -170,8 +170,8 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     }
     alice.run(&[&create[..], &["--force"]].concat()).exits(2); // nothing to back up, and the file stays
     let restore = ["backup", "restore", text(&file), "--data", text(&data), "--output", "json"];
-    assert_eq!(numbers(&alice.run(&restore).exits(0)), [17, 0, 0, 0]);
-    assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 17, 0, 0]);
+    assert_eq!(numbers(&alice.run(&restore).exits(0)), [21, 0, 0, 0]);
+    assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 21, 0, 0]);
 
     // A backup of another network is refused.
     let other = Network::durable();

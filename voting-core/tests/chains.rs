@@ -320,6 +320,13 @@ fn an_added_chain_adds_none_and_takes_only_the_changes_of_the_main_chain() {
 }
 
 #[test]
+fn a_genesis_with_several_partitions_holds_no_meeting() {
+    let (mut divided, meeting) = (founded(|genesis| genesis.partitions = 2, 0), voting_core::testing::meetings::charter(1));
+    let define = divided.act(meeting.definition.id, meeting.into_act());
+    assert_eq!(divided.append(&[define]).unwrap_err().code(), "meeting_mismatch");
+}
+
+#[test]
 fn a_genesis_with_several_partitions_divides_the_voters_and_adds_no_chains() {
     let [mut first, mut second] = [0, 1].map(|partition| founded(|genesis| genesis.partitions = 2, partition));
     let next = first.next_epoch(&[0, 1, 2, 3, 4]);

@@ -468,7 +468,8 @@ fn cases() -> Vec<Case> {
 }
 
 /// Variants that have a test of their own below, with the reason why they are not in the table.
-const APART: [&str; 15] = [
+const APART: [&str; 16] = [
+    "Meeting",  // tests/meetings.rs
     "Audience", // questions and paper: tests/statutes.rs
     "Paper",
     "Mix", // secret rankings: tests/mix_ledger.rs

@@ -7,10 +7,11 @@ use serde_json::{Map, Value};
 use crate::codes::CODES;
 
 /// The sections in reading order, by the first segment of the path.
-const SECTIONS: [(&str, &[&str]); 7] = [
+const SECTIONS: [(&str, &[&str]); 8] = [
     ("Sessions", &["auth"]),
     ("Your account", &["account"]),
     ("Elections", &["elections", "files", "jobs"]),
+    ("Meetings", &["meetings"]),
     ("Ballots and receipts", &["votes", "ballots", "user"]),
     ("People", &["people", "members"]),
     ("Mail", &["mail", "mail-words", "outbox", "bounces"]),
