@@ -34,7 +34,7 @@ const SETTLING_TIME: Duration = Duration::from_secs(2);
 #[tokio::main]
 async fn main() {
     let sizes: Vec<usize> = std::env::args().skip(1).map(|size| size.parse().expect("MEMBERS is a number")).collect();
-    println!("members  vote     open to every phone  close to projector  one ballot  opening adds");
+    println!("members  vote     one ballot  open to every phone   close to projector  opening adds");
     for size in if sizes.is_empty() { vec![300, 3_000] } else { sizes } {
         let network = Network::start();
         let (meeting, members) = assemble(&network.url, size).await;
@@ -44,8 +44,9 @@ async fn main() {
             for _ in 0..RUNS {
                 runs.push(hold_vote(&meeting, &members, is_secret).await);
             }
-            let [open, close, ballot] = [0, 1, 2].map(|figure| median(runs.iter().map(|run| run[figure])).as_millis());
-            println!("{size:>7}  {kind:<7}  {open:>16} ms  {close:>15} ms  {ballot:>7} ms  {bytes:>6} bytes");
+            let [open, close, ballot] = [0, 1, 2].map(|figure| median(runs.iter().map(|run| run[figure])).as_secs_f64() * 1e3);
+            let [open, close] = [open, close].map(|time| format!("{time:.0} ms, {:.1} ×", time / ballot));
+            println!("{size:>7}  {kind:<7}  {ballot:>7.1} ms  {open:>19}  {close:>19}  {bytes:>6} bytes");
         }
     }
 }

@@ -2,12 +2,15 @@
 //! result must equal its count. `VOTING_MEETING_MEMBERS` sets the size, a multiple of 20.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Write as _;
+use std::process::Command;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
 use tokio::task::JoinSet;
 use voting_client::api::{NewMeeting, ProxyRulesModel, QuorumRule, RunOffKeep};
+use voting_client::audit::Extent;
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, Member, VoteDraft};
 use voting_client::sign_in::SignIn;
@@ -198,6 +201,22 @@ async fn attend(own: usize, member: Voter, answers: Arc<Answers>) -> (ElectionId
     (voter.election_id(), cast)
 }
 
+/// Lets the independent verifier replay the meeting. It recounts every vote, and refuses a result that differs.
+async fn verify_in_python(auditor: &Client, meeting: ElectionId, held: &[(MeetingVote, Count, usize)]) {
+    let (mut download, mut file) =
+        (auditor.export(meeting, Extent::NewestBlock).await.unwrap(), tempfile::NamedTempFile::new().unwrap());
+    while let Some(chunk) = download.chunk().await.unwrap() {
+        file.write_all(&chunk).unwrap();
+    }
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../voting-core/tests/peer/verify_bundle.py");
+    let output = Command::new("python3").args(["-B", script]).arg(file.path()).output().expect("python3 runs");
+    let said = String::from_utf8(output.stdout).unwrap();
+    assert!(output.status.success(), "{said}");
+    let turnouts: Vec<_> =
+        said.lines().filter_map(|line| line.strip_suffix(" voted, the vote is published.")?.rsplit(": ").next()).collect();
+    assert_eq!(turnouts, held.iter().map(|(.., entitled)| format!("{entitled} of {entitled}")).collect::<Vec<_>>());
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn every_result_of_a_long_meeting_equals_a_count_done_apart() {
     let size = std::env::var("VOTING_MEETING_MEMBERS").map_or(MEMBERS, |size| size.parse().unwrap());
@@ -263,5 +282,6 @@ async fn every_result_of_a_long_meeting_equals_a_count_done_apart() {
         assert_eq!((replayed.id(), replayed.roll_size(), replayed.voted()), (vote.id(), *entitled as u64, *entitled as u64));
     }
     assert_eq!(held[ELECTION + 1].0.election().result().await.unwrap().contests[0].options[0].name, "Bob");
+    verify_in_python(&auditor, hall.meeting.id(), &held).await;
     println!("{size} members cast {} ballots in {:.1?}", held.iter().map(|(.., cast)| cast).sum::<usize>(), started.elapsed());
 }
