@@ -14,7 +14,9 @@ before(async () => {
   browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
   sealed = await demoElection(app.url, 'Bicycle shed (sealed)');
-  // The demonstration's fourth election is on the main chain. Without it, each chain has one.
+  // The demonstration's fourth election and its meeting are in the way. Without them, each chain has one election.
+  const { meetings } = await call(app.url, 'GET', '/meetings');
+  await call(app.url, 'POST', `/elections/${meetings[0].id}/cancel`, { reason: 'Not needed' }, PEOPLE.admin);
   await call(app.url, 'POST', `/elections/${await demoElection(app.url, 'Summer outing (secret)')}/cancel`, { reason: 'Not needed' }, PEOPLE.admin);
   for (const number of [0, 1, 2]) open.push(await openElection(app.url, admin, { title: `Treasurer ${number}`, candidates: ['Ada', 'Bob'] }));
 });
