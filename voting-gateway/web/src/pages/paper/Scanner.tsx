@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { Camera, hasCamera } from './Camera';
+import { takeCode } from './codeField';
 import { PaperProblem } from './PaperProblem';
 import { mark, nameOf, type PaperVoter, useRefresh } from './service';
 
@@ -48,12 +49,7 @@ export function Scanner({ id }: { id: string }) {
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const field = input.current;
-    if (!field) return;
-    // A scanner starts on the next code without waiting, so the field is not controlled, and is emptied at once.
-    const code = field.value.trim();
-    field.value = '';
-    field.focus();
+    const code = takeCode(input.current);
     if (code !== '') void send(code);
   };
   return (

@@ -7,6 +7,7 @@ import { Field } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
 import type { MeetingMember } from '../../meeting/api';
 import { Camera, hasCamera } from '../../paper/Camera';
+import { takeCode } from '../../paper/codeField';
 import { PaperProblem } from '../../paper/PaperProblem';
 import { nameOf } from './names';
 import { type Direction, passDoor } from './service';
@@ -44,12 +45,7 @@ export function DoorScanner({ id }: { id: string }) {
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const field = input.current;
-    if (!field) return;
-    // A scanner starts on the next code without waiting, so the field is not controlled, and is emptied at once.
-    const code = field.value.trim();
-    field.value = '';
-    field.focus();
+    const code = takeCode(input.current);
     if (code !== '') void send(code);
   };
   return (
