@@ -18,7 +18,7 @@ export default {
     mostHeldHint: 'Not counting the holder’s own vote.',
     mostPercent: 'Most votes per holder, in per cent',
     mostPercentHint: 'Optional. This includes the holder’s own votes.',
-    either: 'Staying within either limit is enough',
+    either: 'A holder needs to meet only one of the two limits',
     summary: 'Up to {count, plural, one {1 proxy} other {# proxies}} per holder',
     summaryPercent:
       'Up to {count, plural, one {1 proxy} other {# proxies}} {either, select, true {or up to} other {and up to}} {percent}% of the votes per holder',

@@ -104,12 +104,12 @@ export default {
     elected: 'Elected: {names}',
     nobody: 'Nobody is elected',
     withheld: 'None: too few voted to keep their votes secret',
-    notRecounted: 'Only the sums were checked here. “voting verify” also checks who is elected.',
+    notRecounted: 'Only the totals were checked here. To check who is elected too, run “voting verify”.',
     tellers: 'The paper figures rest on the word of {first} and {second}.',
   },
   heldBack: {
     title: 'The meeting cannot be verified right now',
-    body: 'The server holds back the meeting’s record during a vote by name, because it would show how that vote stands. Try again once the result is out.',
+    body: 'The meeting’s record is not available during a vote by name, because it would reveal the votes so far. Try again once the result is out.',
   },
   hashesOnly: {
     title: 'The list holds',
