@@ -1,1 +1,0 @@
-import{Bt as e,sn as t}from"./application-PaUkA54v.js";import{d as n,f as r,p as i}from"./index-SbqOQdra.js";var a=t();function o(e){return r(e)?`draft`:i(e)?n(e)?`cancelled`:`over`:e===`open`?`open`:`announced`}function s({phase:t}){let n=e(`admin.meetings.stages`);return(0,a.jsx)(`span`,{className:`chip chip-${t}`,children:n(o(t))})}export{s as t};
