@@ -1,6 +1,5 @@
 //! Adds chains to a network of processes, and kills its parts while people vote on them.
 
-use std::cell::Cell;
 use std::net::TcpListener;
 use std::path::Path;
 
@@ -182,12 +181,7 @@ fn a_chain_runs_in_processes_of_its_own_and_survives_a_lost_disk() {
     std::fs::remove_dir_all(network.folder().join("data/authority-2@1")).unwrap();
     side[2] = start(2);
     network.until("it to say that it may have voted", |_| log(2).contains("may have voted on the chain before"));
-    // It abstains in the peers' current view and the next, so the chain must move on.
-    let hours = Cell::new(30 * 24);
-    network.until("it to vote again", |_| {
-        admin.run(&["elections", "prolong", &election, "--until", &format!("+{}h", hours.replace(hours.get() + 1))]).exits(0);
-        log(2).contains("this authority votes again")
-    });
+    network.until("it to vote again", |_| log(2).contains("this authority votes again"));
     side[0].kill();
     vote(&bob, &election);
 

@@ -141,12 +141,7 @@ fn an_authority_whose_disk_is_lost_comes_back() {
     network.until("the authority to say what it has lost", |network| {
         network.log(Part::Authority(2)).contains("what this authority has voted is lost")
     });
-    // It abstains in the peers' current view and the next. Create drafts to advance past these views.
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
-    network.until("it to vote again", |network| {
-        admin.run(&["elections", "create", "--title", "Draft", "--candidate", "Ada", "--open"]).exits(0);
-        network.log(Part::Authority(2)).contains("this authority votes again")
-    });
+    network.until("it to vote again", |network| network.log(Part::Authority(2)).contains("this authority votes again"));
     // Its vote is needed from now on.
     network.kill(Part::Authority(0));
     let bob = person(&network, 0, "bob@example.com", "bobpass");

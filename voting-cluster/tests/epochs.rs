@@ -18,6 +18,7 @@ use voting_core::entry::{Act, Entry, OfficerAct};
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs, Handover};
 use voting_core::epoch::{Authority, Epoch, QuorumRule};
 use voting_core::ids::{AuthorityIndex, BlockHash, Height, PartitionId};
+use voting_core::mempool::MAX_HOLD_TIME;
 use voting_core::seams::{BallotQueue, Clock, Ledger, MessageKind, NodeName, Transport};
 use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, ballot, definition, key};
@@ -357,9 +358,45 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
     assert!(matches!(in_the_end.wait(PATIENCE).await, EntryStatus::Final(_)), "the ballot was not lost");
     network.voted += 1;
     network.agree().await;
+    // How long a1 abstains depends on how far the others were when they responded.
+    until(network.node(1), |status| !status.silenced).await;
     // Stop another authority, so that progress needs a1's votes.
     network.stop(0).await;
     network.agree().await;
+    network.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_authority_with_a_new_disk_votes_again_in_an_idle_network() {
+    let mut network = Network::start().await;
+    let height = network.first().replica().state().height();
+    network.lose(1).await;
+    until(network.node(1), |status| !status.silenced).await;
+    network.reach(height).await;
+    network.stop(0).await;
+    network.agree().await;
+    network.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_authority_with_a_new_disk_leaves_ballots_to_those_who_know_the_election() {
+    let mut network = Network::start().await;
+    let height = network.first().replica().state().height();
+    network.reach(height).await;
+    for number in [0, 2, 3] {
+        network.stop(number).await;
+    }
+    network.lose(1).await;
+    let cast = Entry::Cast(ballot(network.founding.chain(), &definition(1, &["Ada", "Bob"]), &key(0), &[1])).to_bytes();
+    let (hash, alone) = (cast.hash(), network.node(1).replica().watch(cast.hash()));
+    network.queue.submit(cast).await.unwrap();
+    assert_eq!(alone.wait(2 * MAX_HOLD_TIME).await, EntryStatus::Pending);
+    network.restart(0, keys(&[0])).await;
+    let together = network.node(0).replica().watch(hash);
+    for number in [2, 3] {
+        network.restart(number, keys(&[number as u64])).await;
+    }
+    assert!(matches!(together.wait(PATIENCE).await, EntryStatus::Final(_)));
     network.shutdown().await;
 }
 

@@ -101,7 +101,7 @@ pub enum Message {
     },
     /// The response to [`Message::RequestBlock`].
     Block(Box<Block>),
-    /// Asks which view the others are in: the sender has lost its journal.
+    /// Asks which view the others are in, and that they leave it: the sender has lost its journal, and abstains.
     AskView {
         /// A fresh value that the response must repeat.
         nonce: [u8; 32],

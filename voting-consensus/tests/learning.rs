@@ -186,10 +186,10 @@ fn what_was_learnt_is_remembered() {
         peer.hear(who, states(&peer, who, 1, NONCE));
     }
     let block = first(1);
-    // After a restart, it does not ask again, and still abstains in those views.
+    // After a restart, it needs no new responses, and still abstains in those views.
     peer.engine = returned(&peer, &peer.journal.clone());
     assert!(!peer.engine.is_learning());
-    assert!(!asks(&peer.give(Input::Start)));
+    peer.give(Input::Start);
     peer.hear(0, peer.proposal(0, block.clone(), &[]));
     assert_eq!(own_statements(&peer.validated(&block), 1), [], "view 1 is at most one above what was stated");
     peer.hear(2, Message::Certificate(peer.certificate(skip(1), &QUORUM)));
@@ -198,6 +198,54 @@ fn what_was_learnt_is_remembered() {
     peer.hear(2, Message::Certificate(peer.certificate(skip(2), &QUORUM)));
     peer.give(Input::WorkAvailable(true));
     assert_eq!(own_statements(&peer.give(Input::Timer(TimerId::View)), 1), [skip(3)]);
+}
+
+#[test]
+fn an_authority_asks_in_every_view_in_which_it_abstains() {
+    let mut peer = replaced();
+    peer.give(Input::Start);
+    for who in [0, 2, 3] {
+        peer.hear(who, states(&peer, who, 1, NONCE));
+    }
+    assert!(asks(&peer.give(Input::Timer(TimerId::Standstill))));
+    assert!(asks(&peer.hear(2, Message::Certificate(peer.certificate(skip(1), &QUORUM)))));
+    assert!(!asks(&peer.hear(2, Message::Certificate(peer.certificate(skip(2), &QUORUM)))), "it votes in view 3");
+    assert!(!asks(&peer.give(Input::Timer(TimerId::Standstill))));
+}
+
+#[test]
+fn an_idle_authority_skips_a_few_views_for_a_peer_that_abstains() {
+    let mut peer = Peer::new();
+    let mut skips_when_asked = |view: u64, nonce: Option<[u8; 32]>| {
+        if let Some(nonce) = nonce {
+            peer.hear(3, Message::AskView { nonce });
+        }
+        let votes = own_statements(&peer.give(Input::Timer(TimerId::Leader)), 1);
+        peer.hear(2, Message::Certificate(peer.certificate(skip(view), &QUORUM)));
+        votes == [skip(view)]
+    };
+    assert!(skips_when_asked(1, Some(NONCE)));
+    assert!(!skips_when_asked(2, None), "a request holds for one view");
+    assert!(skips_when_asked(3, Some(NONCE)));
+    assert!(skips_when_asked(4, Some(NONCE)));
+    assert!(!skips_when_asked(5, Some(NONCE)), "the peer does not seem to hear the responses");
+    assert!(skips_when_asked(6, Some([7; 32])), "it has restarted");
+}
+
+#[test]
+fn an_authority_that_asks_is_shown_that_it_is_behind() {
+    let (mut peer, mut lost) = (Peer::new(), replaced());
+    let block = peer.notarize_first();
+    peer.hear(2, Message::Certificate(peer.certificate(finalize(&block), &QUORUM)));
+    assert!(!lost.engine.is_behind());
+    for output in peer.hear(3, Message::AskView { nonce: NONCE }) {
+        if let Output::Send { message, .. } = output {
+            lost.hear(0, message);
+        }
+    }
+    assert!(lost.engine.is_behind());
+    lost.hear(0, Message::Blocks(peer.blocks.clone()));
+    assert!(!lost.engine.is_behind());
 }
 
 #[test]

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -71,6 +72,7 @@ impl Driver {
         let seat = shared.seat();
         let recovered = Engine::recover(seat.engine(shared.chain, Arc::clone(&shared.shared_work.votes) as _), head, &journal);
         let engine = recovered.map_err(|error| NodeError::Journal(error.to_string()))?;
+        shared.is_catching_up.store(engine.is_silenced(), Ordering::Relaxed);
         let (sender, events) = mpsc::channel(MAX_QUEUED_EVENTS);
         let mut driver = Self {
             status: watch::Sender::new(status_of(&shared, &engine)),
@@ -230,6 +232,7 @@ impl Driver {
         for (finalized, candidate) in commits.into_iter().zip(candidates) {
             publish::publish(&self.shared, Arc::new(finalized), &candidate).await;
         }
+        self.shared.is_catching_up.store(self.engine.is_silenced() || self.engine.is_behind(), Ordering::Relaxed);
         let status = status_of(&self.shared, &self.engine);
         self.status.send_if_modified(|known| {
             let before = std::mem::replace(known, status);

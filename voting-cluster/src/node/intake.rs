@@ -6,6 +6,7 @@
 
 use std::collections::HashSet;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -85,9 +86,9 @@ impl TakenEntries {
 pub(super) async fn run(shared: Arc<Shared>) {
     let mut reclaimed_at = shared.clock.monotonic();
     loop {
-        // An observer leaves the queue to the authorities.
-        let has_vote = shared.seat().me.is_some();
-        if !has_vote || shared.mempool().len() >= MEMPOOL_HIGH_WATER || shared.stalled_for() >= CUT_OFF_AFTER {
+        // An observer leaves the queue to the authorities. So does one whose state may be too old to judge entries by.
+        let can_judge = shared.seat().me.is_some() && !shared.is_catching_up.load(Ordering::Relaxed);
+        if !can_judge || shared.mempool().len() >= MEMPOOL_HIGH_WATER || shared.stalled_for() >= CUT_OFF_AFTER {
             tokio::time::sleep(RETRY_DELAY).await;
             continue;
         }

@@ -28,6 +28,7 @@ mod shared_work;
 mod short;
 mod tree;
 
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -239,6 +240,8 @@ struct Shared {
     mempool: Mutex<Mempool>,
     /// The start of the current period with work but no new final block.
     waiting_since: Mutex<Option<Duration>>,
+    /// Whether this authority has lost its ledger and still abstains, or lacks blocks that it knows to be final.
+    is_catching_up: AtomicBool,
     pace: Mutex<pace::Pace>,
     /// Wakes the proposer.
     work: Notify,
@@ -377,6 +380,7 @@ impl Node {
             tree: Mutex::new(Tree::new(tip)),
             mempool: Mutex::default(),
             waiting_since: Mutex::new(None),
+            is_catching_up: AtomicBool::new(false),
             pace: Mutex::default(),
             work: Notify::new(),
             has_work: watch::Sender::new(false),
@@ -441,20 +445,6 @@ impl Node {
     pub(crate) fn answers(&self) -> Responder {
         let shared = Weak::clone(&self.shared);
         Arc::new(move |question| answers::answer(shared.upgrade()?.as_ref(), question))
-    }
-
-    /// Tells the engine that work is waiting. If all authorities do so without any, they skip view after view.
-    pub(crate) fn urge_on(&self) {
-        if let Some(shared) = self.shared.upgrade() {
-            shared.has_work.send_if_modified(|has_work| !std::mem::replace(has_work, true));
-        }
-    }
-
-    /// Ends [`Node::urge_on`], as any change of the mempool does.
-    pub(crate) fn stop_urging(&self) {
-        if let Some(shared) = self.shared.upgrade() {
-            shared.note_work();
-        }
     }
 
     /// Returns a future that requests the consensus lead whenever this authority coordinates. It has an effect only under the

@@ -48,6 +48,12 @@ impl CatchUp {
 }
 
 impl Engine {
+    /// Whether a certificate proves blocks final that this authority does not have yet.
+    #[must_use]
+    pub const fn is_behind(&self) -> bool {
+        self.target.is_some()
+    }
+
     /// Requests missing blocks from one peer, unless a request is in flight.
     pub(super) fn request_missing(&mut self) {
         if self.catch_up.waiting {

@@ -14,6 +14,11 @@
 //! * An authority that is itself learning does not respond. If all journals are lost, the network halts, as it must.
 //!
 //! Waiting for a new block would not do: an idle network makes none, and views run ahead of blocks. Heartbeats can be replayed.
+//!
+//! # Why it keeps asking
+//! An idle network stays in its view, so the authority would abstain until the next entries, and one more outage would halt the
+//! network. It therefore asks again in every view in which it abstains, and peers that are asked let their view time out. A liar
+//! gains nothing from this: its Skip vote starts the same timers.
 
 use std::collections::BTreeMap;
 
@@ -25,6 +30,9 @@ use crate::journal::Record;
 use crate::message::{Message, SignedView, ViewReport};
 use crate::output::Output;
 
+/// A peer that keeps asking with one nonce gets this many views skipped. It needs two, unless it cannot hear the responses.
+const SKIPS_PER_NONCE: u64 = 4;
+
 /// The progress of recovery from a lost journal.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Learning {
@@ -32,6 +40,30 @@ pub(super) struct Learning {
     pub(super) reports: Option<BTreeMap<AuthorityIndex, View>>,
     /// The last view in which the authority may have cast a vote that it has lost.
     pub(super) silent_through: View,
+}
+
+/// The peers that abstain after losing their journals.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Abstainers {
+    /// Each peer's latest nonce, and the view in which it first arrived.
+    first_asked: BTreeMap<AuthorityIndex, ([u8; 32], View)>,
+    /// The last view whose end one of them has waited for.
+    awaited: Option<View>,
+}
+
+impl Abstainers {
+    fn note_request(&mut self, from: AuthorityIndex, nonce: [u8; 32], view: View) {
+        let known = self.first_asked.get(&from).filter(|(known, _)| *known == nonce);
+        let first = known.map_or(view, |(_, first)| *first);
+        self.first_asked.insert(from, (nonce, first));
+        if view.0.saturating_sub(first.0) < SKIPS_PER_NONCE {
+            self.awaited = Some(view);
+        }
+    }
+
+    pub(super) fn await_end_of(&self, view: View) -> bool {
+        self.awaited == Some(view)
+    }
 }
 
 impl Engine {
@@ -52,9 +84,9 @@ impl Engine {
         self.is_authority(self.config.me) && !self.is_learning() && view > self.learning.silent_through
     }
 
-    /// Asks all peers for their views. Runs at the start and at every standstill tick, until a quorum has responded.
+    /// Asks all peers for their views, until this authority may vote again.
     pub(super) fn ask_for_views(&mut self) {
-        if self.is_learning() && self.is_authority(self.config.me) {
+        if self.is_silenced() {
             self.out.push(Output::Broadcast(Message::AskView { nonce: self.config.nonce }));
         }
     }
@@ -63,6 +95,8 @@ impl Engine {
         if self.is_learning() || !self.is_authority(self.config.me) {
             return;
         }
+        self.abstainers.note_request(from, nonce, self.view);
+        self.send_head(from);
         let (chain, epoch, authority) = (self.config.chain, self.config.epoch.number, self.config.me);
         let report = ViewReport { chain, epoch, view: self.view, nonce, authority };
         let stated = Box::new(SignedView::sign(report, &self.config.key));

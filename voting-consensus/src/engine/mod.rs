@@ -69,6 +69,7 @@ pub struct Engine {
     /// Whether the epoch's last block is final. The engine then ignores all inputs.
     ended: bool,
     learning: learning::Learning,
+    abstainers: learning::Abstainers,
     timing: timing::Timing,
     catch_up: catch_up::CatchUp,
     collecting: collecting::Collecting,
@@ -99,6 +100,7 @@ impl Engine {
             work: false,
             ended: false,
             learning: learning::Learning::default(),
+            abstainers: learning::Abstainers::default(),
             timing: timing::Timing::new(config.epoch.len()),
             catch_up: catch_up::CatchUp::default(),
             collecting: collecting::Collecting::default(),
@@ -193,6 +195,9 @@ impl Engine {
             self.view = view;
             self.changes += 1;
             self.reset_view_timers();
+            if !self.is_learning() {
+                self.ask_for_views();
+            }
         }
     }
 

@@ -23,7 +23,7 @@ pub struct EngineSnapshot {
     pub views: Vec<ViewSnapshot>,
     /// Blocks above the head, by hash.
     pub blocks: Vec<BlockSnapshot>,
-    /// Whether the host has entries for a block.
+    /// Whether the host has entries for a block, or a peer that abstains waits for the view to end.
     pub work: bool,
     /// Whether the leader and view timers are running.
     pub armed: bool,
@@ -92,7 +92,7 @@ impl Engine {
             target: self.target.as_ref().and_then(block_of),
             views: self.views.iter().map(of_view).filter(|snapshot| *snapshot != nothing(snapshot.view)).collect(),
             blocks: self.blocks.iter().map(of_block).collect(),
-            work: self.work,
+            work: self.work || self.abstainers.await_end_of(self.view),
             armed: self.timing.is_armed(),
             ended: self.ended,
             learning: self.is_learning(),

@@ -123,10 +123,11 @@ impl Engine {
         leader_silent && awake >= usize::from(self.config.epoch.quorum)
     }
 
-    /// Whether the network needs a block: work is waiting, a block is not final yet, or someone has voted Skip.
+    /// Whether the network needs a block: work is waiting, a block is not final yet, or someone wants the view to end.
     pub(super) fn needs_block(&self) -> bool {
         let view_has_started = self.views.get(&self.view).is_some_and(|state| state.proposal.is_some()) || self.view_has_skip();
-        self.work || self.target.is_some() || view_has_started || self.views.values().any(|state| state.notarization.is_some())
+        let is_unfinished = self.target.is_some() || self.views.values().any(|state| state.notarization.is_some());
+        self.work || is_unfinished || view_has_started || self.abstainers.await_end_of(self.view)
     }
 
     /// Whether someone has voted to skip the current view.
