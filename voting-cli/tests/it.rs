@@ -35,6 +35,7 @@ mod lost_server;
 mod mail;
 mod meetings;
 mod members;
+mod members_only;
 mod methods;
 mod order;
 mod organisation;

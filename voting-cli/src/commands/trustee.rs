@@ -136,6 +136,9 @@ Examples:
 struct StatusArgs {
     /// The election: its id; once it is announced also its title, or a prefix of either
     election: String,
+    /// Your trustee key, which admits you to a members-only election
+    #[arg(long, value_name = "FILE")]
+    key: Option<PathBuf>,
 }
 
 /// The arguments that identify a trustee and an election.
@@ -189,7 +192,13 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Check(args) => check(&args.who, context).await,
         Command::Decrypt(args) => decrypt(&args, context).await,
         Command::Status(args) => {
-            let (client, id) = readable(context, &args.election).await?;
+            let (client, id) = match args.key {
+                Some(key) => {
+                    let (_, client, id) = TrusteeArgs { election: args.election, key }.connect(context).await?;
+                    (client, id)
+                }
+                None => readable(context, &args.election).await?,
+            };
             let verified = client.ceremony(id).await?;
             key_use::advise(&client, &verified, None, &context.out).await;
             let summary = summarize(&verified);
