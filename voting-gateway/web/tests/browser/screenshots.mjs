@@ -1,22 +1,29 @@
 // Pictures of every page at two widths, in every language and theme, into screenshots/: `npm run screenshots`, or some of them with
-// `npm run screenshots 390 de dark receipt`, where the last is a part of a page's name.
+// `npm run screenshots 390 de dark receipt`, where the last is a part of a page's name. `branded` adds a wide logo and a long name.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage, WEB } from './harness.mjs';
+import { castVote, demoElection, linksOf, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage, WEB } from './harness.mjs';
 import { MIXED, MOTION, RANKED, SHARED } from './samples.mjs';
 import { sealedElections, sealedPages, sealTestPages } from './sealedPages.mjs';
 
 const OUT = join(WEB, 'screenshots');
 mkdirSync(OUT, { recursive: true });
 const asked = new Set(process.argv.slice(2));
-const [WIDTHS, LOCALES, THEMES] = [['1280', '390'], ['en', 'de'], ['light', 'dark', 'contrast']].map((all) => {
+const IS_BRANDED = asked.delete('branded');
+const [WIDTHS, LOCALES, THEMES] = [['1280', '390'], ['en', 'de', 'fr', 'es'], ['light', 'dark', 'contrast']].map((all) => {
   const some = all.filter((one) => asked.delete(one));
   return some.length > 0 ? some : all;
 });
 
 /** Switches the language of the current page. */
 async function speak(page, locale) {
-  await page.evaluate((lang) => document.querySelector(`.segments [lang=${lang}] input`).click(), locale);
+  const choice = page.locator(`.segments [lang=${locale}] input`);
+  if ((await choice.count()) > 0) await choice.evaluate((input) => input.click());
+  else {
+    // A projector's page has no switch.
+    await page.evaluate((lang) => localStorage.setItem('voting.locale', lang), locale);
+    await page.reload({ waitUntil: 'networkidle' });
+  }
   await page.waitForFunction((lang) => document.documentElement.lang === lang, locale);
   await page.waitForTimeout(200); // section texts load lazily
 }
@@ -43,6 +50,18 @@ const browser = await startBrowser();
 const admin = await tokenOf(app.url, PEOPLE.admin);
 const authorized = { 'content-type': 'application/json', authorization: `Bearer ${admin}` };
 const post = async (path, body = {}) => (await fetch(app.url + path, { method: 'POST', headers: authorized, body: JSON.stringify(body) })).json();
+
+async function brand() {
+  const page = await browser.newPage({ viewport: { width: 600, height: 100 } });
+  await page.setContent('<body style="margin: 0; font: bold 70px/100px sans-serif; color: #036">● THORNBURY');
+  const put = (path, type, body) => fetch(app.url + path, { method: 'PUT', headers: { ...authorized, 'content-type': type }, body });
+  await put('/organisation/logo', 'application/octet-stream', await page.screenshot());
+  const name = 'The <b>Thornbury</b> & District Amateur Rowing, Sculling and Canoeing Association';
+  const links = { privacy_url: 'https://example.org/privacy', imprint_url: 'https://example.org/imprint' };
+  await put('/organisation', 'application/json', JSON.stringify({ name, colour: '#ffee00', email: 'office@example.org', ...links }));
+  await page.close();
+}
+if (IS_BRANDED) await brand();
 
 /** Opens a new window. Its `visit` waits until a page has fully loaded. */
 async function windowOf(person) {
@@ -251,12 +270,47 @@ async function officePages() {
     ['/app/outbox', '76-outbox'],
     ['/app/people', '77-people'],
     ['/app/log', '78-audit-log'],
+    ...['organisation', 'members', 'end'].map((step) => [`/app/start?step=${step}`, `7a-start-${step}`]),
+    ...['members', 'organisation', 'mail-server', 'backup', 'account', 'device', 'trustee'].map((page) => [`/app/${page}`, `7b-${page}`]),
   ]) {
     await visit(path, name);
   }
   await office.page.goto('/app/network');
   await office.page.getByText('authority-3').locator('visible=true').first().waitFor();
   await office.shot('79-network');
+}
+
+async function meetingPages() {
+  await office.visit('/app/admin/meetings/new', '90-meeting-new');
+  const { id } = await post('/meetings', { title: 'Annual meeting', proxies: { most_held: 2 } });
+  const [chair, meeting] = [`/app/admin/meetings/${id}`, `/app/meetings/${id}`];
+  const voters = ['Ada', 'Bob', 'Cem'].map((name) => ({ name, email: `${name.toLowerCase()}@example.org` }));
+  await post(`/elections/${id}/voters`, { voters });
+  while ((await post(`/meetings/${id}/announce`)).phase !== 'scheduled') await office.page.waitForTimeout(100);
+  const { page, shot } = await windowOf();
+  const [{ code }] = await linksOf(app.url, admin, id);
+  await page.goto(`/vote/${id}#${code}`);
+  await page.getByText('The meeting has not started yet').waitFor();
+  await shot('91-phone-before');
+  await post(`/meetings/${id}/open`);
+  for (const { email } of voters) await post(`/meetings/${id}/check-in`, { label: email });
+  const vote = await post(`/meetings/${id}/votes`, { contests: [{ title: 'Raise the fees', motion: true }], secret: false });
+  await page.getByRole('radio', { name: 'For', exact: true }).check();
+  await shot('92-phone-question');
+  await page.getByRole('button', { name: 'Cast my vote' }).click();
+  await page.locator('main').getByText('You have voted', { exact: true }).waitFor();
+  await shot('93-phone-voted');
+  await office.visit(chair, '94-chair');
+  await office.visit(`${chair}/door`, '95-door');
+  await nobody.visit(`${meeting}/tablet`, '96-tablet');
+  await post(`/meetings/${id}/votes/${vote.id}/close`);
+  await page.locator('main').getByText('For', { exact: true }).first().waitFor();
+  await office.visit(`${meeting}/attendance`, '97-attendance');
+  await office.visit(`${meeting}/minutes`, '98-meeting-minutes');
+  await shot('93-phone-result');
+  await nobody.page.goto(`${meeting}/screen`);
+  await nobody.page.getByText('Raise the fees').waitFor();
+  await nobody.shot('99-projector');
 }
 
 async function sealedOnes() {
@@ -269,6 +323,7 @@ await publicPages();
 await votersPages();
 await resultPages();
 await officePages();
+await meetingPages();
 await sealedOnes();
 await browser.close();
 app.stop();
