@@ -11,6 +11,7 @@ import { PHONE, press, shows } from './meeting.mjs';
 import { workbook } from './workbook.mjs';
 
 const MAX_PRESSES = 25;
+const CLUB = 'Thornbury Rowing Club';
 const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const MEMBERS = Array.from({ length: 500 }, (_, at) => [
   1001 + at,
@@ -25,7 +26,7 @@ const presses = [];
 let mail, server, app, browser, page, faults, welcome;
 before(async () => {
   [mail, browser] = await Promise.all([startMailServer(), startBrowser()]);
-  const init = ['serve', '--init', folder, '--listen', `127.0.0.1:${await freePort()}`, '--output', 'json'];
+  const init = ['serve', '--init', folder, '--organisation', CLUB, '--listen', `127.0.0.1:${await freePort()}`, '--output', 'json'];
   const { pathname, hash } = new URL(JSON.parse(await runAs(folder, '', init)).welcome_link);
   welcome = pathname + hash;
   server = await startServing(join(folder, 'voting.toml'));
@@ -83,7 +84,7 @@ async function setUpServer() {
   await press(page, 'Create my account');
 
   await heading('Name and logo');
-  await page.locator('[autocomplete=organization]').fill('Thornbury Rowing Club');
+  assert.equal(await page.locator('[autocomplete=organization]').inputValue(), CLUB);
   await choose('logo.png', await page.screenshot({ clip: { x: 0, y: 0, width: 240, height: 80 } }));
   await page.locator('main img').waitFor();
   await look('organisation');

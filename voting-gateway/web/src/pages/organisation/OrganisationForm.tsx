@@ -17,6 +17,8 @@ const PLAIN_COLOUR = '#1f4e5f';
 const COLOUR = /^#[0-9a-f]{6}$/i;
 
 interface FormProps {
+  /** What the field for the name starts with while no name is stored. */
+  suggestedName?: string;
   onSaved?: () => void;
 }
 
@@ -27,14 +29,14 @@ function completed(draft: Profile): Profile {
   return { ...draft, colour, privacy_url: link(draft.privacy_url), imprint_url: link(draft.imprint_url) };
 }
 
-export default function OrganisationForm({ onSaved }: FormProps): ReactNode {
-  return <Loaded query={useQuery(appearanceQuery)}>{({ profile }) => <Form stored={profile} onSaved={onSaved} />}</Loaded>;
+export default function OrganisationForm(props: FormProps): ReactNode {
+  return <Loaded query={useQuery(appearanceQuery)}>{({ profile }) => <Form stored={profile} {...props} />}</Loaded>;
 }
 
-function Form({ stored, onSaved }: FormProps & { stored: Profile }): ReactNode {
+function Form({ stored, suggestedName = '', onSaved }: FormProps & { stored: Profile }): ReactNode {
   const t = useTranslations('organisation');
   const id = useId();
-  const [draft, setDraft] = useState(stored);
+  const [draft, setDraft] = useState({ ...stored, name: stored.name || suggestedName });
   const saving = useMutation({
     mutationFn: saveProfile,
     onSuccess: (saved) => {

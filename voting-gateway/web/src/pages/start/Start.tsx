@@ -6,6 +6,7 @@ import { Link, Redirect, useLocation, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import '../../styles/admin.css';
 import { memberSummaryQuery } from '../../services/members';
+import { networkQuery } from '../../services/network';
 import { ButtonLink } from '../../ui/Button';
 import { Icon } from '../../ui/Icon';
 import { Loaded } from '../../ui/Loaded';
@@ -19,6 +20,8 @@ import { MailStep } from './MailStep';
 import { type Progress, type StepName, useProgress } from './progress';
 
 const END = 'end';
+/** The name of a server that was set up without `--organisation`. */
+const UNNAMED = 'Our organisation';
 
 const addressOf = (step: StepName | typeof END = END): string => `/app/start?step=${step}`;
 
@@ -41,7 +44,7 @@ function Step({ step, progress }: { step: StepName; progress: Progress }): React
   const goOn = (): void => navigate(next);
   return (
     <Page title={t(`steps.${step}.name`)} lead={t(`steps.${step}.lead`)} over={<StepLinks current={step} progress={progress} />}>
-      {step === 'organisation' && <OrganisationForm onSaved={goOn} />}
+      {step === 'organisation' && <OrganisationStep onDone={goOn} />}
       {step === 'mail' && <MailStep onDone={goOn} />}
       {step === 'backup' && <BackupSetup onDone={goOn} />}
       {step === 'members' && <MembersStep onDone={goOn} />}
@@ -72,6 +75,14 @@ function StepLinks({ current, progress: { steps, open } }: { current?: StepName;
         ))}
       </ol>
     </nav>
+  );
+}
+
+function OrganisationStep({ onDone }: { onDone: () => void }): ReactElement {
+  return (
+    <Loaded query={useQuery(networkQuery)}>
+      {({ network }) => <OrganisationForm suggestedName={network === UNNAMED ? '' : network} onSaved={onDone} />}
+    </Loaded>
   );
 }
 
