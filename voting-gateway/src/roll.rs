@@ -296,14 +296,19 @@ pub(crate) async fn page(
 
 /// Returns the voters whose label's hash begins with `hash`.
 async fn find_by_hash_prefix(store: &dyn Store, election: ElectionId, hash: &str) -> Result<Vec<Voter>, StoreError> {
-    let Some(bucket) = hash.chars().next() else { return Ok(Vec::new()) };
-    let (mut voters, mut alike) = (Vec::new(), Pager::new(store, tag(election, bucket), format!("{PATH_PREFIX}{hash}")));
+    let Some(mut alike) = page_by_hash_prefix(store, election, hash) else { return Ok(Vec::new()) };
+    let mut voters = Vec::new();
     while let Some(page) = alike.page().await? {
         for (_, found) in &page {
             voters.push(from_json(&found.value)?);
         }
     }
     Ok(voters)
+}
+
+/// Returns `None` if `hash` is empty.
+fn page_by_hash_prefix<'a>(store: &'a dyn Store, election: ElectionId, hash: &str) -> Option<Pager<'a>> {
+    Some(Pager::new(store, tag(election, hash.chars().next()?), format!("{PATH_PREFIX}{hash}")))
 }
 
 /// Computes the size of the roll by reading every voter.

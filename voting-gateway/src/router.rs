@@ -5,12 +5,13 @@
 use std::sync::{Arc, OnceLock};
 
 use poem::endpoint::BoxEndpoint;
-use poem::{Endpoint as _, EndpointExt as _, Request, Route, RouteMethod, get, post};
+use poem::middleware::CookieJarManager;
+use poem::{EndpointExt as _, IntoEndpoint as _, Route, RouteMethod, get, post};
 use poem_openapi::OpenApiService;
 
 use crate::api::{self, spec};
 use crate::live;
-use crate::middleware::pipeline::Pipeline;
+use crate::middleware::pipeline::{Pipeline, Routes};
 use crate::middleware::prefix::Prefix;
 use crate::middleware::schemas::Schemas;
 use crate::pages::{assets, board, docs, health};
@@ -74,17 +75,10 @@ impl Description {
 pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
     let service = api_service(state);
     let description = Description::of(&service);
-    // The API is nested at the root, where it would hide the pages. So each has its own router.
-    let routers = Arc::new((page_routes(state, description).boxed(), Route::new().nest("/", service).boxed()));
-    let routes = poem::endpoint::make(move |request: Request| {
-        let routers = Arc::clone(&routers);
-        async move {
-            let (pages, api) = routers.as_ref();
-            if is_page(request.uri().path()) { pages.call(request).await } else { api.call(request).await }
-        }
-    });
+    let api = service.into_endpoint().with(CookieJarManager::new()).boxed();
+    let routes = Routes { pages: page_routes(state, description).boxed(), page_methods, api };
     let paths = PAGES.iter().map(|(pattern, _)| (*pattern).to_owned()).chain(description.paths.iter().cloned());
-    Pipeline::new(state, Prefix::new(&state.path, paths), &description.schemas, page_methods).wrap(routes)
+    Pipeline::new(state, Prefix::new(&state.path, paths), &description.schemas, routes).into_endpoint()
 }
 
 fn api_service(state: &GatewayState) -> OpenApiService<api::Api, ()> {

@@ -48,7 +48,8 @@ impl Access {
         if let Some(proof) = KeyProof::parse(token) {
             return Ok(self.authenticate_key(&proof).ok());
         }
-        self.auth.authenticate_token(token).await
+        // Boxed, because this future is large, and would be part of every handler's.
+        Box::pin(self.auth.authenticate_token(token)).await
     }
 
     /// Authenticates a voter by key proof.

@@ -72,10 +72,12 @@ impl Access {
     ) -> Result<Caller, Problem> {
         let state = self.ledgers.chains().snapshot();
         let election = election.map(|id| state.election(id).map_or(id, |known| roll_id(known)));
-        let mut elections: Vec<_> = state
-            .elections()
+        let candidates: Vec<_> =
+            election.map_or_else(|| state.elections().collect(), |id| state.election(id).into_iter().collect());
+        let mut elections: Vec<_> = candidates
+            .into_iter()
             .filter(|known| known.meeting_id().is_none()) // a vote has no codes of its own
-            .filter(|known| election.is_none_or(|election| election == known.id()) && is_visible(known, false))
+            .filter(|known| is_visible(known, false))
             .map(|known| (matches!(known.phase(), Phase::Scheduled | Phase::Open), known.closes_at(), known.id()))
             .collect();
         elections.sort_unstable_by(|one, other| other.cmp(one));

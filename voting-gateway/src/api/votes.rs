@@ -58,7 +58,8 @@ impl VotesApi {
         certify: Query<Option<bool>>,
         body: Json<CastBallot>,
     ) -> Result<CastResponse, Problem> {
-        let caller = if certify.0 == Some(true) { Some(self.0.access.signed_in(headers).await?) } else { None };
+        // Hundreds of these futures wait for a block at a time, so what not every ballot needs is boxed.
+        let caller = if certify.0 == Some(true) { Some(Box::new(Box::pin(self.0.access.signed_in(headers)).await?)) } else { None };
         let bytes = STANDARD
             .decode(&body.ballot)
             .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: not base64: {error}")))?;
@@ -66,8 +67,10 @@ impl VotesApi {
             .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: {error}")))?;
         let election = self.0.ledgers.election(&election_id, false)?;
         let key = signed.ballot.voter;
-        match self.record(&election, &body, &signed, caller.as_ref()).await {
-            Err(_) if self.is_outsider(&election_id, &key, caller.as_ref()).await? => Err(unknown_election(&election_id)),
+        match self.record(&election, &body, &signed, caller.as_deref()).await {
+            Err(_) if Box::pin(self.is_outsider(&election_id, &key, caller.as_deref())).await? => {
+                Err(unknown_election(&election_id))
+            }
             outcome => outcome,
         }
     }
@@ -139,7 +142,7 @@ impl VotesApi {
         let (id, hash) = (election.id(), signed.hash());
         let (roll, mut voter) = (self.0.ledgers.meeting_of(election), None);
         if let Some(caller) = caller.filter(|_| roll.voter_of_key(&signed.ballot.voter).is_none()) {
-            let Enrolled { label, pseudonym, entitlement } = enrolled(&self.0, caller.account.clone(), &roll).await?;
+            let Enrolled { label, pseudonym, entitlement } = Box::pin(enrolled(&self.0, caller.account.clone(), &roll)).await?;
             // Before the cast, because the ballot may be recorded after this request has ended.
             self.0.mail.note_certified(roll.id(), &label, pseudonym).await?;
             voter = Some((pseudonym, entitlement));

@@ -20,7 +20,7 @@ pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request
     if !matches!(*method, Method::POST | Method::PUT | Method::DELETE) {
         return request.await; // other methods are read-only
     }
-    let what = request_line(method, path);
+    let what = || request_line(method, path);
     let (response, Notes { officer, about, refused }) = notes::collect(request).await;
     let refused = refused.filter(|_| response.status().is_client_error() || response.status().is_server_error());
     match (officer.filter(|_| !is_voter_action(path)), refused) {
@@ -28,9 +28,9 @@ pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request
         (Some(_), None) if path == "/auth/refresh" || PREVIEWS.iter().any(|preview| path.ends_with(preview)) => {}
         (officer @ Some(_), refused) => {
             let outcome = refused.unwrap_or_else(|| "done".to_owned());
-            log.record(vec![Record { who: officer, about, ..Record::new(log.clock.now(), what, outcome) }]).await;
+            log.record(vec![Record { who: officer, about, ..Record::new(log.clock.now(), what(), outcome) }]).await;
         }
-        (None, Some(code)) => log.refusals.add(Refusal { what, about, code }),
+        (None, Some(code)) => log.refusals.add(Refusal { what: what(), about, code }),
         (None, None) => {}
     }
     response

@@ -72,9 +72,9 @@ impl Elections {
         }
         ballot.voter.check().map_err(|error| Problem::new(Code::InvalidKey, error.to_string()))?;
         let certified = CertifiedVoter { pseudonym, key: ballot.voter, weight: entitlement.to_certified() };
-        let certification = self.ledgers.certification_for(&certified, ballot).await;
+        let certification = Box::pin(self.ledgers.certification_for(&certified, ballot)).await;
         if certification.is_none() {
-            self.certify_voter_key(roll.id(), pseudonym, ballot.voter, entitlement).await?;
+            Box::pin(self.certify_voter_key(roll.id(), pseudonym, ballot.voter, entitlement)).await?;
         }
         Ok(certification)
     }

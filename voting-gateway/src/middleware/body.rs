@@ -29,8 +29,8 @@ const VOTER_LIST_TYPES: [&str; 7] = [
     "application/vnd.oasis.opendocument.spreadsheet",
 ];
 
-/// Reads the body within its limits, and validates it against its content type. Returns the request and a copy of the body.
-pub(crate) async fn read(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
+/// Reads the body within its limits, and validates it against its content type. The request keeps a copy.
+pub(crate) async fn read(request: &mut Request, limits: Limits) -> Result<Bytes, Problem> {
     if request.headers().contains_key(CONTENT_ENCODING) {
         return Err(Problem::new(Code::UnsupportedMediaType, "send the body as it is: no Content-Encoding is accepted"));
     }
@@ -91,7 +91,7 @@ pub(crate) async fn read(mut request: Request, limits: Limits) -> Result<(Reques
         }
     }
     request.set_body(Body::from(bytes.clone()));
-    Ok((request, bytes))
+    Ok(bytes)
 }
 
 /// Whether this path accepts a voter list.

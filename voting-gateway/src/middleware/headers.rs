@@ -7,15 +7,15 @@ use poem::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use crate::config::Config;
 
 /// Headers of every response. They forbid framing, content sniffing and loading from other origins.
-const SECURITY_HEADERS: [(&str, &str); 5] = [
-    (
+static SECURITY_HEADERS: [(HeaderName, HeaderValue); 5] = [
+    header(
         "content-security-policy",
         "default-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'",
     ),
-    ("x-content-type-options", "nosniff"),
-    ("referrer-policy", "no-referrer"),
-    ("cross-origin-opener-policy", "same-origin"),
-    ("cross-origin-resource-policy", "same-origin"),
+    header("x-content-type-options", "nosniff"),
+    header("referrer-policy", "no-referrer"),
+    header("cross-origin-opener-policy", "same-origin"),
+    header("cross-origin-resource-policy", "same-origin"),
 ];
 
 /// Additional headers for allowed origins.
@@ -27,6 +27,10 @@ const CORS_HEADERS: [(&str, &str); 5] = [
     ("access-control-max-age", "600"),
 ];
 
+const fn header(name: &'static str, value: &'static str) -> (HeaderName, HeaderValue) {
+    (HeaderName::from_static(name), HeaderValue::from_static(value))
+}
+
 /// Returns the request's origin if the configuration allows it to call the API.
 pub(crate) fn allowed_origin(headers: &HeaderMap, config: &Config) -> Option<HeaderValue> {
     let origin = headers.get(ORIGIN)?;
@@ -37,11 +41,12 @@ pub(crate) fn allowed_origin(headers: &HeaderMap, config: &Config) -> Option<Hea
 pub(super) fn add_common(response: &mut Response, config: &Config, request_id: &str, origin: Option<HeaderValue>) {
     let status = response.status();
     let headers = response.headers_mut();
+    headers.reserve(SECURITY_HEADERS.len() + 3);
     let mut add = |name: HeaderName, value: HeaderValue| {
         headers.entry(name).or_insert(value);
     };
-    for (name, value) in SECURITY_HEADERS {
-        add(HeaderName::from_static(name), HeaderValue::from_static(value));
+    for (name, value) in &SECURITY_HEADERS {
+        add(name.clone(), value.clone());
     }
     add(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     if let Ok(id) = HeaderValue::from_str(request_id) {

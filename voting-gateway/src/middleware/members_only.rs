@@ -28,7 +28,7 @@ pub(super) async fn conceal(access: &Access, request: &mut Request, operation: O
     let (mut is_private, mut path) = (false, None::<String>);
     for segment in uri.path().split('/') {
         let Some(id) = id_in(segment) else { continue };
-        match access.admission_to(request.headers(), id).await? {
+        match Box::pin(access.admission_to(request.headers(), id)).await? {
             Admission::Public => {}
             Admission::Member => is_private = true,
             Admission::Outsider if proved_ballot(uri.path()).is_some_and(|ballot| access.is_ballot_of(id, ballot)) => {

@@ -1,15 +1,20 @@
 //! Runs each request through the middleware, in order.
+//!
+//! A future holds its arguments and everything that it awaits, and is copied whole when it is boxed or passed on. So the request is
+//! boxed, wrappers get pinned references, and rare branches have boxes of their own.
 
-use std::any::Any;
+use std::panic::AssertUnwindSafe;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Instant;
 
 use data_encoding::HEXLOWER;
-use poem::endpoint::BoxEndpoint;
+use futures_util::FutureExt as _;
+use futures_util::future::BoxFuture;
+use poem::endpoint::{BoxEndpoint, DynEndpoint};
 use poem::http::header::{ACCESS_CONTROL_REQUEST_METHOD, ALLOW, CONTENT_LENGTH};
 use poem::http::{HeaderMap, HeaderValue, Method, StatusCode};
-use poem::middleware::{CatchPanic, CookieJarManager};
-use poem::{Endpoint, EndpointExt as _, IntoResponse as _, Request, Response};
+use poem::{IntoResponse as _, Request, Response};
 use voting_api::uploads::{MAX_LIST_BYTES, upload_time};
 use voting_cluster::archive::unless_damaged;
 
@@ -17,7 +22,7 @@ use super::jobs::Candidate;
 use super::prefix::Prefix;
 use super::schemas::Schemas;
 use super::{body, headers, members_only};
-use crate::access::{Access, bearer_token};
+use crate::access::bearer_token;
 use crate::accounts::Role;
 use crate::audit;
 use crate::auth::scopes::{REQUIRED_SCOPE, scope_of};
@@ -30,92 +35,150 @@ use crate::problem::{self, Problem, REQUEST_ID};
 use crate::secrets::random_bytes;
 use crate::state::GatewayState;
 
+/// The handlers behind the middleware.
+pub(crate) struct Routes {
+    pub(crate) pages: BoxEndpoint<'static>,
+    /// Returns the `Allow` header for the path of a page, and `None` for those of the API.
+    pub(crate) page_methods: fn(&str) -> Option<&'static str>,
+    pub(crate) api: BoxEndpoint<'static>,
+}
+
+impl Routes {
+    /// Calls the handler. A panic becomes a response that reveals nothing about it.
+    fn call(&self, request: Request) -> impl Future<Output = poem::Result<Response>> {
+        let router = if (self.page_methods)(request.uri().path()).is_some() { &self.pages } else { &self.api };
+        let handled = AssertUnwindSafe(router.as_ref().call(request)).catch_unwind();
+        handled.map(|outcome| outcome.unwrap_or_else(|_| Ok(Problem::internal("a handler panicked").into_response())))
+    }
+}
+
 /// The middleware of one service.
 pub(crate) struct Pipeline {
     state: GatewayState,
     prefix: Prefix,
     schemas: &'static Schemas,
     meter: Meter,
-    /// Returns the `Allow` header for a path outside the API.
-    page_methods: fn(&str) -> Option<&'static str>,
+    routes: Routes,
+}
+
+struct Service(Arc<Pipeline>);
+
+impl DynEndpoint for Service {
+    type Output = Response;
+
+    fn call(&self, request: Request) -> BoxFuture<'_, poem::Result<Response>> {
+        Box::pin(self.0.respond(Box::new(request)).map(Ok))
+    }
 }
 
 impl Pipeline {
-    pub(crate) fn new(
-        state: &GatewayState,
-        prefix: Prefix,
-        schemas: &'static Schemas,
-        page_methods: fn(&str) -> Option<&'static str>,
-    ) -> Self {
-        Self { state: state.clone(), prefix, schemas, meter: Meter::new(state.metrics.clone()), page_methods }
+    pub(crate) fn new(state: &GatewayState, prefix: Prefix, schemas: &'static Schemas, routes: Routes) -> Self {
+        Self { state: state.clone(), prefix, schemas, meter: Meter::new(state.metrics.clone()), routes }
     }
 
-    /// Wraps `routes` in the middleware.
-    pub(crate) fn wrap(self, routes: impl Endpoint + 'static) -> BoxEndpoint<'static> {
-        let pipeline = Arc::new(self);
-        routes
-            .with(CookieJarManager::new())
-            .with(CatchPanic::new().with_handler(panic_problem))
-            .around(move |endpoint, request| {
-                let pipeline = Arc::clone(&pipeline);
-                async move { Ok(pipeline.respond(endpoint, request).await) }
-            })
-            .map_to_response()
-            .boxed()
+    pub(crate) fn into_endpoint(self) -> BoxEndpoint<'static> {
+        Box::new(Service(Arc::new(self)))
     }
 
     /// Handles one request. Every outcome becomes a response with the common headers.
-    async fn respond(self: &Arc<Self>, endpoint: Arc<impl Endpoint + 'static>, mut request: Request) -> Response {
+    async fn respond(self: &Arc<Self>, mut request: Box<Request>) -> Response {
         let (config, started) = (&self.state.config, Instant::now());
         self.prefix.strip(&mut request);
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let (method, uri) = (request.method().clone(), request.uri().clone());
         let origin = headers::allowed_origin(request.headers(), config);
         let is_preflight = method == Method::OPTIONS && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD);
         let id = random_bytes::<8>().map(|bytes| HEXLOWER.encode(&bytes)).unwrap_or_default();
         let mut response = if origin.is_some() && is_preflight {
             StatusCode::NO_CONTENT.into_response()
         } else {
-            REQUEST_ID.scope(id.clone(), self.handle(endpoint, request, id.clone())).await
+            REQUEST_ID.scope(id.clone(), pin!(self.handle(request, &id))).await
         };
         headers::add_common(&mut response, config, &id, origin);
         if response.status() == StatusCode::METHOD_NOT_ALLOWED {
-            response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(&path));
+            response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(uri.path()));
         }
         self.meter.record(&method, response.status(), started.elapsed());
         response
     }
 
     /// Runs a request and logs it, either at once or as a job.
-    async fn handle(self: &Arc<Self>, endpoint: Arc<impl Endpoint + 'static>, request: Request, id: String) -> Response {
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
-        let (mut limits, mut job) = (self.state.config.limits, None);
-        if let Some(organiser) = self.organiser_of_long_request(&method, &path, request.headers()).await {
+    async fn handle(self: &Arc<Self>, request: Box<Request>, id: &str) -> Response {
+        let (mut limits, operation) =
+            (self.state.config.limits, self.schemas.operation_id(request.method().as_str(), request.uri().path()));
+        let is_long = request.method() == Method::POST && operation.is_some_and(|operation| LONG_OPERATIONS.contains(&operation));
+        if is_long && let Some(organiser) = Box::pin(self.organiser(request.headers())).await {
             limits = with_room_for_a_list(limits, request.headers());
-            job = Candidate::of(&self.state, request.headers(), organiser);
+            if let Some(job) = Candidate::of(&self.state, request.headers(), organiser) {
+                let (pipeline, activity) = (Arc::clone(self), Arc::clone(&job.activity));
+                let work = Box::pin(async move { pipeline.run(request, operation, &limits, Some(&activity)).await });
+                return Box::pin(job.run(&self.state, REQUEST_ID.scope(id.to_owned(), work))).await;
+            }
         }
-        let (pipeline, activity) = (Arc::clone(self), job.as_ref().map(|job| Arc::clone(&job.activity)));
-        let work = async move {
-            let handled = dispatch(endpoint, request, limits, pipeline.schemas, &pipeline.state.access, activity.as_deref());
-            audit::audited(&pipeline.state.audit, &method, &path, handled).await
-        };
-        // Boxed, so that the two ways to run it do not double the size of every request's future.
-        let work = Box::pin(work);
-        match job {
-            Some(job) => job.run(&self.state, REQUEST_ID.scope(id, work)).await,
-            None => work.await,
-        }
+        self.run(request, operation, &limits, None).await
     }
 
-    /// Returns the caller's account id, if an organiser calls one of the long operations. The handler checks the permissions.
-    async fn organiser_of_long_request(&self, method: &Method, path: &str, headers: &HeaderMap) -> Option<String> {
-        let token = bearer_token(headers).filter(|_| method == Method::POST)?;
-        self.schemas.operation_id(method.as_str(), path).filter(|operation| LONG_OPERATIONS.contains(operation))?;
-        let caller = self.state.access.authenticate_reader(token).await.ok()??;
+    /// Returns the caller's account id, if they are an organiser. The handler checks the permissions.
+    async fn organiser(&self, headers: &HeaderMap) -> Option<String> {
+        let caller = self.state.access.authenticate_reader(bearer_token(headers)?).await.ok()??;
         (caller.is(Role::Admin) || caller.is(Role::Organiser)).then_some(caller.account.id)
     }
 
+    /// Dispatches a request within its timeout, and logs it. One with an `activity` has no fixed timeout, but must make progress.
+    async fn run(&self, request: Box<Request>, operation: Option<&str>, limits: &Limits, activity: Option<&Activity>) -> Response {
+        let (method, uri) = (request.method().clone(), request.uri().clone());
+        let work = pin!(self.dispatch(request, (&method, uri.path()), operation, limits));
+        let work = pin!(problem::with_fields(work));
+        let timeout = pin!(async {
+            match activity {
+                Some(activity) => activity.stalled().await,
+                None => tokio::time::sleep(limits.handler_timeout + limits.body_timeout).await,
+            }
+        });
+        let timed = pin!(async {
+            tokio::select! {
+                biased;
+                response = unless_damaged(work) => response.unwrap_or_else(|| Problem::from(Code::ArchiveUnavailable).into_response()),
+                () = timeout => Problem::from(Code::Timeout).into_response(),
+            }
+        });
+        audit::audited(&self.state.audit, &method, uri.path(), timed).await
+    }
+
+    /// Reads the body and calls the handler. Turns every error into a problem.
+    async fn dispatch(
+        &self,
+        mut request: Box<Request>,
+        (method, path): (&Method, &str),
+        operation: Option<&str>,
+        limits: &Limits,
+    ) -> Response {
+        let body = match body::read(&mut request, *limits).await {
+            Ok(body) => body,
+            Err(problem) => return problem.into_response(),
+        };
+        jobs::report(0, 0);
+        let is_private = match members_only::conceal(&self.state.access, &mut request, operation).await {
+            Ok(is_private) => is_private,
+            Err(problem) => return problem.into_response(),
+        };
+        let program_token = bearer_token(request.headers()).filter(|token| token.starts_with(tokens::PREFIX));
+        let scope = program_token.and(operation).and_then(scope_of);
+        match REQUIRED_SCOPE.scope(scope, self.routes.call(*request)).await {
+            Ok(mut response) => {
+                if is_private {
+                    members_only::keep_private(&mut response);
+                }
+                response
+            }
+            Err(error) => match self.schemas.fault(method.as_str(), path, &body).filter(|_| problem::is_schema_mismatch(&error)) {
+                Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
+                None => Box::pin(problem::error_response(error)).await,
+            },
+        }
+    }
+
     fn allowed_methods(&self, path: &str) -> HeaderValue {
-        let methods = (self.page_methods)(path).map_or_else(|| self.schemas.methods(path), str::to_owned);
+        let methods = (self.routes.page_methods)(path).map_or_else(|| self.schemas.methods(path), str::to_owned);
         HeaderValue::from_str(&methods).unwrap_or(HeaderValue::from_static(""))
     }
 }
@@ -128,61 +191,4 @@ fn with_room_for_a_list(limits: Limits, headers: &HeaderMap) -> Limits {
         body_timeout: limits.body_timeout + upload_time(claimed.unwrap_or(0)),
         ..limits
     }
-}
-
-/// Reads the body and calls the handler, within their timeouts. Turns every error into a problem.
-///
-/// A request with an `activity` has no fixed timeout, but must make progress.
-async fn dispatch(
-    endpoint: Arc<impl Endpoint>,
-    request: Request,
-    limits: Limits,
-    schemas: &Schemas,
-    access: &Access,
-    activity: Option<&Activity>,
-) -> Response {
-    let work = async {
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
-        let (mut request, body) = match body::read(request, limits).await {
-            Ok(request) => request,
-            Err(problem) => return problem.into_response(),
-        };
-        jobs::report(0, 0);
-        let operation = schemas.operation_id(method.as_str(), &path);
-        let is_private = match Box::pin(members_only::conceal(access, &mut request, operation)).await {
-            Ok(is_private) => is_private,
-            Err(problem) => return problem.into_response(),
-        };
-        let program_token = bearer_token(request.headers()).filter(|token| token.starts_with(tokens::PREFIX));
-        let scope = program_token.and(operation).and_then(scope_of);
-        match REQUIRED_SCOPE.scope(scope, endpoint.call(request)).await {
-            Ok(response) => {
-                let mut response = response.into_response();
-                if is_private {
-                    members_only::keep_private(&mut response);
-                }
-                response
-            }
-            Err(error) => match schemas.fault(method.as_str(), &path, &body).filter(|_| problem::is_schema_mismatch(&error)) {
-                Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
-                None => problem::error_response(error).await,
-            },
-        }
-    };
-    let timeout = async {
-        match activity {
-            Some(activity) => activity.stalled().await,
-            None => tokio::time::sleep(limits.handler_timeout + limits.body_timeout).await,
-        }
-    };
-    tokio::select! {
-        biased;
-        response = unless_damaged(problem::with_fields(Box::pin(work))) => response.unwrap_or_else(|| Problem::from(Code::ArchiveUnavailable).into_response()),
-        () = timeout => Problem::from(Code::Timeout).into_response(),
-    }
-}
-
-/// Turns a panic into a response that reveals nothing about it.
-fn panic_problem(_: Box<dyn Any + Send + 'static>) -> Problem {
-    Problem::internal("a handler panicked")
 }

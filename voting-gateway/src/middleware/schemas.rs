@@ -1,11 +1,14 @@
 //! Checks requests against the OpenAPI description, to name the invalid field. The framework reports only the expected type.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Map, Value};
 
 /// The API's operations and the schemas of their request bodies.
 pub(crate) struct Schemas {
     bodies: Vec<Body>,
-    operations: Vec<Operation>,
+    /// By the first segment of their paths, which is never a parameter.
+    operations: BTreeMap<String, Vec<Operation>>,
     schemas: Map<String, Value>,
 }
 
@@ -21,7 +24,7 @@ struct Body {
     schema: Value,
 }
 
-/// The segments of a path such as `/elections/{id}`, with `None` for each parameter. Every request is compared with all templates,
+/// The segments of a path such as `/elections/{id}`, with `None` for each parameter. Every request is compared with many templates,
 /// so they are split only once.
 #[derive(Clone, PartialEq, Eq)]
 struct Template(Vec<Option<String>>);
@@ -45,19 +48,20 @@ impl Schemas {
     /// Extracts them from an OpenAPI description.
     pub(crate) fn of(spec: &Value) -> Self {
         let schemas = spec["components"]["schemas"].as_object().cloned().unwrap_or_default();
-        let (mut bodies, mut operations) = (Vec::new(), Vec::new());
+        let (mut bodies, mut operations) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
         for (path, methods) in spec["paths"].as_object().into_iter().flatten() {
+            let related = operations.entry(path.split('/').nth(1).unwrap_or_default().to_owned()).or_default();
             let path = Template::of(path);
             for (method, operation) in methods.as_object().into_iter().flatten() {
                 let id = operation["operationId"].as_str().unwrap_or_default().to_owned();
-                operations.push(Operation { id, method: method.to_uppercase(), path: path.clone() });
+                related.push(Operation { id, method: method.to_uppercase(), path: path.clone() });
                 let kinds = operation["requestBody"]["content"].as_object().into_iter().flatten();
                 let json = kinds.filter(|(kind, _)| kind.starts_with("application/json")).map(|(_, body)| body["schema"].clone());
                 bodies.extend(json.map(|schema| Body { method: method.to_uppercase(), path: path.clone(), schema }));
             }
         }
         // As in the router, a literal segment takes precedence over a parameter.
-        operations.sort_by_key(|operation| operation.path.parameters());
+        operations.values_mut().for_each(|related| related.sort_by_key(|operation| operation.path.parameters()));
         Self { bodies, operations, schemas }
     }
 
@@ -75,8 +79,11 @@ impl Schemas {
 
     fn operations_at(&self, path: &str) -> impl Iterator<Item = &Operation> {
         let path = segments(path);
-        let best = self.operations.iter().find(|operation| operation.path.matches(&path));
-        best.into_iter().flat_map(|best| self.operations.iter().filter(|operation| operation.path == best.path))
+        let related = path.get(1).and_then(|first| self.operations.get(*first)).map_or(&[][..], Vec::as_slice);
+        let mut rest = related.iter().skip_while(move |operation| !operation.path.matches(&path)).peekable();
+        // The operations of one path stand together.
+        let best = rest.peek().copied();
+        rest.take_while(move |operation| best.is_some_and(|best| operation.path == best.path))
     }
 
     /// Describes the first field of `body` that does not match the schema, if any.

@@ -20,9 +20,10 @@ use voting_core::ids::{CROCKFORD, Digest, ElectionId, crockford_value};
 use voting_core::seams::{Store, StoreError};
 
 use super::service::Rolls;
-use super::{Voter, find_by_hash_prefix};
+use super::{PATH_PREFIX, Voter, page_by_hash_prefix};
 use crate::keyring::ElectionSecret;
 use crate::secrets::sha256_hex;
+use crate::store::from_json;
 
 /// Digits that locate the voter on the roll.
 const LOCATOR_DIGITS: usize = 3;
@@ -102,15 +103,16 @@ impl AccessCode {
         let locator = self.0.iter().take(LOCATOR_DIGITS).fold(0, |locator, digit| (locator << 5) | u32::from(*digit));
         // Twelve bits are three hexadecimal digits of the hash that the store sorts voters by.
         let beginning = format!("{:03x}", locator >> 3);
-        for voter in find_by_hash_prefix(store, election, &beginning).await? {
-            if locator_of(&sha256_hex(&voter.label)) != locator {
-                continue;
-            }
-            if self == Self::of(secret, election, &voter) {
-                return Ok(CodeOwner::Voter(Box::new(voter)));
-            }
-            if (0..voter.link).any(|number| self == Self::numbered(secret, election, &voter.label, number)) {
-                return Ok(CodeOwner::Replaced);
+        let Some(mut alike) = page_by_hash_prefix(store, election, &beginning) else { return Ok(CodeOwner::Nobody) };
+        while let Some(page) = alike.page().await? {
+            for (_, found) in page.iter().filter(|(key, _)| key.path().strip_prefix(PATH_PREFIX).map(locator_of) == Some(locator)) {
+                let voter: Voter = from_json(&found.value)?;
+                if self == Self::of(secret, election, &voter) {
+                    return Ok(CodeOwner::Voter(Box::new(voter)));
+                }
+                if (0..voter.link).any(|number| self == Self::numbered(secret, election, &voter.label, number)) {
+                    return Ok(CodeOwner::Replaced);
+                }
             }
         }
         Ok(CodeOwner::Nobody)

@@ -32,6 +32,9 @@ use crate::{network, router};
 
 /// Pause after `accept` fails, for example for lack of file descriptors.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
+/// Connections that may wait to be accepted: the most that Linux allows by default. With the usual 128, the kernel would drop some
+/// when a hall connects at once, and those phones would try again only after a second.
+const BACKLOG: i32 = 4_096;
 /// Statuses that may be sent before the whole request has arrived.
 const EARLY_STATUSES: [StatusCode; 3] =
     [StatusCode::REQUEST_TIMEOUT, StatusCode::PAYLOAD_TOO_LARGE, StatusCode::UNSUPPORTED_MEDIA_TYPE];
@@ -42,6 +45,7 @@ const EARLY_STATUSES: [StatusCode; 3] =
 /// If the listener has no local address. A failed connection does not stop the server.
 pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::Receiver<bool>) -> io::Result<()> {
     let local = listener.local_addr()?;
+    lengthen_backlog(&listener);
     let limits = state.config.limits;
     let endpoint: Arc<BoxEndpoint<'static>> = Arc::new(router::build(&state));
     let proxies = Arc::new(state.config.proxies.clone());
@@ -83,6 +87,12 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
     let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, async { tokio::join!(requests, state.live.stop()) }).await;
     let _ = audit.await; // it writes the last refusals before it ends
     Ok(())
+}
+
+fn lengthen_backlog(listener: &TcpListener) {
+    if let Err(error) = socket2::SockRef::from(listener).listen(BACKLOG) {
+        debug!(%error, "the listener keeps its short backlog");
+    }
 }
 
 /// Does what [`serve`] does besides listening, for a gateway whose requests arrive in another way.
@@ -217,6 +227,15 @@ mod tests {
         let mut answer = Vec::with_capacity(WINDOW);
         stream.read_buf(&mut answer).await.unwrap();
         String::from_utf8(answer).unwrap()
+    }
+
+    #[cfg(target_os = "linux")]
+    #[tokio::test]
+    async fn a_hall_can_connect_while_the_server_is_busy() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        lengthen_backlog(&listener);
+        let connect = |_| std::net::TcpStream::connect_timeout(&listener.local_addr().unwrap(), Duration::from_secs(10));
+        assert!((0..300).map(connect).all(|phone| phone.is_ok()));
     }
 
     #[tokio::test(start_paused = true)]
