@@ -1,10 +1,12 @@
 //! Members-only elections: what outsiders cannot see, and members still can. `roles.rs` tries every API operation on one.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_client::{Choice, Client, Draft, Question, ViewingLink};
+use voting_cluster::store::MemoryStore;
 use voting_core::ElectionId;
 use voting_gateway::Role;
 use voting_gateway::mail::MailAccountSettings;
@@ -12,7 +14,7 @@ use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::someone;
 use crate::support::mailing::{post, until};
-use crate::support::{Gateway, key_of, live, marks, roomy};
+use crate::support::{Another, Gateway, key_of, live, marks, roomy};
 
 const TITLE: &str = "Expel the treasurer";
 const OPTION: &str = "Zebulon Quill";
@@ -269,5 +271,33 @@ async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     let run_off = format!("/elections/{}", run_off["id"].as_str().unwrap());
     succeed(&gateway, &admin, &format!("{run_off}/publish"), json!({})).await;
     assert_eq!(gateway.get(&run_off, None).await.0, 404);
+    let forgetful = with_empty_store(&gateway).await;
+    assert_eq!(gateway.ask_at(forgetful.address, Method::GET, &run_off, None, None).await.0, 404);
+    forgetful.stop().await;
+    gateway.stop().await;
+}
+
+async fn with_empty_store(gateway: &Gateway) -> Another {
+    gateway.another(|backend| backend.store = Arc::new(MemoryStore::new(Arc::clone(&backend.clock)))).await
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_lost_store_makes_no_election_public() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let (hidden, public) = (announce_hidden(&gateway, &admin, |_| {}).await, gateway.announce(&admin, |_| {}).await);
+    let reopened = gateway.draft(&admin, |_| {}).await;
+    hide(&gateway, &admin, &reopened).await;
+    assert_eq!(set_members_only(&gateway, &admin, &reopened, false).await.0, 200);
+    succeed(&gateway, &admin, &format!("/elections/{reopened}/publish"), json!({})).await;
+    assert_eq!(gateway.get(&format!("/elections/{reopened}"), None).await.0, 200, "the store overrides the marker");
+    assert_eq!(gateway.get("/elections", Some(&admin)).await.1.as_array().unwrap().len(), 3, "markers are not listed");
+
+    let forgetful = with_empty_store(&gateway).await;
+    let get = async |path: String| gateway.ask_at(forgetful.address, Method::GET, &path, None, None).await;
+    assert_eq!(get(format!("/elections/{hidden}")).await.0, 404);
+    assert_eq!(get(format!("/elections/{public}")).await.0, 200);
+    assert_discreet(&get("/elections".to_owned()).await.1.to_string(), &hidden, "the list");
+    forgetful.stop().await;
     gateway.stop().await;
 }

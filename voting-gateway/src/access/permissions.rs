@@ -12,6 +12,7 @@ use super::teams::{self, Team};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
+use crate::ledger::markers::Marker;
 use crate::ledger::members::roll_id;
 use crate::ledger::privacy::Setting;
 use crate::ledger::visibility::{is_visible, unknown_election};
@@ -40,14 +41,15 @@ impl Access {
 
     /// Gives an election that is about to be created the organiser, the helpers and the visibility of another.
     pub(crate) async fn copy_team(&self, from: ElectionId, to: ElectionId) -> Result<(), Problem> {
-        let Team { organiser, helpers, is_members_only, .. } = self.team(from).await?;
+        let earlier = self.team(from).await?;
+        let is_members_only = self.settings.hides(from, &earlier);
         let change = |team: &mut Team| {
-            (team.organiser, team.helpers) = (organiser.clone(), helpers.clone());
-            team.is_members_only = is_members_only;
+            (team.organiser, team.helpers) = (earlier.organiser.clone(), earlier.helpers.clone());
+            team.is_members_only = is_members_only.then_some(true);
             true
         };
         self.teams.change(self.store.as_ref(), to, change).await?;
-        Ok(())
+        if is_members_only { self.ledgers.mark(to, Marker::MEMBERS_ONLY).await } else { Ok(()) }
     }
 
     /// Replaces an election's helpers, if the team still has the `expected` version.
@@ -72,13 +74,15 @@ impl Access {
         let id = election.id();
         let change = |team: &mut Team| {
             let may_change = self.ledgers.chains().election(id).is_some_and(|now| !now.was_announced());
-            std::mem::replace(&mut team.is_members_only, is_members_only) == is_members_only || may_change
+            let is_repeated = self.settings.hides(id, team) == is_members_only;
+            team.is_members_only = Some(is_members_only);
+            is_repeated || may_change
         };
         if self.teams.change(self.store.as_ref(), id, change).await?.is_none() {
             return Err(Problem::new(Code::WrongPhase, "who may see an election cannot change once it is announced"));
         }
         self.ledgers.privacy().note(election, Setting { is_members_only, is_final: false });
-        Ok(())
+        if is_members_only { self.ledgers.mark(id, Marker::MEMBERS_ONLY).await } else { Ok(()) }
     }
 
     /// Whether the caller runs an election.

@@ -12,6 +12,7 @@ use crate::accounts::{Account, People, Role};
 use crate::auth::Auth;
 use crate::elections::Elections;
 use crate::ledger::Ledgers;
+use crate::ledger::markers::Marker;
 use crate::roll::Rolls;
 
 /// Identifies callers, and knows their part in each election.
@@ -41,7 +42,9 @@ impl Access {
         rolls: Arc<Rolls>,
         elections: Arc<Elections>,
     ) -> Self {
-        let settings = Settings::new(Arc::clone(&store), Arc::clone(ledgers.privacy()));
+        let marked = Arc::clone(&ledgers);
+        let has_marker = move |election| marked.marked_at(election, Marker::MEMBERS_ONLY).is_some();
+        let settings = Settings::new(Arc::clone(&store), Arc::clone(ledgers.privacy()), has_marker);
         Self { store, clock, secret, people, auth, ledgers, rolls, elections, teams: Arc::default(), settings }
     }
 

@@ -1,11 +1,15 @@
 //! Reads the setting that hides an election from outsiders. It is stored with the [team](super::teams).
+//!
+//! A lost store must not make an election public. So hiding one also sets a marker on the ledger, which decides if the store has no
+//! setting.
 
 use std::sync::Arc;
 
+use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
 
-use super::teams;
+use super::teams::{self, Team};
 use crate::ledger::members::roll_id;
 use crate::ledger::privacy::{Privacy, Setting};
 
@@ -14,11 +18,16 @@ use crate::ledger::privacy::{Privacy, Setting};
 pub(crate) struct Settings {
     store: Arc<dyn Store>,
     privacy: Arc<Privacy>,
+    has_marker: Arc<dyn Fn(ElectionId) -> bool + Send + Sync>,
 }
 
 impl Settings {
-    pub(crate) fn new(store: Arc<dyn Store>, privacy: Arc<Privacy>) -> Self {
-        Self { store, privacy }
+    pub(crate) fn new(
+        store: Arc<dyn Store>,
+        privacy: Arc<Privacy>,
+        has_marker: impl Fn(ElectionId) -> bool + Send + Sync + 'static,
+    ) -> Self {
+        Self { store, privacy, has_marker: Arc::new(has_marker) }
     }
 
     /// Whether an election is for members only. An announced one costs a single read of the store.
@@ -26,9 +35,17 @@ impl Settings {
         if let Some(is_members_only) = self.privacy.final_setting(election) {
             return Ok(is_members_only);
         }
-        let is_members_only = teams::find(self.store.as_ref(), roll_id(election)).await?.is_members_only;
-        self.privacy.note(election, Setting { is_members_only, is_final: election.was_announced() });
+        let team = teams::find(self.store.as_ref(), roll_id(election)).await?;
+        let is_members_only = self.hides(roll_id(election), &team);
+        // A restore may yet show that the draft was made public again.
+        let is_lost = is_members_only && team.is_members_only.is_none();
+        self.privacy.note(election, Setting { is_members_only, is_final: election.was_announced() && !is_lost });
         Ok(is_members_only)
+    }
+
+    /// Whether the election that has this team is for members only.
+    pub(super) fn hides(&self, election: ElectionId, team: &Team) -> bool {
+        team.is_members_only.unwrap_or_else(|| (self.has_marker)(election))
     }
 
     /// Whether an election is known to be announced to everybody. It does not ask the store: [`Self::load`] does.

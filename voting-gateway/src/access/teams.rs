@@ -35,9 +35,9 @@ pub(crate) struct Team {
     /// Further organisers who run it.
     #[serde(default)]
     pub(crate) helpers: BTreeSet<String>,
-    /// Whether the election is hidden from outsiders.
-    #[serde(default, rename = "members_only", skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_members_only: bool,
+    /// Whether the election is hidden from outsiders, if somebody has chosen that.
+    #[serde(default, rename = "members_only", skip_serializing_if = "Option::is_none")]
+    pub(crate) is_members_only: Option<bool>,
     /// The first request with the idempotency key that leads to this record.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) creation: Option<Creation>,

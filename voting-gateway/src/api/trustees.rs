@@ -16,7 +16,7 @@ use crate::codes::Code;
 use crate::elections::ceremony::sealed;
 use crate::elections::forget::shared_keys;
 use crate::elections::trustees::Invitee;
-use crate::ledger::erasures::erased_at;
+use crate::ledger::markers::erased_at;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 

@@ -28,7 +28,7 @@ use voting_core::time::Timestamp;
 use super::{BackupError, RecordKind, blocking, classify};
 use crate::elections::custody::{self, server_in};
 use crate::elections::forget::users_of;
-use crate::ledger::erasures::{erased_at, record_id, subject_of};
+use crate::ledger::markers::{Marker, erased_at};
 use crate::state::GatewayState;
 
 /// How often the lists are compared with the ledger.
@@ -54,7 +54,7 @@ impl Erased {
     pub(super) fn on(states: &[&LedgerState]) -> Self {
         let mut erased = Self::default();
         for state in states {
-            for election in state.elections().filter_map(|record| state.election(subject_of(record)?)) {
+            for election in state.elections().filter_map(|record| state.election(Marker::ERASED.subject_of(record)?)) {
                 erased.elections.insert(election.id());
                 let key = server_in(election.definition()).map(|(_, key)| key);
                 let unused = key.filter(|key| states.iter().all(|state| users_of(state, *key).next().is_none()));
@@ -109,7 +109,7 @@ impl Erased {
         }
         let Some(election) = personal_to(key) else { return Ok(false) };
         if !self.elections.contains(&election) && !self.cleared.contains(&election) {
-            let is_erased = match ElectionModel::read(store, record_id(election)).await {
+            let is_erased = match ElectionModel::read(store, Marker::ERASED.id(election)).await {
                 Err(StoreError::Damaged(_)) => true, // only an erasure's record has a model under this id
                 model => model?.is_some(),
             };
@@ -154,7 +154,7 @@ fn list_in(folder: &Path, genesis: Digest) -> PathBuf {
 
 /// Returns the times of a chain's erasures.
 pub(super) fn times(state: &LedgerState) -> impl Iterator<Item = Timestamp> + '_ {
-    state.elections().filter_map(|record| erased_at(state, subject_of(record)?))
+    state.elections().filter_map(|record| erased_at(state, Marker::ERASED.subject_of(record)?))
 }
 
 /// Returns what the ledgers of a running gateway record.

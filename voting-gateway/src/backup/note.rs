@@ -13,7 +13,7 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::BackupError;
-use crate::ledger::erasures;
+use crate::ledger::markers::{Marker, erased_at};
 
 /// The title of the draft that holds a restore if no election can.
 const HOLDER_TITLE: &str = "Restore of the server";
@@ -67,9 +67,9 @@ pub(super) async fn erase_again(
 ) -> Result<(), BackupError> {
     let (mut unfinished, mut records) = (Vec::new(), Vec::new());
     for state in scribe.states() {
-        for election in erased.iter().filter(|id| erasures::erased_at(state, **id).is_none()).filter_map(|id| state.election(*id)) {
+        for election in erased.iter().filter(|id| erased_at(state, **id).is_none()).filter_map(|id| state.election(*id)) {
             unfinished.extend(state.votes_of(election).chain([election]).filter(|it| !it.phase().is_finished()).cloned());
-            records.push(erasures::record(election.id(), identity.registrar.public(), at));
+            records.push(Marker::ERASED.draft(election.id(), identity.registrar.public(), at));
         }
     }
     for election in unfinished {
@@ -77,7 +77,7 @@ pub(super) async fn erase_again(
         carry_out(scribe, identity, election.definition(), election.acts().len(), cancel, at).await?;
     }
     for record in records {
-        let cancel = Act::Cancel { reason: erasures::REASON.to_owned() };
+        let cancel = Act::Cancel { reason: Marker::ERASED.reason.to_owned() };
         for (earlier, step) in [Act::Define(record.clone()), cancel].into_iter().enumerate() {
             carry_out(scribe, identity, &record, earlier, step, at).await?;
         }

@@ -9,7 +9,7 @@ use super::custody::server_in;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::chains::Snapshot;
-use crate::ledger::erasures::erased_at;
+use crate::ledger::markers::erased_at;
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 

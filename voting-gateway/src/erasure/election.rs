@@ -11,6 +11,7 @@ use super::service::{Erasures, on_hold};
 use super::storage::{self, Stage};
 use crate::codes::Code;
 use crate::elections::forget::{Forgotten, ServerKey};
+use crate::ledger::markers::Marker;
 use crate::ledger::visibility::is_deleted;
 use crate::problem::Problem;
 
@@ -25,7 +26,7 @@ impl Erasures {
         let (id, votes) = (election.id(), self.ledgers.votes_of(election));
         let mut report = self.begin(election).await?;
         let is_first = self.ledgers.erased_at(id).is_none();
-        self.ledgers.record_erasure(id).await?;
+        self.ledgers.mark(id, Marker::ERASED).await?;
         if is_first {
             self.mail.ask_to_delete_keys(election).await?;
         }

@@ -12,7 +12,7 @@ use super::ids::{is_marked, marked};
 use super::secret::ElectionSecret;
 use crate::codes::Code;
 use crate::ledger::Ledgers;
-use crate::ledger::erasures::erased_at;
+use crate::ledger::markers::erased_at;
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
 

@@ -40,8 +40,10 @@ impl World {
         chain.open_election(&definition, 3).unwrap();
         let replica = Arc::new(Replica::new(chain.state.clone(), chain.head(), Boards::new(chain.chain())));
         let store = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
-        let (hub, _) =
-            Hub::new(Arc::new(crate::keyring::KnownSecrets::new([7; 32])), Settings::new(store, Arc::new(Privacy::new([7; 32]))));
+        let (hub, _) = Hub::new(
+            Arc::new(crate::keyring::KnownSecrets::new([7; 32])),
+            Settings::new(store, Arc::new(Privacy::new([7; 32])), |_| false),
+        );
         let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
         let (stop, stopped) = watch::channel(false);
         let main = Source { replica: Arc::clone(&replica), ledger: Arc::new(MemoryLedger::new()) };
