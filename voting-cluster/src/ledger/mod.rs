@@ -1,5 +1,6 @@
 //! Backends of [`voting_core::seams::Ledger`].
 
+mod blocks;
 mod copy;
 pub(crate) mod disk;
 pub(crate) mod file;

@@ -19,13 +19,14 @@ use std::thread::JoinHandle;
 use async_trait::async_trait;
 use borsh::{BorshDeserialize, BorshSerialize};
 use parking_lot::Mutex;
-use redb::{ReadableTable, ReadableTableMetadata as _, Table, TableDefinition};
+use redb::{ReadableTable, Table, TableDefinition, WriteTransaction};
 use tokio::sync::{mpsc, oneshot};
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical;
 use voting_core::ids::{BlockHash, ChainId, Height, View};
 use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, Scratch};
 
+use super::blocks::{BlockReader, BlockWriter, Layout};
 use super::disk::{Disk, RealDisk};
 use super::file::{DatabaseFile, FileError, TransactionError, append_checksum, strip_checksum, with_suffix};
 use super::rules::{check_next, is_above, not_next};
@@ -37,7 +38,6 @@ const MAX_WAITING_BATCHES: usize = 64;
 
 const STATE: TableDefinition<'_, (), &[u8]> = TableDefinition::new("state");
 const JOURNAL: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("journal");
-const BLOCKS: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("blocks");
 
 impl From<FileError> for LedgerError {
     fn from(error: FileError) -> Self {
@@ -124,18 +124,19 @@ impl RedbLedger {
         let file = DatabaseFile::open(disk, path, &identity, |tx| {
             State::default().write(&mut tx.open_table(STATE)?)?;
             tx.open_table(JOURNAL)?;
-            tx.open_table(BLOCKS)?;
+            BlockWriter::open(tx, Layout::InPieces)?;
             Ok(())
         })?;
-        let (state, index) = file.read(|tx| {
+        let (state, layout, index) = file.read(|tx| {
             let state = State::read(&tx.open_table(STATE)?)?;
             let records = read_journal(&tx.open_table(JOURNAL)?, &state)?;
-            check_head(&tx.open_table(BLOCKS)?, &state)?;
-            Ok((state, records.into_iter().map(|(number, sum, record)| (number, sum, record.view)).collect()))
+            let blocks = BlockReader::open(tx)?;
+            check_head(&blocks, &state)?;
+            Ok((state, blocks.layout(), records.into_iter().map(|(number, sum, record)| (number, sum, record.view)).collect()))
         })?;
         let file = Arc::new(file);
         let head = Arc::new(Mutex::new(state.head()));
-        let writer = Writer { chain, file: Arc::clone(&file), state, index, head: Arc::clone(&head) };
+        let writer = Writer { chain, file: Arc::clone(&file), layout, state, index, head: Arc::clone(&head) };
         let (jobs, waiting) = mpsc::channel(MAX_WAITING_BATCHES);
         let thread = std::thread::Builder::new().name(format!("ledger-{authority}"));
         let thread = thread.spawn(move || writer.run(waiting)).map_err(|error| LedgerError::Io(error.to_string()))?;
@@ -196,8 +197,8 @@ impl Ledger for RedbLedger {
         let from = from.0.max(1);
         self.read(move |tx| {
             let head = State::read(&tx.open_table(STATE)?)?.height().0;
-            let blocks = tx.open_table(BLOCKS)?;
-            (from..=head).take(limit).map(|height| read_block(&blocks, height)).collect()
+            let blocks = BlockReader::open(tx)?;
+            (from..=head).take(limit).map(|height| decode_block(height, &blocks.get(height)?)).collect()
         })
         .await
     }
@@ -229,6 +230,7 @@ impl Drop for RedbLedger {
 struct Writer {
     chain: ChainId,
     file: Arc<DatabaseFile>,
+    layout: Layout,
     state: State,
     /// Number, checksum and view of each journal record, in order.
     index: VecDeque<(u64, u128, View)>,
@@ -247,8 +249,7 @@ impl Writer {
         let file = Arc::clone(&self.file);
         let (batches, callers): (Vec<_>, Vec<_>) = jobs.into_iter().map(|job| (job.batch, job.done)).unzip();
         let written = file.write(|tx| {
-            let mut tables =
-                Tables { state: tx.open_table(STATE)?, journal: tx.open_table(JOURNAL)?, blocks: tx.open_table(BLOCKS)? };
+            let mut tables = Tables { state: tx.open_table(STATE)?, journal: tx.open_table(JOURNAL)?, tx };
             let mut outcomes = Vec::with_capacity(batches.len());
             for batch in batches {
                 outcomes.push(self.apply(&mut tables, batch)?);
@@ -287,14 +288,15 @@ impl Writer {
                 continue;
             }
             let height = block.block.header.height;
-            let is_stored = height.0 > 0 && height <= self.state.height() && read_block(&tables.blocks, height.0)? == block;
+            let is_stored = height.0 > 0
+                && height <= self.state.height()
+                && BlockWriter::open(tables.tx, self.layout)?.get(height.0)? == block.to_canonical();
             if !is_stored && !fresh.contains(&block) {
                 return Ok(Err(not_next(head, &block)));
             }
         }
         for block in fresh {
-            let height = block.block.header.height.0;
-            tables.blocks.insert(height, append_checksum("blocks", &height.to_le_bytes(), block.to_canonical()).as_slice())?;
+            BlockWriter::open(tables.tx, self.layout)?.insert(block.block.header.height.0, block.to_canonical())?;
         }
         self.state.head = head.map(|head| (head.height, head.view, head.hash));
         for record in batch.journal {
@@ -334,7 +336,8 @@ impl Writer {
 struct Tables<'tx> {
     state: Table<'tx, (), &'static [u8]>,
     journal: Table<'tx, u64, &'static [u8]>,
-    blocks: Table<'tx, u64, &'static [u8]>,
+    /// Two in three commits have no block, and do not open those tables.
+    tx: &'tx WriteTransaction,
 }
 
 /// Returns the checksum at the end of a stored record.
@@ -369,19 +372,17 @@ fn read_journal(
     Ok(records)
 }
 
-fn read_block(table: &impl ReadableTable<u64, &'static [u8]>, height: u64) -> Result<FinalizedBlock, TransactionError> {
-    let stored = table.get(height)?.ok_or_else(|| TransactionError::Damaged(format!("block {height} is missing")))?;
-    let bytes = strip_checksum("blocks", &height.to_le_bytes(), stored.value())?;
+fn decode_block(height: u64, bytes: &[u8]) -> Result<FinalizedBlock, TransactionError> {
     FinalizedBlock::from_canonical(bytes).map_err(|error| TransactionError::Damaged(format!("block {height}: {error}")))
 }
 
 /// Checks that the last block is the head, and that the number of blocks equals its height.
-fn check_head(table: &redb::ReadOnlyTable<u64, &'static [u8]>, state: &State) -> Result<(), TransactionError> {
-    let (length, height) = (table.len()?, state.height().0);
+fn check_head(blocks: &BlockReader, state: &State) -> Result<(), TransactionError> {
+    let (length, height) = (blocks.count()?, state.height().0);
     if length != height {
         return Err(TransactionError::Damaged(format!("there are {length} blocks, but should be {height}")));
     }
-    let last = if height > 0 { Some(LedgerHead::of(&read_block(table, height)?.block.header)) } else { None };
+    let last = if height > 0 { Some(LedgerHead::of(&decode_block(height, &blocks.get(height)?)?.block.header)) } else { None };
     if last != state.head() {
         return Err(TransactionError::Damaged(format!("block {height} is not the head")));
     }
