@@ -4,6 +4,7 @@
 //! checked, committed and applied in memory while the in-memory rows are locked.
 
 use std::fmt;
+use std::ops::{Bound, Deref};
 use std::path::Path;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -22,6 +23,9 @@ use crate::ledger::file::{DatabaseFile, FileError, TransactionError, append_chec
 
 /// Expired accounts removed per write. This is more than one write can add, so they never accumulate.
 const SWEPT_PER_WRITE: usize = 2 * voting_core::seams::store::MAX_BATCH_OPS;
+/// A read of up to this many bytes stays on the calling thread. It takes microseconds from the page cache, and never waits for a
+/// write; handing it to another thread would cost several times as much.
+const MAX_QUICK_BYTES: usize = 16 * 1024;
 /// Identifies the file as a store.
 const IDENTITY: &str = "a store of accounts";
 
@@ -124,6 +128,16 @@ impl RedbStore {
         Now { wall: self.clock.now(), monotonic: self.clock.monotonic() }
     }
 
+    /// Lists the accounts that are stored in `span`, on this thread if they are few and small.
+    async fn read(&self, span: Span<&str>, now: Timestamp) -> Result<Listed, StoreError> {
+        tokio::task::consume_budget().await; // a loop of quick reads must let other tasks run
+        if let Some(found) = self.shared.file.read(|tx| span.read_within(tx, now, MAX_QUICK_BYTES))? {
+            return Ok(found);
+        }
+        let span = span.owned();
+        self.blocking(move |shared| Ok(shared.file.read(|tx| span.read(tx, now))?)).await
+    }
+
     /// Runs disk I/O on a blocking thread.
     async fn blocking<T: Send + 'static>(
         &self,
@@ -142,12 +156,7 @@ impl Store for RedbStore {
         if key.class() != KeyClass::Account {
             return Ok(self.shared.rows.lock().get(key, now.monotonic));
         }
-        let key = key.clone();
-        self.blocking(move |shared| {
-            let account = shared.file.read(|tx| live_account(&tx.open_table(ACCOUNTS)?, &key, now.wall))?;
-            Ok(account.map(|account| Versioned { value: account.value, version: account.version }))
-        })
-        .await
+        Ok(self.read(Span::of(key), now.wall).await?.pop().map(|(_, found)| found))
     }
 
     async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
@@ -171,11 +180,7 @@ impl Store for RedbStore {
         if class != KeyClass::Account {
             return Ok(self.shared.rows.lock().list((tag, class), prefix, after, limit, now.monotonic));
         }
-        let (tag, prefix, after) = (tag.to_owned(), prefix.to_owned(), after.map(str::to_owned));
-        self.blocking(move |shared| {
-            Ok(shared.file.read(|tx| list_accounts(&tx.open_table(ACCOUNTS)?, &tag, &prefix, after.as_deref(), limit, now.wall))?)
-        })
-        .await
+        self.read(Span { tag, prefix, after, limit, is_exact: false }, now.wall).await
     }
 
     async fn snapshot(&self) -> Result<Option<Arc<dyn Store>>, StoreError> {
@@ -251,9 +256,8 @@ impl Store for Snapshot {
         if class != KeyClass::Account {
             return Ok(Vec::new());
         }
-        let (tag, prefix, after, at) = (tag.to_owned(), prefix.to_owned(), after.map(str::to_owned), self.at);
-        self.read(move |tx| list_accounts(&tx.open_table(ACCOUNTS)?, &tag, &prefix, after.as_deref(), limit.min(MAX_LIST), at))
-            .await
+        let (span, at) = (Span { tag, prefix, after, limit: limit.min(MAX_LIST), is_exact: false }.owned(), self.at);
+        self.read(move |tx| span.read(tx, at)).await
     }
 
     async fn snapshot(&self) -> Result<Option<Arc<dyn Store>>, StoreError> {
@@ -364,36 +368,87 @@ fn live_account(
     Ok(Some(Account::decode(key, stored.value())?).filter(|account| account.is_alive(now)))
 }
 
-fn list_accounts(
-    table: &impl ReadableTable<(&'static str, &'static str), &'static [u8]>,
-    tag: &str,
-    prefix: &str,
-    after: Option<&str>,
+type Listed = Vec<(StoreKey, Versioned)>;
+
+/// The accounts that a read asks for.
+#[derive(Clone, Copy)]
+struct Span<Text> {
+    tag: Text,
+    prefix: Text,
+    after: Option<Text>,
     limit: usize,
-    now: Timestamp,
-) -> Result<Vec<(StoreKey, Versioned)>, TransactionError> {
-    let from = after.filter(|after| *after >= prefix).unwrap_or(prefix);
-    let mut found = Vec::new();
-    for row in table.range((tag, from)..)? {
-        let (key, stored) = row?;
-        let (row_tag, path) = key.value();
-        if found.len() == limit || row_tag != tag || !path.starts_with(prefix) {
-            break;
-        }
-        let account = Account::decode((tag, path), stored.value())?;
-        if account.is_alive(now) && after.is_none_or(|after| path > after) {
-            let key = StoreKey::new(tag, KeyClass::Account, path).map_err(|error| TransactionError::Damaged(error.to_string()))?;
-            found.push((key, Versioned { value: account.value, version: account.version }));
-        }
+    /// Whether the prefix is the whole path.
+    is_exact: bool,
+}
+
+impl<'a> Span<&'a str> {
+    fn of(key: &'a StoreKey) -> Self {
+        Self { tag: key.tag(), prefix: key.path(), after: None, limit: 1, is_exact: true }
     }
-    Ok(found)
+
+    fn owned(self) -> Span<String> {
+        let Self { tag, prefix, after, limit, is_exact } = self;
+        Span { tag: tag.to_owned(), prefix: prefix.to_owned(), after: after.map(str::to_owned), limit, is_exact }
+    }
+}
+
+impl<Text: Deref<Target = str>> Span<Text> {
+    fn read(&self, tx: &ReadTransaction, now: Timestamp) -> Result<Listed, TransactionError> {
+        Ok(self.read_within(tx, now, usize::MAX)?.unwrap_or_default())
+    }
+
+    /// Returns `None` as soon as the accounts take more than `max_bytes`.
+    fn read_within(&self, tx: &ReadTransaction, now: Timestamp, max_bytes: usize) -> Result<Option<Listed>, TransactionError> {
+        let (tag, prefix, after) = (&*self.tag, &*self.prefix, self.after.as_deref());
+        let from =
+            after.filter(|after| *after >= prefix).map_or(Bound::Included((tag, prefix)), |after| Bound::Excluded((tag, after)));
+        let to = if self.is_exact { Bound::Included((tag, prefix)) } else { Bound::Unbounded };
+        let (table, mut found, mut bytes) = (tx.open_table(ACCOUNTS)?, Vec::new(), 0usize);
+        let mut rows = table.range::<(&str, &str)>((from, to))?;
+        while found.len() < self.limit
+            && let Some((key, stored)) = rows.next().transpose()?
+        {
+            let (row_tag, path) = key.value();
+            if row_tag != tag || !path.starts_with(prefix) {
+                break;
+            }
+            bytes = bytes.saturating_add(stored.value().len());
+            if bytes > max_bytes {
+                return Ok(None);
+            }
+            let account = Account::decode((tag, path), stored.value())?;
+            if account.is_alive(now) {
+                let key =
+                    StoreKey::new(tag, KeyClass::Account, path).map_err(|error| TransactionError::Damaged(error.to_string()))?;
+                found.push((key, Versioned { value: account.value, version: account.version }));
+            }
+        }
+        Ok(Some(found))
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use futures_util::FutureExt as _;
     use redb::ReadableTableMetadata as _;
     use voting_core::seams::{Condition, ManualClock};
+
+    #[test]
+    fn a_small_read_needs_no_other_thread_and_does_not_wait_for_a_write() {
+        let (folder, runtime) = (tempfile::tempdir().unwrap(), tokio::runtime::Runtime::new().unwrap());
+        let store = RedbStore::open(folder.path().join("store.redb"), Arc::new(ManualClock::default())).unwrap();
+        let key = |path: &str| StoreKey::new("accounts", KeyClass::Account, path).unwrap();
+        for (path, bytes) in [("ada", 10), ("adam", MAX_QUICK_BYTES)] {
+            runtime.block_on(store.put(key(path), vec![7; bytes], Condition::Any, None)).unwrap();
+        }
+        // Outside the runtime, a blocking thread is not to be had.
+        let quickly = |path| store.get(&key(path)).now_or_never().unwrap().unwrap().map(|found| found.value.len());
+        let meanwhile = store.shared.file.write(|_| Ok(Ok::<_, ()>(["ad", "ada"].map(quickly))));
+        assert_eq!(meanwhile, Ok(Ok([None, Some(10)])));
+        let both = runtime.block_on(store.list("accounts", KeyClass::Account, "ad", None, 10)).unwrap();
+        assert_eq!(both.iter().map(|(_, found)| found.value.len()).collect::<Vec<_>>(), [10, MAX_QUICK_BYTES]);
+    }
 
     #[tokio::test]
     async fn expired_accounts_leave_the_file() {

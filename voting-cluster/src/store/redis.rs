@@ -113,10 +113,10 @@ static LIST: Script = Script::new(
 local before, prefix, from, limit = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4])
 local found = {}
 local page = math.min(limit + 16, 512)
+local beyond = '(' .. prefix .. string.char(255) -- no text has this byte
 while true do
-  local paths = redis.call('ZRANGEBYLEX', KEYS[1], from, '+', 'LIMIT', 0, page)
+  local paths = redis.call('ZRANGEBYLEX', KEYS[1], from, beyond, 'LIMIT', 0, page)
   for _, path in ipairs(paths) do
-    if string.sub(path, 1, #prefix) ~= prefix then return found end
     local both = redis.pcall('MGET', before .. path, KEYS[1])
     if both.err then return redis.error_reply('TRYAGAIN ' .. both.err) end
     local value = both[1]
