@@ -36,6 +36,7 @@ pub mod queue;
 pub mod redis;
 pub mod replica;
 pub mod scratch;
+mod sent;
 pub mod shutdown;
 mod spill;
 pub mod store;

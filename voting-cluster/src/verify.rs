@@ -21,12 +21,15 @@ use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::EntryHash;
 use voting_core::state::{ElectionState, LedgerState, Refusal, Seal};
 
-use self::batcher::Batcher;
+use self::batcher::{Batcher, Sizes};
 pub(crate) use self::cache::EntryCache;
 use crate::task::blocking;
 
 /// Up to this many signatures are verified on the calling thread: a hand-off would cost more.
 const MAX_INLINE_ENTRIES: usize = 2;
+
+/// So are the proofs in a ballot of this size, which take about a millisecond.
+const MAX_INLINE_SEALED_BYTES: usize = 4 * 1024;
 
 /// The fewest single checks worth waking a thread for, about half a millisecond of work. Fewer cost more than they gain when
 /// processes share few cores.
@@ -39,6 +42,10 @@ const MIN_SIGNATURES_PER_THREAD: usize = 512;
 const MIN_SEALED_BATCH: usize = 8;
 /// The largest batch of sealed ballots for one thread. Larger batches are hardly cheaper per ballot.
 const MAX_SEALED_BATCH: usize = 64;
+
+/// A gateway's batches start at these sizes. Waiting for larger ones would leave the later stages without work.
+const ENOUGH_SIGNATURES: usize = 256;
+const ENOUGH_SEALED: usize = 32;
 
 type Verdict = Result<Arc<VerifiedEntry>, EntryError>;
 
@@ -75,8 +82,10 @@ impl Known {
 impl Verifier {
     pub(crate) fn new(chain: ChainId) -> Self {
         let threads = std::thread::available_parallelism().map_or(1, usize::from);
-        let signatures = Batcher::new(threads * MIN_SIGNATURES_PER_THREAD, move |entries| verify_signatures(entries, chain));
-        let proofs = Batcher::new(threads * MAX_SEALED_BATCH, |ballots: Vec<Sealed>| {
+        let sizes = Sizes { is_quick: are_few, enough: ENOUGH_SIGNATURES, max: threads * MIN_SIGNATURES_PER_THREAD };
+        let signatures = Batcher::new(sizes, move |entries| verify_signatures(entries, chain));
+        let sizes = Sizes { is_quick: are_small, enough: ENOUGH_SEALED, max: threads * MAX_SEALED_BATCH };
+        let proofs = Batcher::new(sizes, |ballots: Vec<Sealed>| {
             let done = vec![(); ballots.len()];
             verify_proofs(ballots);
             done
@@ -111,6 +120,9 @@ impl Verifier {
     /// Proofs of sealed ballots are checked against the elections in `state`. That verdict is stored in the entry and takes
     /// effect when the entry is applied.
     pub async fn verify_all(&self, entries: Vec<EntryBytes>, state: &LedgerState) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
+        if let Some(known) = self.all_known(&entries) {
+            return known;
+        }
         let hashes: Vec<_> = entries.iter().map(EntryBytes::hash).collect();
         let mut verdicts: Vec<Option<Verdict>> = vec![None; entries.len()];
         // The second pass verifies what others have not: they found it invalid, or were cancelled.
@@ -129,6 +141,16 @@ impl Verifier {
             }
         }
         verdicts.into_iter().flatten().collect()
+    }
+
+    /// Whether this process has found the entry valid.
+    pub(crate) fn knows(&self, entry: &EntryBytes) -> bool {
+        self.known.lock().valid.get(&entry.hash()).is_some()
+    }
+
+    fn all_known(&self, entries: &[EntryBytes]) -> Option<Vec<Verdict>> {
+        let known = self.known.lock();
+        entries.iter().map(|entry| known.valid.get(&entry.hash()).cloned().map(Ok)).collect()
     }
 
     /// Fills in the cached verdicts. Returns the places that the caller must verify, a guard to hold meanwhile, and the callers
@@ -159,7 +181,7 @@ impl Verifier {
 
     async fn verify_unknown(&self, entries: Vec<EntryBytes>, state: &LedgerState) -> Vec<Verdict> {
         let chain = self.chain;
-        let verified = if entries.len() <= MAX_INLINE_ENTRIES {
+        let verified = if are_few(&entries) {
             verify_signatures(entries, chain)
         } else {
             blocking(move || verify_signatures(entries, chain)).await
@@ -167,13 +189,24 @@ impl Verifier {
         let ballots = verified.iter().flatten().filter(|entry| entry.ballot_hash().is_some());
         let sealed = ballots.filter_map(|entry| Some((seal_of(state.election(entry.entry().election()?)?)?, Arc::clone(entry))));
         let sealed: Vec<_> = sealed.collect();
-        if !sealed.is_empty() {
+        if are_small(&sealed) {
+            verify_proofs(sealed);
+        } else {
             blocking(move || verify_proofs(sealed)).await;
         }
         let mut known = self.known.lock();
         verified.iter().flatten().for_each(|entry| known.insert(entry));
         verified
     }
+}
+
+const fn are_few(entries: &[EntryBytes]) -> bool {
+    entries.len() <= MAX_INLINE_ENTRIES
+}
+
+/// Only a lone ballot counts, because several could be spread over the thread pool, and wait there.
+fn are_small(ballots: &[Sealed]) -> bool {
+    ballots.len() <= 1 && ballots.iter().all(|(_, entry)| entry.bytes().as_slice().len() <= MAX_INLINE_SEALED_BYTES)
 }
 
 /// Verifies many signatures in batches, and few one by one.

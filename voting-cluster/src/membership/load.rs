@@ -43,7 +43,8 @@ impl LoadMeter {
         let pid = Pid::from_u32(std::process::id());
         let mut system = self.system.lock();
         let Some(system) = system.as_mut() else { return (0, 0) };
-        let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
+        // Even `nothing` would read the statistics of every thread.
+        let what = ProcessRefreshKind::nothing().without_tasks().with_cpu().with_memory();
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);
         system.process(pid).map_or((0, 0), |process| ((process.cpu_usage() * 10.0) as u32, process.memory()))
     }

@@ -25,6 +25,7 @@ use voting_core::epoch::{Authority, Epoch};
 use voting_core::ids::ChainId;
 use voting_core::seams::{Clock, Envelope};
 
+use crate::sent::SentMessages;
 use detector::TICK;
 
 /// An authority's status, as seen from this process.
@@ -57,6 +58,7 @@ pub struct Membership {
     epoch: Arc<Epoch>,
     clock: Arc<dyn Clock>,
     detector: Detector,
+    signed_here: Arc<SentMessages<Heartbeat>>,
     members: watch::Sender<Vec<Member>>,
 }
 
@@ -71,7 +73,12 @@ impl Membership {
         let epoch = Arc::clone(&epochs.borrow_and_update());
         let detector = Detector::new(epoch.len(), clock.monotonic());
         let (sender, receiver) = watch::channel(epoch.authorities.iter().map(unknown).collect());
-        (Self { chain, epochs, epoch, clock, detector, members: sender }, receiver)
+        (Self { chain, epochs, epoch, clock, detector, signed_here: Arc::default(), members: sender }, receiver)
+    }
+
+    /// Spares the verification of the heartbeats that this process has signed for the chain.
+    pub(crate) fn beside(self, signed_here: Arc<SentMessages<Heartbeat>>) -> Self {
+        Self { signed_here, ..self }
     }
 
     /// Runs until the heartbeat channel closes.
@@ -119,7 +126,7 @@ impl Membership {
         if signed.epoch() != self.epoch.number {
             return; // a past or future epoch
         }
-        let Some(heartbeat) = signed.verify(self.chain, &self.epoch) else {
+        let Some(heartbeat) = self.signed_here.find(&envelope.bytes).or_else(|| signed.verify(self.chain, &self.epoch)) else {
             return warn!(from = %envelope.from, "a heartbeat whose signature does not hold");
         };
         let index = usize::from(heartbeat.authority.0);

@@ -46,7 +46,8 @@ pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>
                 taken: u32::try_from(shared.taken.len()).unwrap_or(u32::MAX),
             },
         };
-        let bytes = Bytes::from(SignedHeartbeat::sign(heartbeat, &seat.key).to_canonical());
+        let bytes = Bytes::from(SignedHeartbeat::sign(heartbeat.clone(), &seat.key).to_canonical());
+        shared.shared_work.heartbeats.note(&bytes, heartbeat);
         let _ = own.try_send(Envelope { from: shared.name.clone(), kind: MessageKind::Heartbeat, bytes: bytes.clone() }); // if full, the next one will do
         if let Err(error) = shared.transport.broadcast(MessageKind::Heartbeat, bytes).await {
             debug!(%error, "a heartbeat was not sent");

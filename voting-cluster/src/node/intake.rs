@@ -14,6 +14,7 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
+use tokio::time::{Instant, timeout_at};
 use tracing::{debug, warn};
 use voting_core::block::{EntryBytes, MAX_BLOCK_BYTES};
 use voting_core::codec::Canonical;
@@ -31,6 +32,10 @@ use crate::mempool::Admission;
 const BATCH_ENTRIES: usize = 512;
 /// Shared batches are joined up to this size: about a thousand open ballots, or a hundred sealed ones.
 const JOINED_BYTES: usize = 160 * 1024;
+/// Under load, shared entries wait until they are this many, because only a large batch makes signatures cheaper.
+const ENOUGH_JOINED_ENTRIES: usize = 192;
+/// They wait at most this long. A proposal that needs them does not wait.
+const JOINING_WAIT: Duration = Duration::from_millis(50);
 /// How long to wait for the queue before checking for abandoned entries.
 const TAKE_WAIT: Duration = Duration::from_millis(500);
 /// An entry that stays unacknowledged this long is reclaimed. This is many times the time to finality.
@@ -117,6 +122,12 @@ pub(super) async fn run(shared: Arc<Shared>) {
 }
 
 impl Shared {
+    /// Whether these entries are too few to be verified cheaply, and the next block is far enough away.
+    fn should_wait_for_more(&self, entries: &[EntryBytes]) -> bool {
+        let are_unverified = entries.first().is_some_and(|entry| !self.shared_work.verifier.knows(entry));
+        are_unverified && entries.len() < ENOUGH_JOINED_ENTRIES && self.pace.lock().has_large_blocks()
+    }
+
     /// Verifies entries against the final state.
     async fn verify_all(&self, entries: Vec<EntryBytes>) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
         let state = self.tree.lock().finalized().state.clone();
@@ -152,13 +163,22 @@ pub(super) async fn offer(shared: &Shared, entry: EntryBytes) {
 pub(super) async fn admit_shared(shared: &Shared, mut batches: mpsc::Receiver<Vec<EntryBytes>>) {
     while let Some(first) = batches.recv().await {
         let (mut unknown, mut bytes, mut next) = (Vec::new(), 0, Some(first));
+        let deadline = Instant::now() + JOINING_WAIT;
         while let Some(batch) = next {
-            let mempool = shared.mempool();
-            for entry in batch.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()) {
-                bytes += entry.as_slice().len();
-                unknown.push(entry);
+            {
+                let mempool = shared.mempool();
+                for entry in batch.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()) {
+                    bytes += entry.as_slice().len();
+                    unknown.push(entry);
+                }
             }
-            next = if bytes < JOINED_BYTES { batches.try_recv().ok() } else { None };
+            next = if bytes >= JOINED_BYTES {
+                None
+            } else if shared.should_wait_for_more(&unknown) {
+                timeout_at(deadline, batches.recv()).await.ok().flatten()
+            } else {
+                batches.try_recv().ok()
+            };
         }
         let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
         admit(shared, verified).await;
@@ -179,7 +199,9 @@ async fn share(shared: &Shared, entries: &[Arc<VerifiedEntry>]) {
             .max(1);
         let (now, later) = rest.split_at(fits);
         let message = SharedEntries(now.iter().map(|entry| entry.bytes().clone()).collect());
-        if let Err(error) = shared.transport.broadcast(MessageKind::Entries, Bytes::from(message.to_canonical())).await {
+        let encoded = Bytes::from(message.to_canonical());
+        shared.shared_work.entries.note(&encoded, message.0);
+        if let Err(error) = shared.transport.broadcast(MessageKind::Entries, encoded).await {
             debug!(%error, "entries were not shared; they will be seen in a proposal");
         }
         rest = later;

@@ -404,7 +404,7 @@ impl Node {
             background.spawn(relay::run(Arc::clone(&shared), main));
         }
         background.spawn(heartbeat::run(shared, status.clone(), heartbeats));
-        background.spawn(membership.run(heartbeat_inbox));
+        background.spawn(membership.beside(Arc::clone(&shared_work.heartbeats)).run(heartbeat_inbox));
         background.spawn(server.run(requests));
         if let Some(archiver) = archiver {
             background.spawn(archiver.run(Arc::clone(&replica)));

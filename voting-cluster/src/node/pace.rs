@@ -13,6 +13,8 @@ use tokio::time::timeout;
 
 /// The chain is busy while its blocks have this many voters on average.
 const BUSY_VOTERS: u32 = 4;
+/// From this average on, entries arrive fast enough to be worth collecting for a batch of signatures.
+const LOADED_VOTERS: u32 = 48;
 /// With this many entries waiting, the fixed cost of a block no longer matters.
 pub(super) const LARGE_BLOCK_ENTRIES: usize = 256;
 /// A busy chain waits at most this many block times from one block to the next.
@@ -24,7 +26,7 @@ const SMOOTHING: u32 = 4;
 /// Blocks that are fetched late must not distort the average for long.
 const MAX_BLOCK_TIME: Duration = Duration::from_secs(1);
 
-/// Voters who trickle in share a block for this part of the time after which a leader is skipped: 100 ms by default.
+/// Voters who trickle in share blocks if their pauses are below this part of the time after which a leader is skipped: 100 ms by default.
 const TRICKLE_TIMEOUT_PARTS: u32 = 10;
 /// Voters who arrive this close together do not wait for each other's receipts, because no block is that fast.
 const CLOSE_GAP: Duration = Duration::from_millis(2);
@@ -70,13 +72,17 @@ impl Pace {
         self.block_time = (self.block_time * (SMOOTHING - 1) + took.min(MAX_BLOCK_TIME)) / SMOOTHING;
     }
 
+    pub(super) const fn has_large_blocks(self) -> bool {
+        self.voters >= LOADED_VOTERS
+    }
+
     /// Returns the time from one block to the next, and the time without arrivals that ends it early. Both may be zero.
     fn limits(self, leader_timeout: Duration) -> (Duration, Duration) {
         let busy = ((self.block_time * BLOCK_TIMES).min(leader_timeout / TIMEOUT_PARTS), self.block_time);
         let busy = if self.voters >= BUSY_VOTERS { busy } else { Default::default() };
-        let (pause, quiet) = (leader_timeout / TRICKLE_TIMEOUT_PARTS, self.gap * QUIET_GAPS);
+        let (max_quiet, quiet) = (leader_timeout / TRICKLE_TIMEOUT_PARTS, self.gap * QUIET_GAPS);
         // A slower trickle would wait for hardly anybody.
-        if self.lone_blocks_left > 0 && quiet < pause { (pause.max(busy.0), quiet.max(busy.1)) } else { busy }
+        if self.lone_blocks_left > 0 && quiet < max_quiet { (leader_timeout / TIMEOUT_PARTS, quiet.max(busy.1)) } else { busy }
     }
 
     /// Under steady load, waits until a large block is ready or the next block is due. It also ends when `arrivals` is quiet: a few
@@ -164,7 +170,7 @@ mod tests {
     #[test]
     fn a_steady_trickle_shares_blocks_and_waiting_clients_are_not_held_up() {
         let (pause, quiet) = limits_after(&[3_000, 45_000, 12_000]);
-        assert!(pause == ms(100) && quiet > ms(45), "fifty voters a second: {pause:?}, {quiet:?}");
+        assert!(pause == ms(200) && quiet > ms(45), "fifty voters a second: {pause:?}, {quiet:?}");
         assert_eq!(limits_after(&[1_000, 900_000]), Default::default(), "two voters a second");
         assert_eq!(limits_after(&[5_000]), Default::default(), "one client");
         assert!(limits_after(&[10_000, 100, 100]).1 < ms(3), "three clients that wait for their receipts");
@@ -175,7 +181,7 @@ mod tests {
         let mut pace = Pace { gap: ms(10), ..Pace::default() };
         [1_000, 1_001].into_iter().for_each(|at| pace.note_arrival(ms(at)));
         for _ in 0..LONE_BLOCKS {
-            assert_eq!(pace.limits(ms(1_000)).0, ms(100));
+            assert_eq!(pace.limits(ms(1_000)).0, ms(200));
             pace.note_final(1, ms(3));
         }
         assert_eq!(pace.limits(ms(1_000)).0, Duration::ZERO);

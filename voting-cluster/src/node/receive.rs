@@ -110,7 +110,8 @@ impl<D: Fn(NodeName, Message)> Router<'_, D> {
     }
 
     fn entries(&self, Envelope { from, bytes, .. }: &Envelope) {
-        let mut entries = match SharedEntries::from_canonical(bytes) {
+        let from_sibling = self.shared.shared_work.entries.find(bytes).map(SharedEntries);
+        let mut entries = match from_sibling.map_or_else(|| SharedEntries::from_canonical(bytes), Ok) {
             Ok(SharedEntries(entries)) => entries,
             Err(error) => return debug!(%from, %error, "a peer shared something that is no list of entries"),
         };

@@ -10,29 +10,41 @@ use std::sync::{Arc, Weak};
 use lru::LruCache;
 use parking_lot::Mutex;
 use voting_consensus::VerifyVote;
+use voting_core::block::EntryBytes;
 use voting_core::certificate::{CertificateError, Statement, Vote};
 use voting_core::crypto::{PublicKey, Signature};
 use voting_core::epoch::Epoch;
 use voting_core::ids::{BlockHash, ChainId};
 
 use super::tree::Candidate;
+use crate::membership::Heartbeat;
+use crate::sent::SentMessages;
 use crate::verify::Verifier;
 
 /// Enough for about ten views of the largest network.
 const KNOWN_VOTES: NonZeroUsize = NonZeroUsize::new(1_024).expect("not zero");
 
-/// Verified entries, verified votes and applied blocks.
+/// Verified entries, votes and heartbeats, and applied blocks.
 #[derive(Debug)]
 pub(crate) struct SharedWork {
     pub(super) verifier: Arc<Verifier>,
     pub(super) votes: Arc<KnownVotes>,
+    /// The lists of entries that were shared, with their hashes.
+    pub(super) entries: SentMessages<Vec<EntryBytes>>,
+    pub(super) heartbeats: Arc<SentMessages<Heartbeat>>,
     /// The blocks that their leaders have applied, for as long as those hold them.
     built: Mutex<HashMap<BlockHash, Weak<Candidate>>>,
 }
 
 impl SharedWork {
     pub(super) fn new(chain: ChainId) -> Self {
-        Self { verifier: Arc::new(Verifier::new(chain)), votes: Arc::new(KnownVotes::new()), built: Mutex::default() }
+        Self {
+            verifier: Arc::new(Verifier::new(chain)),
+            votes: Arc::new(KnownVotes::new()),
+            entries: SentMessages::default(),
+            heartbeats: Arc::default(),
+            built: Mutex::default(),
+        }
     }
 
     pub(super) fn note_built(&self, candidate: &Arc<Candidate>) {

@@ -1,7 +1,7 @@
 //! Turns concurrent calls into batches, without ever waiting for company.
 //!
-//! The first call starts a worker at once. Calls that arrive while it works form its next batch, so batches grow only when there
-//! is a backlog.
+//! The first call starts a worker. It lets the tasks that are ready run first, for as long as they bring further calls. So batches
+//! grow only when the process has a backlog, and no core idles for them.
 
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -9,25 +9,36 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use tokio::sync::oneshot;
+use tokio::task::JoinHandle;
 
-/// Runs `work` on a blocking thread, for one batch at a time.
+/// How large batches should be.
+pub(super) struct Sizes<T> {
+    /// Whether a batch is done so soon that a blocking thread is not worth waking.
+    pub(super) is_quick: fn(&[T]) -> bool,
+    /// A batch of this size has most of the saving, so it starts even if more calls are coming.
+    pub(super) enough: usize,
+    pub(super) max: usize,
+}
+
+/// Runs `work` for one batch at a time.
 pub(super) struct Batcher<T, R> {
     /// Returns one result for each item, in order.
     work: Box<dyn Fn(Vec<T>) -> Vec<R> + Send + Sync>,
-    max_items: usize,
+    sizes: Sizes<T>,
     backlog: Mutex<Backlog<T, R>>,
 }
 
 struct Backlog<T, R> {
     /// Needs no bound: each item has a caller who waits for it.
     items: VecDeque<(T, oneshot::Sender<R>)>,
-    has_worker: bool,
+    /// A worker leaves its handle behind only if its runtime has shut down.
+    worker: Option<JoinHandle<()>>,
 }
 
 impl<T: Send + 'static, R: Send + 'static> Batcher<T, R> {
-    pub(super) fn new(max_items: usize, work: impl Fn(Vec<T>) -> Vec<R> + Send + Sync + 'static) -> Arc<Self> {
-        let backlog = Mutex::new(Backlog { items: VecDeque::new(), has_worker: false });
-        Arc::new(Self { work: Box::new(work), max_items, backlog })
+    pub(super) fn new(sizes: Sizes<T>, work: impl Fn(Vec<T>) -> Vec<R> + Send + Sync + 'static) -> Arc<Self> {
+        let backlog = Mutex::new(Backlog { items: VecDeque::new(), worker: None });
+        Arc::new(Self { work: Box::new(work), sizes, backlog })
     }
 
     /// Returns the result for one item.
@@ -36,34 +47,48 @@ impl<T: Send + 'static, R: Send + 'static> Batcher<T, R> {
     /// If the work on its batch has panicked.
     pub(super) async fn run(self: &Arc<Self>, item: T) -> R {
         let (done, result) = oneshot::channel();
-        let had_worker = {
+        {
             let mut backlog = self.backlog.lock();
             backlog.items.push_back((item, done));
-            std::mem::replace(&mut backlog.has_worker, true)
-        };
-        if !had_worker {
-            let batcher = Arc::clone(self);
-            tokio::task::spawn_blocking(move || batcher.drain());
+            if backlog.worker.as_ref().is_none_or(JoinHandle::is_finished) {
+                backlog.worker = Some(tokio::spawn(Arc::clone(self).drain()));
+            }
         }
         result.await.expect("the work on a batch does not panic")
     }
 
-    fn drain(&self) {
-        loop {
-            let (items, callers): (Vec<_>, Vec<_>) = {
-                let mut backlog = self.backlog.lock();
-                let count = backlog.items.len().min(self.max_items);
-                backlog.has_worker = count > 0;
-                backlog.items.drain(..count).unzip()
-            };
-            if items.is_empty() {
-                return;
-            }
+    async fn drain(self: Arc<Self>) {
+        while let Some(batch) = self.next_batch().await {
+            let (items, callers): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
             // A panic reaches the callers of this batch, and must not leave later ones without a worker.
-            let results = catch_unwind(AssertUnwindSafe(|| (self.work)(items))).unwrap_or_default();
+            let results = if (self.sizes.is_quick)(&items) {
+                catch_unwind(AssertUnwindSafe(|| (self.work)(items))).unwrap_or_default()
+            } else {
+                let batcher = Arc::clone(&self);
+                tokio::task::spawn_blocking(move || (batcher.work)(items)).await.unwrap_or_default()
+            };
             for (caller, result) in callers.into_iter().zip(results) {
                 let _ = caller.send(result); // the caller may have stopped waiting
             }
+        }
+    }
+
+    /// Returns `None` if nobody is waiting, and the worker must then end.
+    async fn next_batch(&self) -> Option<Vec<(T, oneshot::Sender<R>)>> {
+        let mut seen = 0;
+        loop {
+            {
+                let mut backlog = self.backlog.lock();
+                let waiting = backlog.items.len();
+                if waiting == 0 {
+                    backlog.worker = None;
+                    return None;
+                }
+                if std::mem::replace(&mut seen, waiting) == waiting || waiting >= self.sizes.enough {
+                    return Some(backlog.items.drain(..waiting.min(self.sizes.max)).collect());
+                }
+            }
+            tokio::task::yield_now().await;
         }
     }
 }
@@ -79,7 +104,7 @@ mod tests {
     async fn a_lone_call_starts_at_once_and_those_behind_it_share_batches() {
         let ((started, mut batches), (release, gate)) = (tokio::sync::mpsc::unbounded_channel(), std::sync::mpsc::channel::<()>());
         let gate = Mutex::new(gate);
-        let batcher = Batcher::new(3, move |items: Vec<u32>| {
+        let batcher = Batcher::new(Sizes { is_quick: |_| false, enough: 3, max: 3 }, move |items: Vec<u32>| {
             started.send(items.clone()).unwrap();
             let _ = gate.lock().recv();
             items.iter().map(|item| item * 10).collect()
@@ -96,9 +121,23 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn tasks_that_are_ready_join_the_first_batch() {
+        let sizes = Sizes { is_quick: |_| true, enough: 100, max: 100 };
+        let batcher = Batcher::new(sizes, |items: Vec<()>| vec![items.len(); items.len()]);
+        // The second task is behind the worker that the first one starts.
+        let mut first = Box::pin(batcher.run(()));
+        assert_eq!(first.as_mut().now_or_never(), None);
+        let same = Arc::clone(&batcher);
+        let second = tokio::spawn(async move { same.run(()).await });
+        assert_eq!((first.await, second.await.unwrap()), (2, 2));
+    }
+
+    #[tokio::test]
     async fn a_panic_fails_only_its_own_batch() {
-        let batcher = Batcher::new(1, |items: Vec<u32>| items.iter().map(|item| 10 / item).collect());
-        assert!(AssertUnwindSafe(batcher.run(0)).catch_unwind().await.is_err());
-        assert_eq!(batcher.run(5).await, 2);
+        for is_quick in [(|_| true) as fn(&[u32]) -> bool, |_| false] {
+            let batcher = Batcher::new(Sizes { is_quick, enough: 1, max: 1 }, |items| items.iter().map(|item| 10 / item).collect());
+            assert!(AssertUnwindSafe(batcher.run(0)).catch_unwind().await.is_err());
+            assert_eq!(batcher.run(5).await, 2);
+        }
     }
 }
