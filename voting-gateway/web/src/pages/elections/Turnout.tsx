@@ -19,7 +19,7 @@ export function Turnout({ phase, voted, roll }: TurnoutProps) {
     <div className="turnout">
       <p className="small">
         {t('turnout', { voted: formatNumber(voted, locale), roll: formatNumber(roll, locale) })}{' '}
-        <span className="muted">{formatShare(shareOf(voted, roll), locale)}</span>
+        <span className="muted">({formatShare(shareOf(voted, roll), locale)})</span>
       </p>
       <div className="meter" aria-hidden="true">
         <span style={{ width: `${roll > 0 ? Math.min(100, (voted / roll) * 100) : 0}%` }} />
