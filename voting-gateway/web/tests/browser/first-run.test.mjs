@@ -151,8 +151,9 @@ it(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitations
   const get = async (path) => (await fetch(`${app.url}/elections/${id}${path}`, { headers })).json();
   const [{ phase, secrecy }, { mailings }] = await Promise.all([get(''), get('/mailings')]);
   assert.deepEqual([phase, secrecy, mailings.map(({ kind }) => kind)], ['open', 'sealed', ['invitation']]);
-  const [, first] = await mail.until((taken) => taken.length > 1);
-  assert.match(first.to, /^member\d+@/);
+  // The sign-in above sends the secretary an alert, which may come first.
+  const isInvitation = ({ to }) => /^member\d+@/.test(to);
+  const first = (await mail.until((taken) => taken.some(isInvitation))).find(isInvitation);
   assert.ok(linkIn(first).includes(id));
   const { sent, waiting } = (await get('/mailings')).mailings[0].counts;
   assert.equal(sent + waiting, MEMBERS.length);

@@ -22,7 +22,8 @@ async function speak(page, locale) {
   else {
     // A projector's page has no switch.
     await page.evaluate((lang) => localStorage.setItem('voting.locale', lang), locale);
-    await page.reload({ waitUntil: 'networkidle' });
+    await page.reload();
+    await page.locator('h1').first().waitFor();
   }
   await page.waitForFunction((lang) => document.documentElement.lang === lang, locale);
   await page.waitForTimeout(200); // section texts load lazily
