@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-9238a9e7.js"

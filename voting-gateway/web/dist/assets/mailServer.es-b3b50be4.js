@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-b3b50be4.js"

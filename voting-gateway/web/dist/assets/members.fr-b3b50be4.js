@@ -1,0 +1,1 @@
+export{default}from"./members.en-b3b50be4.js"

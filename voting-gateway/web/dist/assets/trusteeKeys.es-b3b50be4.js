@@ -1,0 +1,1 @@
+export{default}from"./trusteeKeys.en-b3b50be4.js"
