@@ -13,7 +13,8 @@ fn a_trustee_follows_the_ceremony_with_their_key_or_the_viewing_link() {
     public(&strangers);
     let create = ["elections", "create", "--title", "Board", "--candidate", "Ada", "--candidate", "Bob", "--members-only"];
     secretary.run(&[&create[..], &["--trustee", &first, "--trustee", &second]].concat()).exits(0);
-    secretary.with_stdin("email\nalice@example.org\n", &["voters", "import", "-", "--election", "Board"]).exits(0);
+    let voters = "email\nalice@example.org\nbob@example.org\ncarol@example.org\n";
+    secretary.with_stdin(voters, &["voters", "import", "-", "--election", "Board"]).exits(0);
     secretary.run(&["elections", "publish", "Board", "--wait", "0"]).exits(0);
     let hidden = secretary.json(&["elections", "visibility", "Board"]);
     let (id, link) = (hidden["election"].as_str().unwrap(), hidden["link"].as_str().unwrap());
