@@ -25,10 +25,12 @@ function slots(text: string): string[] {
 
 const english = new Map(flat(allTexts('en')));
 
-/** The sections that no voter needs. */
-const FOR_OFFICERS = ['admin', 'chair', 'count', 'erasure', 'mail', 'mailServer', 'members', 'network', 'organisation', 'paper', 'people', 'security', 'start', 'trustee', 'trusteeKeys', 'trusteeMail'];
+/** The sections that no voter or trustee needs. */
+const FOR_OFFICERS = ['admin', 'chair', 'count', 'erasure', 'mail', 'mailServer', 'members', 'network', 'organisation', 'paper', 'people', 'start', 'trusteeMail'];
 /** Voters with an account need these, although their section is for officers. */
 const PASSWORD_PAGES = /^people\.(password|forgotten)\./;
+/** The editor writes these onto the ballot, in the organiser's language. */
+const ANSWERS = /^admin\.(questions\.(yes|no)|statutes\.(motion\.(for|against)|reopen\.name))$/;
 
 describe('catalogues', () => {
   it('have every text in German', () => {
@@ -37,7 +39,7 @@ describe('catalogues', () => {
 
   it.each(['fr', 'es'])('have every text for voters in %s, marked as model-translated', (locale) => {
     const own = new Map(flat(allTexts(locale)));
-    const forVoters = [...english.keys()].filter((key) => PASSWORD_PAGES.test(key) || !FOR_OFFICERS.includes(key.split('.')[0] ?? ''));
+    const forVoters = [...english.keys()].filter((key) => PASSWORD_PAGES.test(key) || ANSWERS.test(key) || !FOR_OFFICERS.includes(key.split('.')[0] ?? ''));
     expect(forVoters.filter((key) => !own.has(key))).toEqual([]);
     expect(own.get('language.translatedBy')).toBe('model');
   });
