@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-b3b50be4.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-d9292ff3.js"

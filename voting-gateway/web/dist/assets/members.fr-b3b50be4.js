@@ -1,1 +1,0 @@
-export{default}from"./members.en-b3b50be4.js"

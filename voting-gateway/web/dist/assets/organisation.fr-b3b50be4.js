@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-b3b50be4.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-d9292ff3.js"

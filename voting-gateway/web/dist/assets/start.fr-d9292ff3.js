@@ -1,0 +1,1 @@
+export{default}from"./start.en-d9292ff3.js"
