@@ -120,10 +120,10 @@ impl Verifier {
     /// Proofs of sealed ballots are checked against the elections in `state`. That verdict is stored in the entry and takes
     /// effect when the entry is applied.
     pub async fn verify_all(&self, entries: Vec<EntryBytes>, state: &LedgerState) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
-        if let Some(known) = self.all_known(&entries) {
+        let hashes: Vec<_> = entries.iter().map(EntryBytes::hash).collect();
+        if let Some(known) = self.all_known(&hashes) {
             return known;
         }
-        let hashes: Vec<_> = entries.iter().map(EntryBytes::hash).collect();
         let mut verdicts: Vec<Option<Verdict>> = vec![None; entries.len()];
         // The second pass verifies what others have not: they found it invalid, or were cancelled.
         for defers_to_others in [true, false] {
@@ -143,14 +143,10 @@ impl Verifier {
         verdicts.into_iter().flatten().collect()
     }
 
-    /// Whether this process has found the entry valid.
-    pub(crate) fn knows(&self, entry: &EntryBytes) -> bool {
-        self.known.lock().valid.get(&entry.hash()).is_some()
-    }
-
-    fn all_known(&self, entries: &[EntryBytes]) -> Option<Vec<Verdict>> {
+    /// Spares the usual case within one process, in which the gateway has verified every entry, the bookkeeping of a claim.
+    fn all_known(&self, hashes: &[EntryHash]) -> Option<Vec<Verdict>> {
         let known = self.known.lock();
-        entries.iter().map(|entry| known.valid.get(&entry.hash()).cloned().map(Ok)).collect()
+        hashes.iter().map(|hash| known.valid.get(hash).cloned().map(Ok)).collect()
     }
 
     /// Fills in the cached verdicts. Returns the places that the caller must verify, a guard to hold meanwhile, and the callers

@@ -12,9 +12,8 @@ use std::time::Duration;
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
 use parking_lot::Mutex;
-use tokio::sync::mpsc;
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::task::JoinSet;
-use tokio::time::{Instant, timeout_at};
 use tracing::{debug, warn};
 use voting_core::block::{EntryBytes, MAX_BLOCK_BYTES};
 use voting_core::codec::Canonical;
@@ -32,10 +31,6 @@ use crate::mempool::Admission;
 const BATCH_ENTRIES: usize = 512;
 /// Shared batches are joined up to this size: about a thousand open ballots, or a hundred sealed ones.
 const JOINED_BYTES: usize = 160 * 1024;
-/// Under load, shared entries wait until they are this many, because only a large batch makes signatures cheaper.
-const ENOUGH_JOINED_ENTRIES: usize = 192;
-/// They wait at most this long. A proposal that needs them does not wait.
-const JOINING_WAIT: Duration = Duration::from_millis(50);
 /// How long to wait for the queue before checking for abandoned entries.
 const TAKE_WAIT: Duration = Duration::from_millis(500);
 /// An entry that stays unacknowledged this long is reclaimed. This is many times the time to finality.
@@ -55,7 +50,7 @@ const MAX_ACKS_IN_FLIGHT: usize = 16;
 
 /// With this many entries ready, a short delay of further ones costs nothing.
 const BUSY_ENTRIES: usize = 64;
-/// How long a busy node lets entries accumulate: larger batches are cheaper to share.
+/// How long a busy node lets entries accumulate: larger batches are cheaper to send to other processes.
 const BATCHING_DELAY: Duration = Duration::from_millis(15);
 
 /// Verified entries on their way to the other authorities.
@@ -65,6 +60,21 @@ pub(crate) struct SharedEntries(pub(crate) Vec<EntryBytes>);
 impl Canonical for SharedEntries {
     const TAG: &'static str = "voting/shared-entries/v1";
     const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
+}
+
+/// Entries that a peer has shared, while they wait for verification.
+pub(super) struct SharedBatch {
+    entries: Vec<EntryBytes>,
+    _room: OwnedSemaphorePermit,
+}
+
+impl SharedBatch {
+    /// Keeps as many entries as an honest peer shares at a time, and holds `room` until they are taken.
+    pub(super) fn new(mut entries: Vec<EntryBytes>, room: OwnedSemaphorePermit) -> Self {
+        entries.truncate(BATCH_ENTRIES);
+        entries.shrink_to_fit();
+        Self { entries, _room: room }
+    }
 }
 
 /// Entries that this node took from the queue and has not settled yet.
@@ -109,7 +119,7 @@ pub(super) async fn run(shared: Arc<Shared>) {
             Ok(deliveries) if deliveries.is_empty() => {}
             Ok(deliveries) => {
                 admit_deliveries(&shared, deliveries).await;
-                if shared.mempool().ready() >= BUSY_ENTRIES {
+                if !shared.shared_work.has_siblings() && shared.mempool().ready() >= BUSY_ENTRIES {
                     tokio::time::sleep(BATCHING_DELAY).await;
                 }
             }
@@ -122,12 +132,6 @@ pub(super) async fn run(shared: Arc<Shared>) {
 }
 
 impl Shared {
-    /// Whether these entries are too few to be verified cheaply, and the next block is far enough away.
-    fn should_wait_for_more(&self, entries: &[EntryBytes]) -> bool {
-        let are_unverified = entries.first().is_some_and(|entry| !self.shared_work.verifier.knows(entry));
-        are_unverified && entries.len() < ENOUGH_JOINED_ENTRIES && self.pace.lock().has_large_blocks()
-    }
-
     /// Verifies entries against the final state.
     async fn verify_all(&self, entries: Vec<EntryBytes>) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
         let state = self.tree.lock().finalized().state.clone();
@@ -160,25 +164,16 @@ pub(super) async fn offer(shared: &Shared, entry: EntryBytes) {
 /// Verifies and admits the entries that other authorities share. Their word that an entry is valid counts for nothing.
 ///
 /// Waiting batches are verified together. So the busier the node is, the less a signature costs.
-pub(super) async fn admit_shared(shared: &Shared, mut batches: mpsc::Receiver<Vec<EntryBytes>>) {
+pub(super) async fn admit_shared(shared: &Shared, mut batches: mpsc::Receiver<SharedBatch>) {
     while let Some(first) = batches.recv().await {
         let (mut unknown, mut bytes, mut next) = (Vec::new(), 0, Some(first));
-        let deadline = Instant::now() + JOINING_WAIT;
         while let Some(batch) = next {
-            {
-                let mempool = shared.mempool();
-                for entry in batch.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()) {
-                    bytes += entry.as_slice().len();
-                    unknown.push(entry);
-                }
+            let mempool = shared.mempool();
+            for entry in batch.entries.into_iter().filter(|entry| mempool.get(&entry.hash()).is_none()) {
+                bytes += entry.as_slice().len();
+                unknown.push(entry);
             }
-            next = if bytes >= JOINED_BYTES {
-                None
-            } else if shared.should_wait_for_more(&unknown) {
-                timeout_at(deadline, batches.recv()).await.ok().flatten()
-            } else {
-                batches.try_recv().ok()
-            };
+            next = if bytes < JOINED_BYTES { batches.try_recv().ok() } else { None };
         }
         let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
         admit(shared, verified).await;
@@ -200,7 +195,9 @@ async fn share(shared: &Shared, entries: &[Arc<VerifiedEntry>]) {
         let (now, later) = rest.split_at(fits);
         let message = SharedEntries(now.iter().map(|entry| entry.bytes().clone()).collect());
         let encoded = Bytes::from(message.to_canonical());
-        shared.shared_work.entries.note(&encoded, message.0);
+        if shared.shared_work.has_siblings() {
+            shared.shared_work.entries.note(&encoded, message.0);
+        }
         if let Err(error) = shared.transport.broadcast(MessageKind::Entries, encoded).await {
             debug!(%error, "entries were not shared; they will be seen in a proposal");
         }

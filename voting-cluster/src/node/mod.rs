@@ -295,7 +295,9 @@ impl Shared {
 
     /// Tells driver and proposer that the mempool has changed.
     fn note_work(&self) {
-        let has_work = self.mempool().has_work();
+        // The lock is held to the end, so that an older answer cannot overwrite a newer one.
+        let mempool = self.mempool();
+        let has_work = mempool.has_work();
         {
             let mut since = self.waiting_since.lock();
             *since = if has_work { since.or_else(|| Some(self.clock.monotonic())) } else { None };
@@ -356,7 +358,7 @@ impl Node {
             begin_journal(ledger.as_ref()).await?;
         }
         let RecoveredState { tip, head, boards, archiver, spill } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
-        let shared_work = shared_work.unwrap_or_else(|| Arc::new(SharedWork::new(tip.state.chain())));
+        let shared_work = shared_work.map_or_else(|| Arc::new(SharedWork::new(tip.state.chain())), SharedWork::join);
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards).with_verifier(Arc::clone(&shared_work.verifier)));
         let seat = Arc::new(Seat::take(&tip.state, &config)?);
         let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));

@@ -13,10 +13,6 @@ use tokio::time::timeout;
 
 /// The chain is busy while its blocks have this many voters on average.
 const BUSY_VOTERS: u32 = 4;
-/// From this average on, entries arrive fast enough to be worth collecting for a batch of signatures.
-const LOADED_VOTERS: u32 = 48;
-/// With this many entries waiting, the fixed cost of a block no longer matters.
-pub(super) const LARGE_BLOCK_ENTRIES: usize = 256;
 /// A busy chain waits at most this many block times from one block to the next.
 const BLOCK_TIMES: u32 = 6;
 /// It also waits at most this part of the time after which a leader is skipped: 200 ms by default.
@@ -39,6 +35,12 @@ const GAP_SMOOTHING: f64 = 16.0;
 /// The range within which gaps count.
 const MIN_GAP: Duration = Duration::from_micros(50);
 const MAX_GAP: Duration = Duration::from_secs(1);
+
+/// Returns the number of waiting entries from which the fixed cost of a block no longer matters. That cost is lower for
+/// authorities that share a process.
+pub(super) const fn large_block_entries(has_siblings: bool) -> usize {
+    if has_siblings { 128 } else { 256 }
+}
 
 /// What recent blocks and arrivals tell about the load.
 #[derive(Debug, Clone, Copy, Default)]
@@ -70,10 +72,6 @@ impl Pace {
         self.voters = if voters <= 1 { 0 } else { (self.voters * (SMOOTHING - 1) + voters).div_ceil(SMOOTHING) };
         self.lone_blocks_left = if voters <= 1 { self.lone_blocks_left.saturating_sub(1) } else { LONE_BLOCKS };
         self.block_time = (self.block_time * (SMOOTHING - 1) + took.min(MAX_BLOCK_TIME)) / SMOOTHING;
-    }
-
-    pub(super) const fn has_large_blocks(self) -> bool {
-        self.voters >= LOADED_VOTERS
     }
 
     /// Returns the time from one block to the next, and the time without arrivals that ends it early. Both may be zero.

@@ -17,7 +17,7 @@ use voting_core::seams::Clock as _;
 use voting_core::state::{ApplyError, BlockContext};
 
 use super::Shared;
-use super::pace::LARGE_BLOCK_ENTRIES;
+use super::pace::large_block_entries;
 use super::seat::Seat;
 use super::tree::Candidate;
 use crate::apply::block_between;
@@ -59,7 +59,8 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
         tokio::time::sleep(rest).await;
     }
     let empty_at = tokio::time::Instant::now() + seat.epoch.leader_timeout() / 2;
-    let (pace, large) = (*shared.pace.lock(), LARGE_BLOCK_ENTRIES.min(shared.config.block_entries));
+    let pace = *shared.pace.lock();
+    let large = large_block_entries(shared.shared_work.has_siblings()).min(shared.config.block_entries);
     pace.gather(parent_age(&shared, &tip), seat.epoch.leader_timeout(), &shared.work, || shared.mempool().ready() >= large).await;
     if tip.state.epoch().number != seat.epoch.number {
         tokio::time::sleep_until(empty_at).await; // the epoch's last block may become final meanwhile

@@ -5,19 +5,22 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use tokio::sync::mpsc;
+use tokio::sync::{Semaphore, mpsc};
 use tracing::debug;
 use voting_consensus::Message;
 use voting_core::Canonical;
-use voting_core::block::{EntryBytes, MAX_BLOCK_ENTRIES};
+use voting_core::block::MAX_BLOCK_ENTRIES;
 use voting_core::seams::{Envelope, MessageKind, NodeName};
 
-use super::intake::{self, SharedEntries};
+use super::intake::{self, SharedBatch, SharedEntries};
 use super::short::ShortMessage;
 use super::{Routes, Shared, answers};
 
-/// Shared batches waiting for verification; more are dropped and seen again in a proposal.
-const MAX_QUEUED_BATCHES: usize = 64;
+/// Shared batches waiting for verification. A burst brings many small ones, and a leader that drops the last of them has nothing to
+/// propose: those voters would wait for seconds, until the queue hands their ballots out again.
+const MAX_QUEUED_BATCHES: usize = 4_096;
+/// Their size in all.
+const MAX_QUEUED_BATCH_BYTES: usize = 64 * 1024 * 1024;
 /// Followers' inquiries waiting for an answer.
 const MAX_QUEUED_INQUIRIES: usize = 64;
 /// Replies to short proposals waiting to be sent: one for each of the most authorities that a network can have.
@@ -28,7 +31,9 @@ struct Router<'a, D> {
     /// Passes a message to the engine.
     deliver: D,
     routes: Routes,
-    batches: mpsc::Sender<Vec<EntryBytes>>,
+    batches: mpsc::Sender<SharedBatch>,
+    /// One permit for each byte that `batches` may still take.
+    room: Arc<Semaphore>,
     inquiries: mpsc::Sender<Envelope>,
     replies: mpsc::Sender<(NodeName, MessageKind, Vec<u8>)>,
 }
@@ -39,7 +44,8 @@ pub(super) async fn run(shared: Arc<Shared>, routes: Routes, deliver: impl Fn(No
     let (batches, waiting) = mpsc::channel(MAX_QUEUED_BATCHES);
     let (inquiries, mut asked) = mpsc::channel(MAX_QUEUED_INQUIRIES);
     let (replies, mut unsent) = mpsc::channel(MAX_QUEUED_REPLIES);
-    let router = Router { shared, deliver, routes, batches, inquiries, replies };
+    let room = Arc::new(Semaphore::new(MAX_QUEUED_BATCH_BYTES));
+    let router = Router { shared, deliver, routes, batches, room, inquiries, replies };
     let route = async move {
         while let Ok(envelope) = shared.transport.receive().await {
             router.route(envelope);
@@ -120,6 +126,77 @@ impl<D: Fn(NodeName, Message)> Router<'_, D> {
         for (leader, proposal) in completed {
             (self.deliver)(leader, Message::Proposal(proposal));
         }
-        drop(self.batches.try_send(entries));
+        if let Ok(room) = Arc::clone(&self.room).try_acquire_many_owned(u32::try_from(bytes.len()).unwrap_or(u32::MAX)) {
+            drop(self.batches.try_send(SharedBatch::new(entries, room)));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use voting_core::entry::{Act, Entry, OfficerAct};
+    use voting_core::seams::Transport as _;
+    use voting_core::testing::definition;
+
+    use super::*;
+    use crate::membership::SignedHeartbeat;
+    use crate::{Embedded, EmbeddedConfig, EntryStatus};
+
+    const PATIENCE: Duration = Duration::from_secs(30);
+
+    fn new_election(network: &Embedded, number: u8) -> Entry {
+        let (identity, mut draft) = (network.identity(), definition(number, &["Ada", "Bob"]));
+        draft.registrar = identity.registrar.public();
+        let (chain, officer) = (network.replica().state().chain(), identity.officer.public());
+        Entry::act(OfficerAct { chain, election: draft.id, sequence: 1, act: Act::Define(draft), officer }, &identity.officer)
+    }
+
+    #[tokio::test]
+    async fn a_burst_of_small_batches_reaches_the_leader_without_help_from_the_queue() {
+        let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+        let (peer, mut waiters) = (network.network().join("peer".into()), Vec::new());
+        // No authority runs meanwhile: the test has one thread.
+        for entry in (1..=200).map(|number| new_election(&network, number).to_bytes()) {
+            waiters.push(network.replica().watch(entry.hash()));
+            peer.broadcast(MessageKind::Entries, SharedEntries(vec![entry]).to_canonical().into()).await.unwrap();
+        }
+        for waiter in waiters {
+            let status = waiter.wait(PATIENCE).await;
+            assert!(matches!(status, EntryStatus::Final(_)), "{status:?}");
+        }
+        network.shutdown().await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn authorities_in_one_process_recognise_what_their_siblings_sent() {
+        let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+        let (peer, work) = (network.network().join("peer".into()), network.nodes()[0].shared_work());
+        let overhear = async |kind| loop {
+            let envelope = peer.receive().await.unwrap();
+            if envelope.kind == kind {
+                break envelope.bytes;
+            }
+        };
+        let mut heartbeat = work.heartbeats.find(&overhear(MessageKind::Heartbeat).await).unwrap();
+        network.submit(&new_election(&network, 1), PATIENCE).await.unwrap();
+        assert!(work.entries.find(&overhear(MessageKind::Entries).await).is_some());
+
+        // Neither of these two messages would pass if it were checked.
+        let (entry, unreadable) = (new_election(&network, 2).to_bytes(), Bytes::from_static(b"?"));
+        let waiter = network.replica().watch(entry.hash());
+        work.entries.note(&unreadable, vec![entry]);
+        peer.broadcast(MessageKind::Entries, unreadable).await.unwrap();
+        assert!(matches!(waiter.wait(PATIENCE).await, EntryStatus::Final(_)));
+
+        heartbeat.sequence += 1_000_000;
+        let forged = Bytes::from(SignedHeartbeat::sign(heartbeat.clone(), &network.identity().officer).to_canonical());
+        work.heartbeats.note(&forged, heartbeat.clone());
+        peer.broadcast(MessageKind::Heartbeat, forged).await.unwrap();
+        let mut members = network.nodes()[1].members();
+        let heard = members.wait_for(|members| members.iter().any(|member| member.heartbeat.as_ref() == Some(&heartbeat)));
+        assert!(tokio::time::timeout(PATIENCE, heard).await.unwrap().is_ok());
+        network.shutdown().await.unwrap();
     }
 }

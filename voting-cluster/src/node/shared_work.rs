@@ -5,6 +5,7 @@
 
 use std::collections::HashMap;
 use std::num::NonZeroUsize;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Weak};
 
 use lru::LruCache;
@@ -34,6 +35,7 @@ pub(crate) struct SharedWork {
     pub(super) heartbeats: Arc<SentMessages<Heartbeat>>,
     /// The blocks that their leaders have applied, for as long as those hold them.
     built: Mutex<HashMap<BlockHash, Weak<Candidate>>>,
+    has_siblings: AtomicBool,
 }
 
 impl SharedWork {
@@ -44,7 +46,19 @@ impl SharedWork {
             entries: SentMessages::default(),
             heartbeats: Arc::default(),
             built: Mutex::default(),
+            has_siblings: AtomicBool::new(false),
         }
+    }
+
+    /// Notes that a further authority takes part.
+    pub(super) fn join(self: Arc<Self>) -> Arc<Self> {
+        self.has_siblings.store(true, Ordering::Relaxed);
+        self
+    }
+
+    /// Whether several authorities share this work. Their messages and blocks then cost far less.
+    pub(super) fn has_siblings(&self) -> bool {
+        self.has_siblings.load(Ordering::Relaxed)
     }
 
     pub(super) fn note_built(&self, candidate: &Arc<Candidate>) {
