@@ -539,3 +539,14 @@ async fn a_secret_ranking_is_counted_after_a_restore_in_the_middle_of_it() {
     assert!(report.failure.is_none(), "{:?}", report.failure);
     hall.gateway.stop().await;
 }
+
+#[cfg(target_os = "linux")]
+#[tokio::test]
+async fn a_hall_can_connect_while_the_server_is_busy() {
+    let gateway = Gateway::start().await;
+    assert_eq!(gateway.get("/elections", None).await.0, 200);
+    // The server shares this test's only thread, so it accepts nobody meanwhile.
+    let connect = |_| std::net::TcpStream::connect_timeout(&gateway.address, Duration::from_secs(10));
+    assert!((0..300).map(connect).all(|phone| phone.is_ok()));
+    gateway.stop().await;
+}

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use voting_client::{Choice, Client, Draft, Question, ViewingLink};
 use voting_cluster::store::MemoryStore;
 use voting_core::ElectionId;
+use voting_core::seams::{Condition, KeyClass, Store};
 use voting_gateway::Role;
 use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
@@ -271,14 +272,15 @@ async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     let run_off = format!("/elections/{}", run_off["id"].as_str().unwrap());
     succeed(&gateway, &admin, &format!("{run_off}/publish"), json!({})).await;
     assert_eq!(gateway.get(&run_off, None).await.0, 404);
-    let forgetful = with_empty_store(&gateway).await;
+    let (forgetful, _) = with_empty_store(&gateway).await;
     assert_eq!(gateway.ask_at(forgetful.address, Method::GET, &run_off, None, None).await.0, 404);
     forgetful.stop().await;
     gateway.stop().await;
 }
 
-async fn with_empty_store(gateway: &Gateway) -> Another {
-    gateway.another(|backend| backend.store = Arc::new(MemoryStore::new(Arc::clone(&backend.clock)))).await
+async fn with_empty_store(gateway: &Gateway) -> (Another, Arc<dyn Store>) {
+    let store: Arc<dyn Store> = Arc::new(MemoryStore::new(Arc::clone(&gateway.state.backend().clock)));
+    (gateway.another(|backend| backend.store = Arc::clone(&store)).await, store)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -293,11 +295,18 @@ async fn a_lost_store_makes_no_election_public() {
     assert_eq!(gateway.get(&format!("/elections/{reopened}"), None).await.0, 200, "the store overrides the marker");
     assert_eq!(gateway.get("/elections", Some(&admin)).await.1.as_array().unwrap().len(), 3, "markers are not listed");
 
-    let forgetful = with_empty_store(&gateway).await;
+    let (forgetful, store) = with_empty_store(&gateway).await;
     let get = async |path: String| gateway.ask_at(forgetful.address, Method::GET, &path, None, None).await;
     assert_eq!(get(format!("/elections/{hidden}")).await.0, 404);
     assert_eq!(get(format!("/elections/{public}")).await.0, 200);
     assert_discreet(&get("/elections".to_owned()).await.1.to_string(), &hidden, "the list");
+
+    assert_eq!(get(format!("/elections/{reopened}")).await.0, 404);
+    for (key, team) in gateway.state.backend().store.list("teams", KeyClass::Account, "", None, 100).await.unwrap() {
+        store.put(key, team.value, Condition::Any, None).await.unwrap();
+    }
+    assert_eq!(get(format!("/elections/{reopened}")).await.0, 200, "a restored store decides again");
+    assert_eq!(get(format!("/elections/{hidden}")).await.0, 404);
     forgetful.stop().await;
     gateway.stop().await;
 }

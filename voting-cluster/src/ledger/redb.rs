@@ -295,8 +295,9 @@ impl Writer {
                 return Ok(Err(not_next(head, &block)));
             }
         }
-        for block in fresh {
-            BlockWriter::open(tables.tx, self.layout)?.insert(block.block.header.height.0, block.to_canonical())?;
+        if !fresh.is_empty() {
+            let mut blocks = BlockWriter::open(tables.tx, self.layout)?;
+            fresh.iter().try_for_each(|block| blocks.insert(block.block.header.height.0, block.to_canonical()))?;
         }
         self.state.head = head.map(|head| (head.height, head.view, head.hash));
         for record in batch.journal {
@@ -387,4 +388,16 @@ fn check_head(blocks: &BlockReader, state: &State) -> Result<(), TransactionErro
         return Err(TransactionError::Damaged(format!("block {height} is not the head")));
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_new_ledger_stores_its_blocks_in_pieces() {
+        let folder = tempfile::tempdir().unwrap();
+        let ledger = RedbLedger::open(folder.path().join("ledger.redb"), ChainId([1; 32]), "a0").unwrap();
+        assert_eq!(ledger.read(|tx| Ok(BlockReader::open(tx)?.layout())).await.unwrap(), Layout::InPieces);
+    }
 }

@@ -132,6 +132,15 @@ mod tests {
         assert_eq!((first.await, second.await.unwrap()), (2, 2));
     }
 
+    #[test]
+    fn a_worker_that_ended_with_its_runtime_is_replaced() {
+        let runtime = || tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
+        let batcher = Batcher::new(Sizes { is_quick: |_| true, enough: 1, max: 1 }, |items: Vec<u32>| items);
+        runtime().block_on(async { assert_eq!(batcher.run(1).now_or_never(), None) });
+        let later = async { tokio::time::timeout(std::time::Duration::from_secs(1), batcher.run(2)).await };
+        assert_eq!(runtime().block_on(later), Ok(2));
+    }
+
     #[tokio::test]
     async fn a_panic_fails_only_its_own_batch() {
         for is_quick in [(|_| true) as fn(&[u32]) -> bool, |_| false] {

@@ -229,15 +229,6 @@ mod tests {
         String::from_utf8(answer).unwrap()
     }
 
-    #[cfg(target_os = "linux")]
-    #[tokio::test]
-    async fn a_hall_can_connect_while_the_server_is_busy() {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        lengthen_backlog(&listener);
-        let connect = |_| std::net::TcpStream::connect_timeout(&listener.local_addr().unwrap(), Duration::from_secs(10));
-        assert!((0..300).map(connect).all(|phone| phone.is_ok()));
-    }
-
     #[tokio::test(start_paused = true)]
     async fn a_connection_rests_longer_than_proxies_keep_theirs_but_not_within_a_header() {
         let mut stream = connect(&SlotPool::new("places", 1, 1), 0);
