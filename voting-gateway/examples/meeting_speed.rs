@@ -31,6 +31,10 @@ const AT_ONCE: usize = 128;
 /// The time that phones get to connect before the chair opens a vote.
 const SETTLING_TIME: Duration = Duration::from_secs(2);
 
+/// The phones share the server's cores, and would spend a quarter of their time in the system's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 #[tokio::main]
 async fn main() {
     let sizes: Vec<usize> = std::env::args().skip(1).map(|size| size.parse().expect("MEMBERS is a number")).collect();
