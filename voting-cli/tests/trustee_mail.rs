@@ -11,12 +11,12 @@ fn an_organiser_gives_and_removes_addresses() {
     let run = |options: &[&str]| secretary.run(&[&["mail", "trustees", "Board"], options].concat());
 
     let set =
-        run(&["--address", "Ann Lee=ann@example.org", "--address", "Ben Ott=ben@example.org", "--language", "de"]).exits(0).stdout;
+        run(&["--address", "Ann Lee=ann@example.org", "--address", "Ben Ott=ben@example.org", "--language", "es"]).exits(0).stdout;
     for told in ["ann@example.org", "create their key", "/app/trustee/", "No mail server is set up"] {
         assert!(set.contains(told), "{told} in {set}");
     }
     let shown = run(&["--address", "Ben Ott=", "--output", "json"]).exits(0).json();
-    assert_eq!((shown["trustees"][0]["language"].as_str(), shown["trustees"][1].get("email")), (Some("de"), None));
+    assert_eq!((shown["trustees"][0]["language"].as_str(), shown["trustees"][1].get("email")), (Some("es"), None));
     assert!(run(&["--address", "ann@example.org"]).exits(2).stderr.contains("Ann Lee=ann@example.org"));
     let unknown = run(&["--again", "Ann"]).exits(3).stderr;
     assert!(unknown.contains("they are Ann Lee, Ben Ott"), "{unknown}");

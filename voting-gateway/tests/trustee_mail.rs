@@ -354,6 +354,7 @@ async fn what_organisers_type_stays_text_and_bad_input_changes_nothing() {
         (json!({"name": name, "email": "ann@example.org\r\nBcc: ben@example.org"}), "not an email address"),
         (json!({"name": name, "email": "ann@example..org"}), "not an email address"),
         (json!({"name": "Ann\r\nBcc: ben@example.org", "email": ANN}), "they are <b>Zoë"),
+        (json!({"name": name, "language": "xx"}), "`language` must be one of"),
         (json!({"name": SERVER_TRUSTEE, "email": ANN}), "they are <b>Zoë"),
     ] {
         let body = json!({"trustees": [{"name": name, "email": BEN}, wrong]});

@@ -153,9 +153,7 @@ impl MailApi {
         body: Json<NewMailLanguage>,
     ) -> Result<Json<MailLanguages>, Problem> {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
-        let language = Language::of(&body.language).ok_or_else(|| {
-            Problem::with_second_status(Code::InvalidRequest, format!("`language` must be one of {}", Language::listed()))
-        })?;
+        let language = parse_language(&body.language)?;
         let settings = self.0.mail.mail_settings(election.id()).await?;
         self.0.mail.set_mail_settings(election.id(), MailSettings { language, ..settings }).await?;
         Ok(Json(languages_model(language)))
@@ -479,6 +477,12 @@ impl From<Kind> for MailKind {
             _ => Self::Invitation,
         }
     }
+}
+
+pub(super) fn parse_language(tag: &str) -> Result<Language, Problem> {
+    Language::of(tag).ok_or_else(|| {
+        Problem::with_second_status(Code::InvalidRequest, format!("`language` must be one of {}", Language::listed()))
+    })
 }
 
 impl From<MailLanguage> for Language {

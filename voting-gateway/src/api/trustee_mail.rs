@@ -6,7 +6,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 
-use super::mail::address_of;
+use super::mail::{address_of, parse_language};
 use super::models::{MailedTrustee, TrusteeContact, TrusteeContacts, TrusteeMails, TrusteeTurn};
 use crate::auth::caller::Caller;
 use crate::mail::trustees::{ContactChange, Task, TrusteeStatus};
@@ -37,13 +37,11 @@ impl TrusteeMailApi {
     #[oai(path = "/elections/:id/trustees/mail", method = "put", operation_id = "setTrusteeMail")]
     async fn set(&self, headers: &HeaderMap, id: Path<String>, body: Json<TrusteeContacts>) -> Result<Json<TrusteeMails>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
-        let change = |TrusteeContact { name, email, language, again }| ContactChange {
-            name,
-            address: email,
-            language: language.map(Into::into),
-            again: again == Some(true),
-        };
-        let changes: Vec<_> = body.0.trustees.into_iter().map(change).collect();
+        let mut changes = Vec::new();
+        for TrusteeContact { name, email, language, again } in body.0.trustees {
+            let language = language.as_deref().map(parse_language).transpose()?;
+            changes.push(ContactChange { name, address: email, language, again: again == Some(true) });
+        }
         self.0.mail.change_trustees(&election, &changes, address_of(&caller)).await?;
         self.show(&caller, &election).await
     }
@@ -74,7 +72,7 @@ fn trustee_model(status: TrusteeStatus, shows_address: bool) -> MailedTrustee {
         turn: task.and_then(turn_model),
         email: mailbox.filter(|_| shows_address).map(|mailbox| display_address(&mailbox.address)),
         inherited: mailbox.is_some_and(|mailbox| mailbox.inherited_from.is_some()),
-        language: mailbox.map(|mailbox| mailbox.language.into()),
+        language: mailbox.map(|mailbox| mailbox.language.as_str().to_owned()),
         mailed_at: mailed_at.map(|at| at.to_string()),
         failure: failure.map(|reason| if shows_address { reason } else { HIDDEN_FAILURE.to_owned() }),
         next_at: next_at.map(|at| at.to_string()),

@@ -1,6 +1,6 @@
 //! `voting mail trustees`: sets the trustees' addresses, and shows what has been mailed to them.
 
-use voting_gateway::api::{MailLanguage, MailedTrustee, TrusteeContact, TrusteeMails, TrusteeTurn};
+use voting_gateway::api::{MailedTrustee, TrusteeContact, TrusteeMails, TrusteeTurn};
 
 use crate::client::Client;
 use crate::context::Context;
@@ -15,18 +15,12 @@ pub(super) struct Args {
     /// A trustee's address; `NAME=` removes it; may be given several times
     #[arg(long, value_name = "NAME=ADDRESS", value_parser = parse_address)]
     address: Vec<(String, String)>,
-    /// The language of the mails to these addresses [default: unchanged, at first the server's]
-    #[arg(long, value_enum, requires = "address")]
-    language: Option<Language>,
+    /// The language of the mails to these addresses, such as fr [default: unchanged, at first the server's]
+    #[arg(long, requires = "address")]
+    language: Option<String>,
     /// Mail this trustee about their current turn now, even if that was done before; may be given several times
     #[arg(long, value_name = "NAME")]
     again: Vec<String>,
-}
-
-#[derive(Debug, Clone, Copy, clap::ValueEnum)]
-enum Language {
-    En,
-    De,
 }
 
 fn parse_address(typed: &str) -> std::result::Result<(String, String), &'static str> {
@@ -36,12 +30,9 @@ fn parse_address(typed: &str) -> std::result::Result<(String, String), &'static 
 
 pub(super) async fn run(args: &Args, client: &Client, context: &Context) -> Result<()> {
     let election = managed(client, &args.election).await?;
-    let language = args.language.map(|language| match language {
-        Language::En => MailLanguage::En,
-        Language::De => MailLanguage::De,
-    });
     let addresses = args.address.iter().cloned();
-    let addresses = addresses.map(|(name, email)| TrusteeContact { name, email: Some(email), language, again: None });
+    let addresses =
+        addresses.map(|(name, email)| TrusteeContact { name, email: Some(email), language: args.language.clone(), again: None });
     let again = args.again.iter().cloned().map(|name| TrusteeContact { name, again: Some(true), ..TrusteeContact::default() });
     let changes: Vec<_> = addresses.chain(again).collect();
     let mails = if changes.is_empty() { election.trustee_mail().await? } else { election.set_trustee_mail(changes).await? };

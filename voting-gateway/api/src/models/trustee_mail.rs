@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::mail::MailLanguage;
-
 /// Changes to the addresses of an election's trustees.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
@@ -21,9 +19,9 @@ pub struct TrusteeContact {
     /// The address. An empty string removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The language of the mails. Default: the server's.
+    /// The language of the mails, such as `fr`. Default: the server's.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub language: Option<MailLanguage>,
+    pub language: Option<String>,
     /// If it is the trustee's turn, mails them now, even if they were mailed before or the address has failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again: Option<bool>,
@@ -62,7 +60,7 @@ pub struct MailedTrustee {
     pub inherited: bool,
     /// The language of the mails, if there is an address.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub language: Option<MailLanguage>,
+    pub language: Option<String>,
     /// When the mail server last accepted a mail for this address, in RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailed_at: Option<String>,

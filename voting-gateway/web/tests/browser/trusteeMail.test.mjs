@@ -35,7 +35,7 @@ it('mails a trustee whose address is saved, in their language', async () => {
   const ann = card.getByRole('group', { name: 'Ann <b>Lee</b>' });
   const save = card.getByRole('button', { name: 'Save addresses' });
   await ann.getByLabel('Email for Ann <b>Lee</b>').fill('ann@example');
-  await ann.getByLabel('Language').selectOption('Deutsch');
+  await ann.getByLabel('Language').selectOption('Français');
   await save.click();
   await card.getByText('`ann@example` is not an email address').waitFor();
   await ann.getByLabel('Email for').fill('ann@example.org');
@@ -47,7 +47,7 @@ it('mails a trustee whose address is saved, in their language', async () => {
   await audit(page, 'mail to trustees');
 
   await page.goto('/app/outbox');
-  await page.getByText('Bitte erstellen Sie Ihren Treuhänder-Schlüssel (Statutes)').waitFor();
+  await page.getByText('Merci de créer votre clé de garant (Statutes)').waitFor();
   await context.close();
 });
 

@@ -6238,7 +6238,7 @@ export interface components {
             /** @description Whether the address comes from the election whose key this one shares. */
             inherited: boolean;
             /** @description The language of the mails, if there is an address. */
-            language?: components["schemas"]["MailLanguage"] & unknown;
+            language?: string;
             /**
              * @description The trustee's page. Until they have sent a key, it includes their secret invitation code. It starts with `/` if the gateway
              *     has no public URL configured.
@@ -9041,8 +9041,8 @@ export interface components {
             again?: boolean;
             /** @description The address. An empty string removes it. */
             email?: string;
-            /** @description The language of the mails. Default: the server's. */
-            language?: components["schemas"]["MailLanguage"] & unknown;
+            /** @description The language of the mails, such as `fr`. Default: the server's. */
+            language?: string;
             /** @description The trustee's name in the election. */
             name: string;
         };

@@ -3,6 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
+import type { Schemas } from 'voting-sdk/api/types';
 import { absoluteUrl } from '../../basePath';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
@@ -13,16 +14,13 @@ import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
 import { toast } from '../../ui/toasts';
 import { SelectField } from '../admin/fields';
+import { languageQuery } from '../mail/service';
 import { type MailedTrustee, setTrusteeMail, type TrusteeContact, trusteeMailQuery } from './service';
-
-const LANGUAGES = [
-  { value: 'en', label: 'English' },
-  { value: 'de', label: 'Deutsch' },
-] as const;
 
 export default function TrusteeMailCard({ id }: { id: string }) {
   const t = useTranslations('trusteeMail');
   const query = useQuery(trusteeMailQuery(id));
+  const languages = useQuery(languageQuery(id));
   return (
     <section className="card stack" aria-labelledby="trustee-mail">
       <h2 id="trustee-mail" className="h3">
@@ -30,7 +28,13 @@ export default function TrusteeMailCard({ id }: { id: string }) {
       </h2>
       <Loaded query={query} blocks={1}>
         {({ can_send: canSend, trustees }) =>
-          canSend ? <Addresses id={id} trustees={trustees} /> : <WithoutMail trustees={trustees} />
+          canSend ? (
+            <Loaded query={languages} blocks={1}>
+              {(known) => <Addresses id={id} trustees={trustees} languages={known} />}
+            </Loaded>
+          ) : (
+            <WithoutMail trustees={trustees} />
+          )
         }
       </Loaded>
     </section>
@@ -59,9 +63,11 @@ function CopyLink({ trustee: { name, link } }: { trustee: MailedTrustee }) {
   return <CopyButton text={absoluteUrl(link)} label={t('copy', { name })} />;
 }
 
-function Addresses({ id, trustees }: { id: string; trustees: MailedTrustee[] }) {
+function Addresses({ id, trustees, languages }: { id: string; trustees: MailedTrustee[]; languages: Schemas['MailLanguages'] }) {
   const t = useTranslations('trusteeMail');
-  const locale = useLocale() === 'de' ? 'de' : 'en';
+  const locale = useLocale();
+  const usual = languages.offered.some(({ tag }) => tag === locale) ? locale : languages.language;
+  const options = languages.offered.map(({ tag, name }) => ({ value: tag, label: name }));
   const queries = useQueryClient();
   // Only what was edited is sent, so that inherited addresses and colleagues' changes stay.
   const [edits, setEdits] = useState<ReadonlyMap<string, TrusteeContact>>(new Map());
@@ -85,7 +91,7 @@ function Addresses({ id, trustees }: { id: string; trustees: MailedTrustee[] }) 
       {trustees.map((trustee) => {
         const { name } = trustee;
         const edit = edits.get(name);
-        const language = edit?.language ?? trustee.language ?? locale;
+        const language = edit?.language ?? trustee.language ?? usual;
         const change = (fields: Partial<TrusteeContact>): void =>
           setEdits(new Map(edits).set(name, { name, language, ...edit, ...fields }));
         return (
@@ -101,7 +107,7 @@ function Addresses({ id, trustees }: { id: string; trustees: MailedTrustee[] }) 
               <SelectField
                 label={t('language')}
                 value={language}
-                options={LANGUAGES}
+                options={options}
                 onChange={(chosen) => change({ language: chosen })}
               />
             </div>
