@@ -1,1 +1,0 @@
-import{Wt as e,_n as t,ct as n}from"./application-DpYukjg2.js";import{t as r}from"./OrganisationForm-D3Qxikjz.js";var i=t();function a(){let t=e();return(0,i.jsx)(n,{title:t(`organisation.title`),lead:t(`organisation.lead`),back:{to:`/app/admin`,label:t(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};
