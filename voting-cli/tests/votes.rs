@@ -217,7 +217,10 @@ fn a_session_that_the_server_ended_is_forgotten() {
     let person = Person::signed_in(&stub);
     std::fs::write(
         &person.files("session.json")[0],
-        std::fs::read_to_string(&person.files("session.json")[0]).unwrap().replace("-1", "-0"),
+        std::fs::read_to_string(&person.files("session.json")[0])
+            .unwrap()
+            .replace("access-1", "access-0")
+            .replace("refresh-1", "refresh-0"),
     )
     .unwrap();
     let ended = person.run(&["whoami"]).exits(3);
