@@ -21,7 +21,7 @@ mod invitation;
 mod meeting;
 mod mixing;
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::time::{Duration, Instant};
 
@@ -78,8 +78,8 @@ pub enum Awaited {
     Trustees {
         /// The ceremony's phase.
         phase: CeremonyPhase,
-        /// Their numbers, from 1.
-        missing: BTreeSet<u16>,
+        /// Their numbers, from 1, and their names.
+        missing: BTreeMap<u16, String>,
     },
     /// The key is made, and voting must close.
     Close,
@@ -171,7 +171,12 @@ impl Trustee {
                 self.post(verified.chain, TrusteeStep::Ceremony(Box::new(message))).await.map(|()| Step::Ceremony(phase))
             }
             None if phase == CeremonyPhase::Done => self.check_share(verified).map(|()| Step::Done),
-            None => Ok(Step::Waiting(Awaited::Trustees { phase, missing: ceremony.missing() })),
+            None => {
+                let (numbers, all) = (ceremony.missing(), verified.definition().secrecy.trustees());
+                let names = all.into_iter().flat_map(|all| &all.trustees).map(|trustee| trustee.name.clone());
+                let missing = (1..).zip(names).filter(|(number, _)| numbers.contains(number)).collect();
+                Ok(Step::Waiting(Awaited::Trustees { phase, missing }))
+            }
         }
     }
 
@@ -213,8 +218,8 @@ impl fmt::Display for Awaited {
         match self {
             Self::Publication => f.write_str("waiting for the organiser to start the key ceremony"),
             Self::Trustees { phase, missing } => {
-                let missing: Vec<_> = missing.iter().map(u16::to_string).collect();
-                write!(f, "step `{phase}`: waiting for trustees {}", missing.join(", "))
+                let missing: Vec<_> = missing.values().map(String::as_str).collect();
+                write!(f, "step `{phase}`: waiting for {}", missing.join(", "))
             }
             Self::Close => f.write_str("waiting for voting to close"),
             Self::Paper => f.write_str("waiting for the paper ballots to be counted"),

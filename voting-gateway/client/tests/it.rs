@@ -193,6 +193,9 @@ async fn closed_ranking(server: &Server) -> (Election, [Trustee; 3]) {
     let election = enrolled(server, draft).await;
     let [ann, ben, cem] = [1, 2, 3].map(|number| server.client().trustee(election.id(), key(number)));
     election.clone().with_patience(Duration::ZERO).publish().await.unwrap();
+    ben.step().await.unwrap();
+    let Step::Waiting(awaited) = ben.step().await.unwrap() else { panic!("Ben cannot go on alone") };
+    assert!(awaited.to_string().ends_with("waiting for Ann, Cem"), "{awaited}");
     tokio::try_join!(ann.make_key(), ben.make_key(), cem.make_key()).unwrap();
     election.open().await.unwrap();
     for (link, first) in election.invitations().await.unwrap().iter().zip(["Bob", "Ada", "Bob"]) {
