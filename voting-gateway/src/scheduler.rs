@@ -64,7 +64,7 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
                 Step::Enter(to) => state.ledgers.act(election, Act::Advance { to }).await,
                 Step::CertifyResult => state.elections.certify_result(election).await,
                 Step::PublishIfOrdered => match state.elections.is_publication_ordered(election).await {
-                    Ok(true) => state.elections.publish_result(election).await,
+                    Ok(true) => state.ledgers.act(election, Act::Advance { to: Phase::Published }).await,
                     Ok(false) => continue,
                     Err(problem) => Err(problem),
                 },

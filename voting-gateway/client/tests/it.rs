@@ -362,3 +362,17 @@ async fn creating_is_not_repeated_on_a_gateway_that_would_make_a_second_draft() 
     assert_eq!(client.elections().await.unwrap().len(), 1);
     server.shutdown().await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn several_chairs_may_close_a_meeting_at_the_same_moment() {
+    let server = Server::builder().start().await.unwrap();
+    for _ in 0..3 {
+        let new = voting_client::api::NewMeeting { title: "Annual Meeting".into(), ..Default::default() };
+        let meeting = server.office().create_meeting(&new).await.unwrap();
+        meeting.roll().enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+        meeting.open().await.unwrap();
+        tokio::try_join!(meeting.close(), meeting.close(), meeting.close()).unwrap();
+        assert_eq!(meeting.show().await.unwrap().phase, "published");
+    }
+    server.shutdown().await.unwrap();
+}

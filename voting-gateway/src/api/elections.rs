@@ -265,7 +265,7 @@ impl ElectionsApi {
         match (election.is_meeting(), election.meeting_id()) {
             (true, _) => self.0.meetings.close(id).await?,
             (_, Some(_)) => self.0.meetings.close_vote(id).await?,
-            _ => self.0.elections.close(id, publishes).await?,
+            _ => self.0.elections.close(&election, publishes).await?,
         }
         self.show(election.id(), Some(&caller)).await
     }
@@ -277,7 +277,7 @@ impl ElectionsApi {
     async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_meeting(&election)?;
-        self.0.elections.publish_result(election.id()).await?;
+        self.0.elections.publish_result(&election).await?;
         self.show(election.id(), Some(&caller)).await
     }
 

@@ -90,7 +90,7 @@ impl Elections {
             preconditions::check_end(election, self.clock.now())?;
             self.check_countable(election).await?;
         }
-        self.ledgers.advance(election.id(), Phase::Open).await
+        self.ledgers.advance(election, Phase::Open).await
     }
 
     /// Checks that the server still has the election's secret, and its key if the ballots could not be counted without it.
@@ -111,12 +111,11 @@ impl Elections {
     /// one that reveals how people voted is published only by a request that comes after the decryption, and so after the warning.
     ///
     /// An election with paper stays closed until its paper is counted. The scheduler then does the rest.
-    pub(crate) async fn close(&self, id: ElectionId, publishes: bool) -> Result<(), Problem> {
+    pub(crate) async fn close(&self, before: &ElectionState, publishes: bool) -> Result<(), Problem> {
+        let id = before.id();
         let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
-        let phase = || now().ok().map(|election| election.phase());
-        let before = now()?;
         if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
-            self.ledgers.advance(id, Phase::Closed).await?;
+            self.ledgers.advance(before, Phase::Closed).await?;
         }
         let closed = now()?;
         let is_secret = closed.definition().secrecy.level() == SecrecyLevel::Secret;
@@ -126,14 +125,15 @@ impl Elections {
         if has_nothing_to_count(&closed) || closed.awaits_paper() {
             return Ok(());
         }
-        if phase() == Some(Phase::Closed) && now()?.tally().is_some() {
-            self.ledgers.step_to(id, Phase::Tallied, self.certify_result(id)).await?;
+        let decrypted = now()?;
+        if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() {
+            self.ledgers.step_to(&decrypted, Phase::Tallied, self.certify_result(id)).await?;
         }
         let counted = now()?;
         if publishes && counted.phase() == Phase::Tallied && (before.tally().is_some() || Disclosure::of(&counted).is_none()) {
-            self.publish_result(id).await?;
+            self.publish_result(&counted).await?;
         }
-        if phase() == Some(Phase::Cancelled) {
+        if now()?.phase() == Phase::Cancelled {
             return Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile; it has no result"));
         }
         Ok(())
@@ -165,8 +165,8 @@ impl Elections {
     }
 
     /// Makes a counted election's result public.
-    pub(crate) async fn publish_result(&self, id: ElectionId) -> Result<(), Problem> {
-        self.ledgers.advance(id, Phase::Published).await
+    pub(crate) async fn publish_result(&self, election: &ElectionState) -> Result<(), Problem> {
+        self.ledgers.advance(election, Phase::Published).await
     }
 
     /// Ends an election without a result. Everyone can read the reason.
@@ -178,4 +178,41 @@ impl Elections {
 /// Whether an election is published with the context that a request to publish `seen` expects.
 fn is_published_as(now: &ElectionState, seen: &ElectionState, expected: Option<Digest>) -> bool {
     matches!(now.phase(), Phase::Scheduled | Phase::Open) && now.context() == expected.unwrap_or_else(|| seen.context())
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_client::{Choice, Draft, Question};
+
+    use super::*;
+    use crate::Server;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn a_request_that_is_overtaken_after_it_has_read_the_election_still_succeeds() {
+        let server = Server::builder().start().await.unwrap();
+        let draft = Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob"]));
+        let election = server.office().create(draft).await.unwrap();
+        election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+        let elections = &server.gateway().elections;
+        let now = || elections.ledgers.chains().election(election.id()).unwrap();
+        elections.publish(&now(), None).await.unwrap();
+
+        // Both requests have read the same state, and the first finishes before the second goes on.
+        for seen in [now(), now()] {
+            elections.open(&seen).await.unwrap();
+        }
+        assert!(elections.open(&now()).await.unwrap_err().is(Code::WrongPhase), "a later request is refused");
+        for (link, name) in election.invitations().await.unwrap().iter().zip(["Ada", "Bob", "Ada"]) {
+            server.voter(link).await.unwrap().cast([Choice::one(name)]).await.unwrap();
+        }
+        for seen in [now(), now()] {
+            elections.close(&seen, false).await.unwrap();
+        }
+        assert_eq!(now().phase(), Phase::Tallied);
+        for seen in [now(), now()] {
+            elections.publish_result(&seen).await.unwrap();
+        }
+        assert_eq!(now().phase(), Phase::Published);
+        server.shutdown().await.unwrap();
+    }
 }

@@ -105,22 +105,26 @@ impl Ledgers {
     }
 
     /// Brings an election into a phase by an officer's act; see [`Self::step_to`].
-    pub(crate) async fn advance(&self, election: ElectionId, to: Phase) -> Result<(), Problem> {
-        self.step_to(election, to, self.act(election, Act::Advance { to })).await
+    pub(crate) async fn advance(&self, seen: &ElectionState, to: Phase) -> Result<(), Problem> {
+        self.step_to(seen, to, self.act(seen.id(), Act::Advance { to })).await
     }
 
     /// Runs `step` to bring an election into `phase`. Also succeeds if the scheduler or another gateway gets it there first.
+    ///
+    /// `seen` is the state on which the caller chose the step. A newer one could not tell a lost race from a repeated request.
     pub(crate) async fn step_to(
         &self,
-        election: ElectionId,
+        seen: &ElectionState,
         phase: Phase,
         step: impl Future<Output = Result<(), Problem>>,
     ) -> Result<(), Problem> {
-        let mut heights = self.chains.of(election).replica.heights();
-        let now = || self.chains.election(election).map(|election| election.phase());
-        if now().and_then(Phase::next) != Some(phase) {
+        // A meeting has no count of its own.
+        let next = if seen.is_meeting() && seen.phase() == Phase::Closed { Some(Phase::Published) } else { seen.phase().next() };
+        if next != Some(phase) {
             return step.await;
         }
+        let mut heights = self.chains.of(seen.id()).replica.heights();
+        let now = || self.chains.election(seen.id()).map(|election| election.phase());
         let arrived = async { while now().is_some_and(|now| now < phase) && heights.changed().await.is_ok() {} };
         tokio::pin!(arrived);
         let result = tokio::select! {

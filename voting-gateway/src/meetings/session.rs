@@ -60,13 +60,13 @@ impl Meetings {
         }
         self.cancel_hopeless_votes(id).await?;
         if meeting.phase() == Phase::Open {
-            self.ledgers.advance(id, Phase::Closed).await?;
+            self.ledgers.advance(&meeting, Phase::Closed).await?;
             // Another chair may have added to the agenda meanwhile.
             self.cancel_hopeless_votes(id).await?;
         }
         let closed = self.current(id)?;
         if closed.phase() == Phase::Closed && self.ledgers.votes_of(&closed).iter().all(|vote| vote.phase().is_finished()) {
-            self.ledgers.advance(id, Phase::Published).await?;
+            self.ledgers.advance(&closed, Phase::Published).await?;
         }
         Ok(())
     }

@@ -93,7 +93,7 @@ impl Meetings {
         if is_done(&before) {
             return Ok(());
         }
-        let outcome = self.elections.close(id, true).await;
+        let outcome = self.elections.close(&before, true).await;
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
     }
 
