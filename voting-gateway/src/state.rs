@@ -199,6 +199,7 @@ impl GatewayState {
             ledgers.clone(),
             rolls.clone(),
             organisation.clone(),
+            config.office.clone(),
         ));
         let elections =
             Elections::new(store(), clock(), secret, url(), &limits, ledgers.clone(), rolls.clone(), proposals, files.clone());

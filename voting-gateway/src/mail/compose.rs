@@ -136,6 +136,7 @@ pub(super) fn draft(kind: Kind, words: Option<&Templates>, language: Language, v
 }
 
 /// Writes a mail in the organisation's name, to the recipient with this name and address.
-pub(super) async fn signed(mail: &Mail, draft: Draft, to: (&str, &str)) -> Result<Letter, StoreError> {
+pub(super) async fn signed(mail: &Mail, mut draft: Draft, to: (&str, &str)) -> Result<Letter, StoreError> {
+    draft.values.entry("organiser").or_insert_with(|| mail.office.clone());
     Ok(draft.letter(&mail.organisation.profile().await?, to))
 }

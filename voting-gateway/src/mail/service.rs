@@ -27,6 +27,8 @@ pub(crate) struct Mail {
     pub(super) ledgers: Arc<Ledgers>,
     pub(super) rolls: Arc<Rolls>,
     pub(super) organisation: Arc<Organisation>,
+    /// The configured name, which stands in until the organisation has a profile.
+    pub(super) office: String,
 }
 
 impl Mail {
@@ -40,11 +42,12 @@ impl Mail {
         ledgers: Arc<Ledgers>,
         rolls: Arc<Rolls>,
         organisation: Arc<Organisation>,
+        office: String,
     ) -> Self {
         metrics::gauge!("mail_server_closed").set(0.0); // until a delivery fails
         let configured = Arc::new(post);
         let loaded = Mutex::new((None, Arc::clone(&configured)));
-        Self { store, clock, secret, configured, loaded, people, ledgers, rolls, organisation }
+        Self { store, clock, secret, configured, loaded, people, ledgers, rolls, organisation, office }
     }
 
     /// Returns the transport and its settings. An administrator may change them at any time, at any gateway.
