@@ -104,6 +104,7 @@ async fn unusable_settings_are_refused_and_say_why() {
     let oauth = |url: &str| json!({"client_id": "voting", "authorize_url": url, "token_url": url, "scope": ""});
     for (field, value, words) in [
         ("sender", json!("Club"), "is not a sender"),
+        ("language", json!("tlh"), "choose one of"),
         ("time_zone", json!("Vienna"), "not a time zone"),
         ("smtp", json!({"server": "mail.example.org", "port": 25, "security": "none"}), "on this machine"),
         ("smtp", json!({"server": "smtp://mail.example.org", "port": 465, "security": "tls"}), "not a host name"),

@@ -13,8 +13,8 @@ use voting_core::state::ElectionState;
 
 use super::models::{
     Bounce, BounceNoted, MailCounts, MailDraft, MailKind, MailLanguage, MailLanguages, MailPreview, MailSettingsModel, MailTested,
-    MailWords, MailedVoter, MailingModel, MailingPage, Mailings, NewMailLanguage, NewMailing, OfferedLanguage, OutboxItem,
-    OutboxList, OutboxMail, SendAgain, Unreached, UsualWords,
+    MailWords, MailedVoter, MailingModel, MailingPage, Mailings, NewMailLanguage, NewMailing, OutboxItem, OutboxList, OutboxMail,
+    SendAgain, Unreached, UsualWords,
 };
 use crate::accounts::{Role, is_placeholder, normalize_email};
 use crate::auth::caller::Caller;
@@ -433,12 +433,7 @@ fn check_templates(words: Vec<MailWords>, kind: Kind) -> Result<Templates, Probl
 }
 
 fn languages_model(language: Language) -> MailLanguages {
-    let offered = |language: Language| OfferedLanguage {
-        tag: language.as_str().to_owned(),
-        name: language.text("language.name").to_owned(),
-        is_model_translated: language.text("language.translatedBy") == "model",
-    };
-    MailLanguages { language: language.as_str().to_owned(), offered: Language::all().map(offered).collect() }
+    MailLanguages { language: language.as_str().to_owned(), offered: Language::offered() }
 }
 
 fn settings_model(settings: MailSettings) -> MailSettingsModel {

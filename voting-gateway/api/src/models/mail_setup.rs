@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::mail::MailLanguage;
+use super::mail::OfferedLanguage;
 
 /// How the connection to a mail server is secured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,8 +67,8 @@ pub struct MailSetup {
     pub per_day: u32,
     /// The time zone of dates in mails, such as `Europe/Vienna`. Default: UTC.
     pub time_zone: Option<String>,
-    /// The language for people who have none set.
-    pub language: MailLanguage,
+    /// The tag of the language for people who have none set, such as `fr`.
+    pub language: String,
     /// PEM certificates to trust in addition to the system's.
     pub certificates: Option<String>,
 }
@@ -139,6 +139,8 @@ pub struct MailSetupState {
     pub redirect_uri: String,
     /// The well-known providers.
     pub presets: Vec<MailPreset>,
+    /// The languages to choose from.
+    pub languages: Vec<OfferedLanguage>,
 }
 
 /// Where to give consent.

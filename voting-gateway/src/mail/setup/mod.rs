@@ -10,7 +10,7 @@ use std::time::Duration;
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use tracing::warn;
-use voting_api::{MailEndpoint, MailLanguage, MailOAuth, MailPreset, MailSecurity, MailSetup, MailSetupSource, MailSetupState};
+use voting_api::{MailEndpoint, MailOAuth, MailPreset, MailSecurity, MailSetup, MailSetupSource, MailSetupState};
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
 use voting_gateway_settings::{MAIL_PROVIDERS, MailProvider, Security};
@@ -21,6 +21,7 @@ use super::bounce::Mailbox;
 use super::oauth::{self, Application, Consent, Secret, Tokens};
 use super::queue::SETUP_PATH;
 use super::service::Mail;
+use super::template::Language;
 use super::{Post, SmtpPostman};
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -98,7 +99,6 @@ impl Mail {
             _ => return Err(SmtpSettingsError::NoLogin),
         };
         let postman = SmtpPostman::at(&endpoint(smtp)?, login.clone(), sender)?;
-        let language = if *language == MailLanguage::De { "de" } else { "en" };
         let post = Post::new(self.configured.public_url.clone(), Some(Arc::new(postman)), *per_minute);
         let mut post = post.localised(time_zone.as_deref(), Some(language))?;
         if let Some(imap) = imap {
@@ -125,6 +125,7 @@ impl Mail {
             settings: stored.map(|stored| stored.settings),
             redirect_uri: self.redirect_uri(),
             presets: MAIL_PROVIDERS.iter().map(preset).collect(),
+            languages: Language::offered(),
         })
     }
 

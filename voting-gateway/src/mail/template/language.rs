@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use rust_embed::RustEmbed;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
+use voting_api::OfferedLanguage;
 
 use super::placeholders::substitute;
 
@@ -46,6 +47,16 @@ impl Language {
 
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         CATALOGUES.keys().map(|tag| Self(tag.as_str()))
+    }
+
+    /// Describes all languages for somebody who has to choose one.
+    pub(crate) fn offered() -> Vec<OfferedLanguage> {
+        let describe = |language: Self| OfferedLanguage {
+            tag: language.as_str().to_owned(),
+            name: language.text("language.name").to_owned(),
+            is_model_translated: language.text("language.translatedBy") == "model",
+        };
+        Self::all().map(describe).collect()
     }
 
     /// Lists all tags, for an error message.

@@ -52,7 +52,7 @@ before(async () => {
   );
   provider = await startProvider();
   const config = join(folder, 'voting.toml');
-  await runAs(folder, '', ['serve', '--init', folder, '--listen', `127.0.0.1:${await freePort()}`]);
+  await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Thornbury', '--listen', `127.0.0.1:${await freePort()}`]);
   server = await startServing(config);
   app = await applicationAt(server.url);
   browser = await startBrowser();
@@ -102,8 +102,10 @@ describe('the mail server', () => {
     await field('Trusted certificates').fill(mail.certificate);
     await saveAndTest('does not let us sign in');
     await field('Password').fill(PASSWORD);
+    await field('Default language of emails').selectOption({ label: 'Français' });
     await saveAndTest(`A test email was sent to ${ADMIN.email}`);
-    assert.match(mail.taken.at(-1).text, /Your voting server can send mail/);
+    assert.match(mail.taken.at(-1).text, /Votre serveur de vote peut envoyer/);
+    assert.match(mail.taken.at(-1).text, /Thornbury/, 'the configured name stands in for a profile');
     await audit(page, 'the mail server');
     assert.deepEqual(await sticksOut(page), []);
 

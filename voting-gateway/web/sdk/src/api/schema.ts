@@ -6125,8 +6125,8 @@ export interface components {
             folder?: string;
             /** @description The server to read bounces from. */
             imap?: components["schemas"]["MailEndpoint"] & unknown;
-            /** @description The language for people who have none set. */
-            language: components["schemas"]["MailLanguage"] & unknown;
+            /** @description The tag of the language for people who have none set, such as `fr`. */
+            language: string;
             /** @description Signs in with OAuth instead of a password. */
             oauth?: components["schemas"]["MailOAuth"] & unknown;
             /**
@@ -6162,6 +6162,8 @@ export interface components {
         MailSetupState: {
             /** @description Whether a password or a client secret is stored. */
             has_secret: boolean;
+            /** @description The languages to choose from. */
+            languages: components["schemas"]["OfferedLanguage"][];
             /** @description Whether mail waits for the consent of the mailbox's owner. */
             needs_consent: boolean;
             /** @description The well-known providers. */

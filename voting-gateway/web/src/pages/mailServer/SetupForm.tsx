@@ -13,7 +13,6 @@ import { type SetupState, save } from './service';
 
 const PROVIDERS = [OTHER, 'microsoft-365', 'google-workspace', 'gmail'] as const;
 const SECURITIES = ['tls', 'starttls', 'none'] as const;
-const LANGUAGES = ['en', 'de'] as const;
 
 type TextKey = { [Key in keyof Draft]: string extends Draft[Key] ? Key : never }[keyof Draft];
 
@@ -33,8 +32,9 @@ const bind = ({ draft, change }: PartProps, key: TextKey) => ({
 
 export function SetupForm({ state, onSaved }: { state: SetupState; onSaved: (state: SetupState) => void }) {
   const t = useTranslations('mailServer.form');
-  const language = useLocale().startsWith('de') ? 'de' : 'en';
-  const { settings, presets } = state;
+  const locale = useLocale();
+  const { settings, presets, languages } = state;
+  const language = languages.some(({ tag }) => tag === locale) ? locale : 'en';
   const [draft, setDraft] = useState(() => (settings ? draftOf(settings, presets) : newDraft(localZone(), language)));
   const change = (part: Partial<Draft>): void => {
     setDraft((before) => ({ ...before, ...part }));
@@ -80,7 +80,7 @@ export function SetupForm({ state, onSaved }: { state: SetupState; onSaved: (sta
       <p className="small muted">{t('bouncesHint')}</p>
       {isOther && draft.readsBounces && <EndpointFields protocol="imap" {...part} />}
       <NumberField label={t('perDay')} hint={t('perDayHint')} name="perDay" {...part} />
-      <MoreSettings {...part} />
+      <MoreSettings languages={languages} {...part} />
       {saving.error && <ProblemNotice error={saving.error} urgent />}
       <div className="row">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
@@ -211,7 +211,7 @@ function NumberField({
   );
 }
 
-function MoreSettings(part: PartProps) {
+function MoreSettings({ languages, ...part }: PartProps & Pick<SetupState, 'languages'>) {
   const t = useTranslations('mailServer.form');
   const { draft, change } = part;
   const hasPreset = draft.preset !== OTHER;
@@ -222,7 +222,7 @@ function MoreSettings(part: PartProps) {
         <SelectField
           label={t('language')}
           value={draft.language}
-          options={LANGUAGES.map((value) => ({ value, label: t(`languages.${value}`) }))}
+          options={languages.map(({ tag, name }) => ({ value: tag, label: name }))}
           onChange={(language) => {
             change({ language });
           }}
