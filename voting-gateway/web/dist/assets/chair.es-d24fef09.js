@@ -1,0 +1,1 @@
+export{default}from"./chair.en-d24fef09.js"

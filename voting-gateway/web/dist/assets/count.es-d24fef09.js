@@ -1,0 +1,1 @@
+export{default}from"./count.en-d24fef09.js"

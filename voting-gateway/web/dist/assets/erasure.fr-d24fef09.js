@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-d24fef09.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-d9292ff3.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-d24fef09.js"

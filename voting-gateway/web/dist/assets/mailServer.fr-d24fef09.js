@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-d24fef09.js"

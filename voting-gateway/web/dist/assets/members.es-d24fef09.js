@@ -1,0 +1,1 @@
+export{default}from"./members.en-d24fef09.js"

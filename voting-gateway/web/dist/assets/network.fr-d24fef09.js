@@ -1,0 +1,1 @@
+export{default}from"./network.en-d24fef09.js"

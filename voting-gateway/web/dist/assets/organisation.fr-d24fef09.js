@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-d24fef09.js"

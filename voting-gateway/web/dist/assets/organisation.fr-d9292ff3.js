@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-d9292ff3.js"

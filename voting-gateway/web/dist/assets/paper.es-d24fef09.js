@@ -1,0 +1,1 @@
+export{default}from"./paper.en-d24fef09.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-d24fef09.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-d9292ff3.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-d24fef09.js"
