@@ -100,9 +100,9 @@ describe('the mail server', () => {
     await field('Read returned mail from this mailbox').uncheck();
     await page.getByText('More settings').click();
     await field('Trusted certificates').fill(mail.certificate);
+    await field('Default language of emails').selectOption({ label: 'Français' });
     await saveAndTest('does not let us sign in');
     await field('Password').fill(PASSWORD);
-    await field('Default language of emails').selectOption({ label: 'Français' });
     await saveAndTest(`A test email was sent to ${ADMIN.email}`);
     assert.match(mail.taken.at(-1).text, /Votre serveur de vote peut envoyer/);
     assert.match(mail.taken.at(-1).text, /Thornbury/, 'the configured name stands in for a profile');
