@@ -71,6 +71,8 @@ async fn who_closes_an_election_before_its_time_is_told_so_at_once_and_keeps_nob
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let next_week = gateway.state.backend().clock.now().saturating_add(WEEK);
     let fixed = gateway.open(&admin, |new| (new["timing"], new["end_date"]) = (json!("fixed"), json!(next_week.to_string()))).await;
+    let (status, again) = gateway.post(&format!("/elections/{fixed}/open"), Some(&admin), json!({})).await;
+    assert_eq!((status, again["phase"].as_str()), (200, Some("open")), "it may have opened by itself: {again}");
     let control = gateway.open(&admin, |_| ()).await;
     gateway.certify(&control, &alice, &key_of(1)).await;
     for _ in 0..2 {

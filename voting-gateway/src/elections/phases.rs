@@ -5,7 +5,7 @@
 //! ```
 
 use voting_core::codec::Canonical as _;
-use voting_core::election::{Phase, SecrecyLevel};
+use voting_core::election::{Phase, SecrecyLevel, Timing};
 use voting_core::entry::Act;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
@@ -86,6 +86,10 @@ impl Elections {
 
     /// Opens an election, unless its end has passed, or the server has lost its key.
     pub(crate) async fn open(&self, election: &ElectionState) -> Result<(), Problem> {
+        // Nobody can know whether the scheduler will be faster.
+        if election.phase() == Phase::Open && election.definition().timing == Timing::Fixed {
+            return Ok(());
+        }
         if election.phase() == Phase::Scheduled {
             preconditions::check_end(election, self.clock.now())?;
             self.check_countable(election).await?;
