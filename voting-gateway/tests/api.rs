@@ -1,25 +1,19 @@
 //! The success path of every API operation, over HTTP, with four authorities.
 
-use std::collections::HashSet;
-use std::sync::{Arc, Mutex};
-
-use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_core::ballot::Selection;
-use voting_core::block::EntryBytes;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::Genesis;
 use voting_core::epoch::change::Epochs;
-use voting_core::ids::{EntryHash, PartitionId};
+use voting_core::ids::PartitionId;
 use voting_core::receipt::Receipt;
-use voting_core::seams::{BallotQueue, QueueError, SubmitOutcome};
 use voting_core::verify::{Options, verify};
 
 use crate::support;
-use crate::support::intercepted::{Intercepted, OnSubmit};
+use crate::support::intercepted::never_settle;
 use crate::support::{Gateway, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -276,23 +270,9 @@ async fn several_may_open_or_close_an_election_at_the_same_moment() {
     gateway.stop().await;
 }
 
-/// A queue that never settles its entries, and so reports them as present.
-#[derive(Default)]
-struct Unsettled(Mutex<HashSet<EntryHash>>);
-
-#[async_trait]
-impl OnSubmit for Unsettled {
-    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
-        if self.0.lock().unwrap().insert(entry.hash()) { queue.submit(entry).await } else { Ok(SubmitOutcome::Present) }
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_was_refused_a_moment_ago_is_refused_again_at_once() {
-    let gateway = Gateway::with(roomy(), |backend| {
-        backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: Unsettled::default() });
-    })
-    .await;
+    let gateway = Gateway::with(roomy(), never_settle).await;
     let admin = gateway.login("admin").await;
     let id = gateway.open(&admin, |_| {}).await;
     for _ in 0..2 {

@@ -18,7 +18,8 @@ use voting_gateway::Role;
 use voting_gateway::backup::{self, Metadata, Options};
 
 use crate::organisers::someone;
-use crate::support::{Gateway, PATIENCE, key_of};
+use crate::support::intercepted::never_settle;
+use crate::support::{Gateway, PATIENCE, key_of, roomy};
 
 /// Members 1 to 12. The first four are in the youth section. Member 12 has twelve votes, and the others have one.
 pub(crate) struct Club {
@@ -29,7 +30,10 @@ pub(crate) struct Club {
 
 impl Club {
     pub(crate) async fn start() -> Self {
-        let gateway = Gateway::start().await;
+        Self::at(Gateway::start().await).await
+    }
+
+    async fn at(gateway: Gateway) -> Self {
         let admin = gateway.login("admin").await;
         let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
         let club = Self { gateway, admin, office };
@@ -266,7 +270,7 @@ async fn the_ledgers_sizes_follow_every_change_of_the_roll() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_voter_gets_a_key_even_if_a_crash_has_left_the_sizes_behind() {
-    let club = Club::start().await;
+    let club = Club::at(Gateway::with(roomy(), never_settle).await).await;
     let election = club.filled(meeting()).await;
     election.publish().await.unwrap();
     club.gateway.act(election.id(), Act::CountAudiences { sizes: vec![Headcount { voters: 1, weight: 1 }; 2] }).await;

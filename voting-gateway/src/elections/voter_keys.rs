@@ -5,7 +5,7 @@ use voting_core::crypto::PublicKey;
 use voting_core::election::Entitlement;
 use voting_core::entry::CertifiedVoter;
 use voting_core::ids::{ElectionId, Pseudonym};
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Refusal};
 
 use super::service::Elections;
 use crate::codes::Code;
@@ -43,19 +43,16 @@ impl Elections {
                 Some(record) if record.key == key => return Ok(VoterKey { weight: record.weight, is_new: attempt > 1 }),
                 _ if let Some((holder, _)) = now.voter_of_key(&key) => return Err(key_conflict(&voter, &holder)),
                 Some(record) => self.ledgers.replace_key(election, record.key, key).await,
-                None => self.ledgers.certify(election, std::slice::from_ref(&certified)).await,
+                None => self.certify_first_key(&now, &certified).await,
             };
             let Err(problem) = asked else {
                 return Ok(VoterKey { weight: record.map_or(entitlement.weight, |record| record.weight), is_new: true });
             };
             match Code::parse(problem.code()) {
                 // A concurrent request came first. Wait for its block, then check again.
-                Some(Code::AlreadyCertified | Code::RollFull | Code::KeyReplaced | Code::KeyInUse) if attempt < MAX_ATTEMPTS => {
-                    let _ = timeout(REPLICA_LAG, heights.changed()).await;
-                }
-                // Either that, or a gateway has crashed between adding late voters and counting them.
-                Some(Code::AudienceFull) if attempt < MAX_ATTEMPTS => {
-                    self.rolls.assign_audiences(election).await?;
+                Some(Code::AlreadyCertified | Code::RollFull | Code::AudienceFull | Code::KeyReplaced | Code::KeyInUse)
+                    if attempt < MAX_ATTEMPTS =>
+                {
                     let _ = timeout(REPLICA_LAG, heights.changed()).await;
                 }
                 Some(Code::KeyStays) => {
@@ -65,6 +62,18 @@ impl Elections {
             }
         }
         unreachable!("the last attempt returns")
+    }
+
+    async fn certify_first_key(&self, election: &ElectionState, voter: &CertifiedVoter) -> Result<(), Problem> {
+        let (id, voters) = (election.id(), std::slice::from_ref(voter));
+        // A gateway may have crashed between adding late voters and counting them. Mend that first: an entry that has been refused
+        // is not judged again while the queue lists it.
+        if !election.terms().audiences().is_empty()
+            && matches!(self.ledgers.rehearse_certification(id, voters)?, Some(Refusal::Audience(_)))
+        {
+            self.rolls.assign_audiences(id).await?;
+        }
+        self.ledgers.certify(id, voters).await
     }
 
     /// Puts voters who have made their keys offline on the roll, and certifies those keys.

@@ -13,7 +13,7 @@ use voting_core::entry::{
 };
 use voting_core::ids::{BlockHash, ElectionId, EntryHash};
 use voting_core::sealed::ceremony::CeremonyRefusal;
-use voting_core::state::{ElectionState, Refusal};
+use voting_core::state::{ElectionState, LedgerState, Refusal};
 
 use super::service::Ledgers;
 use crate::codes::Code;
@@ -100,6 +100,19 @@ impl Ledgers {
         let (state, officer) = (self.chains.of(election).replica.state(), &self.signers.officer);
         let sequence = state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
         let entry = Entry::act(OfficerAct { chain: state.chain(), election, sequence, act, officer: officer.public() }, officer);
+        self.refusal_in(&state, &entry)
+    }
+
+    /// Like [`Self::rehearse`], for the certification of voters' keys.
+    pub(crate) fn rehearse_certification(
+        &self,
+        election: ElectionId,
+        voters: &[CertifiedVoter],
+    ) -> Result<Option<Refusal>, Problem> {
+        self.refusal_in(&self.chains.of(election).replica.state(), &self.certification(election, voters))
+    }
+
+    fn refusal_in(&self, state: &LedgerState, entry: &Entry) -> Result<Option<Refusal>, Problem> {
         let entry = VerifiedEntry::verify(entry.to_bytes(), state.chain())?;
         Ok(state.could_follow_at(BlockHash::GENESIS, self.clock.now(), &entry).err())
     }

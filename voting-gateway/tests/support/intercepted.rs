@@ -1,12 +1,14 @@
 //! A queue wrapper that lets a test intercept submissions.
 
-use std::sync::Arc;
+use std::collections::HashSet;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use voting_core::block::EntryBytes;
 use voting_core::ids::EntryHash;
 use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
+use voting_gateway::Backend;
 
 /// The hook that handles a submitted entry.
 #[async_trait]
@@ -40,4 +42,20 @@ impl<T: OnSubmit> BallotQueue for Intercepted<T> {
     async fn depth(&self) -> Result<QueueDepth, QueueError> {
         self.queue.depth().await
     }
+}
+
+/// A queue that never settles its entries, and so reports them as present.
+#[derive(Default)]
+struct Unsettled(Mutex<HashSet<EntryHash>>);
+
+#[async_trait]
+impl OnSubmit for Unsettled {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        if self.0.lock().unwrap().insert(entry.hash()) { queue.submit(entry).await } else { Ok(SubmitOutcome::Present) }
+    }
+}
+
+/// Gives a gateway an [`Unsettled`] queue.
+pub(crate) fn never_settle(backend: &mut Backend) {
+    backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: Unsettled::default() });
 }
