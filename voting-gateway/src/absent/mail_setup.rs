@@ -14,8 +14,8 @@ impl Mail {
 
     pub(crate) async fn setup(&self) -> Result<MailSetupState, Problem> {
         let source = if self.configured.postman.is_some() { MailSetupSource::Configuration } else { MailSetupSource::Unavailable };
-        let (redirect_uri, presets) = (String::new(), Vec::new());
-        Ok(MailSetupState { source, settings: None, has_secret: false, needs_consent: false, redirect_uri, presets })
+        let (redirect_uri, presets, languages) = (String::new(), Vec::new(), Vec::new());
+        Ok(MailSetupState { source, settings: None, has_secret: false, needs_consent: false, redirect_uri, presets, languages })
     }
 
     pub(crate) async fn save_setup(&self, _: MailSetup, _: Option<String>) -> Result<(), Problem> {
