@@ -49,7 +49,7 @@ impl Language {
         CATALOGUES.keys().map(|tag| Self(tag.as_str()))
     }
 
-    /// Describes all languages for somebody who has to choose one.
+    /// Returns the languages to choose from.
     pub(crate) fn offered() -> Vec<OfferedLanguage> {
         let describe = |language: Self| OfferedLanguage {
             tag: language.as_str().to_owned(),
