@@ -110,7 +110,10 @@ fn a_running_network_adds_chains_and_changes_its_authorities_through_a_crash() {
         assert_eq!(admin.json(&["cluster", "change", "submit", &file])["added_chains"], serde_json::json!([1, 2]));
     }
     admin.run(&["cluster", "change", "new", "unused.json", "--chains", "3"]).exits(2).says("has 3 chains");
+    until_all_work(&network, 3, 0, 3);
     network.kill(Part::Authority(0));
+    // Until its silence is noticed, the dead authority would be counted in place of the restarted one.
+    (0..3).for_each(|chain| until_alive(&network, chain, 2));
     network.restart(Part::Authority(3));
     until_all_work(&network, 3, 0, 3);
     let elections = [open_on(1, &admin), open_on(2, &admin)];
