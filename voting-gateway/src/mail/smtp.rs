@@ -481,7 +481,7 @@ mod tests {
         assert!(wrong(SmtpSettings { user, password_file: Some(file.clone()), ..good.clone() }).contains("/no/such/file"));
         assert!(wrong(SmtpSettings { ca_file: Some(file), ..good.clone() }).contains("/no/such/file"));
         assert!(wrong(SmtpSettings { time_zone: Some("Vienna".into()), ..good.clone() }).contains("`Vienna` is not a time zone"));
-        assert!(wrong(SmtpSettings { language: Some("xx".into()), ..good }).contains("`xx` is no language"));
+        assert!(wrong(SmtpSettings { language: Some("xx".into()), ..good }).contains("not available in the language `xx`"));
     }
 
     #[tokio::test]
