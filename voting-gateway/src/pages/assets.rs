@@ -27,7 +27,6 @@ pub(crate) use manual::file as manual_file;
 
 #[derive(RustEmbed)]
 #[folder = "web/dist"]
-#[exclude = "source.sha256"]
 struct Files;
 
 /// The folder of files whose content never changes.

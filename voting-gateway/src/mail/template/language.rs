@@ -12,7 +12,6 @@ use super::placeholders::substitute;
 
 #[derive(RustEmbed)]
 #[folder = "locales/mail"]
-#[include = "*.json"]
 struct Files;
 
 /// Texts by their path, such as `invitation.subject`.

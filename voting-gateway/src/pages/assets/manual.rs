@@ -18,8 +18,6 @@ use crate::problem::Problem;
 
 #[derive(RustEmbed)]
 #[folder = "manual"]
-#[include = "*.md"]
-#[include = "*.png"]
 struct Sources;
 
 /// The pages and pictures by path, rendered on the first request.
@@ -46,7 +44,8 @@ fn built(source: &str) -> Option<(String, Asset)> {
             let depth = source.matches('/').count();
             (path, framed(&Page::render(&String::from_utf8_lossy(&bytes), depth), depth).into_bytes())
         }
-        None => (source.to_owned(), bytes.into_owned()),
+        None if source.ends_with(".png") => (source.to_owned(), bytes.into_owned()),
+        None => return None,
     };
     let asset = Asset::new(&path, content);
     Some((path, asset))
