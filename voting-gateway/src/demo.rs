@@ -12,6 +12,7 @@ mod provider;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use futures_util::future::try_join_all;
 use tokio::sync::watch;
 use tracing::debug;
@@ -53,9 +54,9 @@ pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
         state.create_account(email, name, password, &[role], PasswordRule::Demo).await.map_err(Problem::internal)?;
     }
     for number in 0..ELECTIONS {
-        Box::pin(seed_election(state, number)).await?; // keeps the nesting of futures out of the caller
+        seed_election(state, number).await?;
     }
-    Box::pin(meeting::seed(state, meeting_id(state), &voters())).await
+    meeting::seed(state, meeting_id(state), &voters()).await
 }
 
 /// Returns the id of the demonstration's meeting, once it is [seeded](seed).
@@ -152,34 +153,36 @@ fn voters() -> Vec<Voter> {
         .collect()
 }
 
-async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> {
-    let id = id_of(state, number);
-    let total = state.rolls.seed(id, &voters()).await?;
-    loop {
-        let snapshot = state.ledgers.chains().of(id).replica.state();
-        let act = match snapshot.election(id) {
-            None => {
-                state.elections.create(definition(state, id, number).into(), &[]).await?;
-                continue;
-            }
-            Some(election) => match election.phase() {
-                Phase::Draft if election.roll_weight() != Some(total) => Act::WeighRoll { size: total, weight: total },
-                Phase::Draft => Act::Advance { to: Phase::Ready },
-                Phase::Ready if election.sealed().is_some_and(|sealed| sealed.ceremony_phase() != CeremonyPhase::Done) => {
-                    if number == SECRET {
-                        state.elections.hold_ceremony(id).await?
-                    } else {
-                        trustees_act(state, id).await?
-                    }
+fn seed_election(state: &GatewayState, number: u8) -> BoxFuture<'_, Result<(), Problem>> {
+    Box::pin(async move {
+        let id = id_of(state, number);
+        let total = state.rolls.seed(id, &voters()).await?;
+        loop {
+            let snapshot = state.ledgers.chains().of(id).replica.state();
+            let act = match snapshot.election(id) {
+                None => {
+                    state.elections.create(definition(state, id, number).into(), &[]).await?;
                     continue;
                 }
-                Phase::Ready => Act::Advance { to: Phase::Scheduled },
-                Phase::Scheduled => Act::Advance { to: Phase::Open },
-                _ => return Ok(()),
-            },
-        };
-        state.ledgers.act(id, act).await?;
-    }
+                Some(election) => match election.phase() {
+                    Phase::Draft if election.roll_weight() != Some(total) => Act::WeighRoll { size: total, weight: total },
+                    Phase::Draft => Act::Advance { to: Phase::Ready },
+                    Phase::Ready if election.sealed().is_some_and(|sealed| sealed.ceremony_phase() != CeremonyPhase::Done) => {
+                        if number == SECRET {
+                            state.elections.hold_ceremony(id).await?
+                        } else {
+                            trustees_act(state, id).await?
+                        }
+                        continue;
+                    }
+                    Phase::Ready => Act::Advance { to: Phase::Scheduled },
+                    Phase::Scheduled => Act::Advance { to: Phase::Open },
+                    _ => return Ok(()),
+                },
+            };
+            state.ledgers.act(id, act).await?;
+        }
+    })
 }
 
 fn definition(state: &GatewayState, id: ElectionId, number: u8) -> ElectionDefinition {

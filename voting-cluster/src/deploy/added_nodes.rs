@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::FutureExt as _;
 use parking_lot::Mutex;
 use tokio::task::JoinSet;
 use tracing::warn;
@@ -40,7 +41,7 @@ impl AddedNodes {
         let (lacks_time, record) = (record.lacks_time(), Arc::new(Mutex::new(record)));
         let mut noting_time = JoinSet::new();
         if lacks_time {
-            noting_time.spawn(note_agreed_time(Arc::clone(&record), Arc::clone(clock)));
+            noting_time.spawn(note_agreed_time(Arc::clone(&record), Arc::clone(clock)).boxed());
         }
         let runner = ChainRunner::start(Arc::clone(&main.replica), Starter { host: Arc::clone(host), main, record }).await?;
         Ok(Self { runner, _noting_time: noting_time })

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use tokio::sync::watch;
 use tracing::warn;
 use voting_core::epoch::Genesis;
@@ -39,24 +40,26 @@ impl Authority {
         Self::start_on(Arc::new(Host::open(settings, &ChainSettings::default())?)).await
     }
 
-    pub(super) async fn start_on(host: Arc<Host>) -> Result<Self, DeployError> {
-        let ledger = host.open_ledger(PartitionId::MAIN)?;
-        let past = if host.is_first_start() { Past::Marked } else { past_of(&ledger).await.map_err(NodeError::Ledger)? };
-        let record = ChainRecord::open(&host.settings.data, host.chains.only.as_ref(), past)?;
-        if past == Past::Marked {
-            begin_journal(ledger.as_ref()).await.map_err(NodeError::Ledger)?;
-            host.end_first_start()?;
-        } else if ledger.head().await.map_err(NodeError::Ledger)?.is_none() {
-            warn!(
-                name = host.name,
-                "the ledger is empty, and nothing says that this is the first start: what this authority has voted is lost; \
-                it follows, and votes again when a quorum of the others has said how far they are"
-            );
-        }
-        let main = host.start_node(PartitionId::MAIN, Arc::clone(&ledger), None).await?;
-        let chain = MainChain::new(Arc::clone(main.node.replica()), ledger);
-        let added = AddedNodes::start(&host, chain, record, main.node.clock()).await?;
-        Ok(Self { genesis: Arc::clone(&host.genesis), host, main, added })
+    pub(super) fn start_on(host: Arc<Host>) -> BoxFuture<'static, Result<Self, DeployError>> {
+        Box::pin(async move {
+            let ledger = host.open_ledger(PartitionId::MAIN)?;
+            let past = if host.is_first_start() { Past::Marked } else { past_of(&ledger).await.map_err(NodeError::Ledger)? };
+            let record = ChainRecord::open(&host.settings.data, host.chains.only.as_ref(), past)?;
+            if past == Past::Marked {
+                begin_journal(ledger.as_ref()).await.map_err(NodeError::Ledger)?;
+                host.end_first_start()?;
+            } else if ledger.head().await.map_err(NodeError::Ledger)?.is_none() {
+                warn!(
+                    name = host.name,
+                    "the ledger is empty, and nothing says that this is the first start: what this authority has voted is lost; \
+                    it follows, and votes again when a quorum of the others has said how far they are"
+                );
+            }
+            let main = host.start_node(PartitionId::MAIN, Arc::clone(&ledger), None).await?;
+            let chain = MainChain::new(Arc::clone(main.node.replica()), ledger);
+            let added = AddedNodes::start(&host, chain, record, main.node.clock()).await?;
+            Ok(Self { genesis: Arc::clone(&host.genesis), host, main, added })
+        })
     }
 
     /// Publishes this authority's program version in the store until it stops.

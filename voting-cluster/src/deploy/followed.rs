@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use voting_core::chains::AddedChain;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
@@ -31,19 +32,21 @@ pub(super) struct Following {
 
 impl Following {
     /// Returns the configuration and the seams of a chain's follower.
-    pub(super) async fn prepare(&self, partition: PartitionId) -> Result<(FollowerConfig, FollowerSeams), DeployError> {
-        let Self { genesis, settings, chains, redis } = self;
-        let ledger = open_cache(&settings.data, genesis, partition, &settings.name)?;
-        let transport: Arc<dyn Transport> = match &settings.links {
-            Some(links) => {
-                let main = links::of_gateway(genesis, &settings.name, read_key(&links.key)?, links)?;
-                Arc::new(DirectTransport::start(links::on_chain(main, partition, chains)?).await?)
-            }
-            None => Arc::new(redis.chain_transport(partition, NodeName(settings.name.clone())).await?),
-        };
-        let clock = Arc::new(OffsetClock::new(Arc::new(SystemClock::new()), settings.clock_offset_ms));
-        let config = FollowerConfig { genesis: Arc::clone(genesis), partition, clock: settings.clock };
-        Ok((config, FollowerSeams { ledger, transport, clock }))
+    pub(super) fn prepare(&self, partition: PartitionId) -> BoxFuture<'_, Result<(FollowerConfig, FollowerSeams), DeployError>> {
+        Box::pin(async move {
+            let Self { genesis, settings, chains, redis } = self;
+            let ledger = open_cache(&settings.data, genesis, partition, &settings.name)?;
+            let transport: Arc<dyn Transport> = match &settings.links {
+                Some(links) => {
+                    let main = links::of_gateway(genesis, &settings.name, read_key(&links.key)?, links)?;
+                    Arc::new(DirectTransport::start(links::on_chain(main, partition, chains)?).await?)
+                }
+                None => Arc::new(redis.chain_transport(partition, NodeName(settings.name.clone())).await?),
+            };
+            let clock = Arc::new(OffsetClock::new(Arc::new(SystemClock::new()), settings.clock_offset_ms));
+            let config = FollowerConfig { genesis: Arc::clone(genesis), partition, clock: settings.clock };
+            Ok((config, FollowerSeams { ledger, transport, clock }))
+        })
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use futures_util::FutureExt as _;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tracing::info;
@@ -119,15 +120,17 @@ impl Host {
 
         let (mut background, store) = (JoinSet::new(), Arc::new(redis.store()) as Arc<dyn Store>);
         let (fitness, fit) = watch::channel(false);
-        background.spawn(track_fitness(node.members(), node.replica().epoch(), name.clone(), fitness));
+        background.spawn(track_fitness(node.members(), node.replica().epoch(), name.clone(), fitness).boxed());
         let lease = if partition == PartitionId::MAIN { "coordinator".to_owned() } else { format!("coordinator-{partition}") };
         let leadership = Leadership::run_for(Arc::new(redis.locks()?), lease, DEFAULT_LEASE, fit);
-        background.spawn(node.campaign(leadership.leading()));
+        background.spawn(node.campaign(leadership.leading()).boxed());
         if partition == PartitionId::MAIN {
             let (blocks, replica, leading) = (Arc::clone(&ledger) as _, Arc::clone(node.replica()), leadership.leading());
-            background.spawn(directory::publish(Arc::clone(&store), partition, blocks, replica, keys, node.members(), leading));
+            let publishing = directory::publish(Arc::clone(&store), partition, blocks, replica, keys, node.members(), leading);
+            background.spawn(publishing.boxed());
         }
-        background.spawn(Projector { replica: Arc::clone(node.replica()), store, partition, leading: leadership.leading() }.run());
+        let projector = Projector { replica: Arc::clone(node.replica()), store, partition, leading: leadership.leading() };
+        background.spawn(projector.run().boxed());
         info!(%name, chain = %partition, height = %node.replica().state().height(), "the authority runs");
         Ok(ChainNode { node, ledger, leadership, background })
     }

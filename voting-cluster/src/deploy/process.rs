@@ -6,6 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use tokio::task::JoinSet;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
@@ -122,20 +123,23 @@ impl AuthorityProcess {
     }
 }
 
-async fn start_side(host: &Arc<Host>, name: String) -> Result<Role, DeployError> {
-    let (genesis, data) = (Arc::clone(&host.genesis), &host.settings.data);
-    let ledger = open_cache(data, &genesis, PartitionId::MAIN, &host.name)?;
-    let transport = follower_transport(host, name).await?;
-    let past = if host.is_first_start() { Past::Marked } else { Past::Unknown };
-    let record = ChainRecord::open(data, host.chains.only.as_ref(), past)?;
-    if past == Past::Marked {
-        host.end_first_start()?;
-    }
-    let config = FollowerConfig { genesis, partition: PartitionId::MAIN, clock: host.settings.clock };
-    let follower =
-        Follower::start(config, FollowerSeams { ledger: Arc::clone(&ledger), transport, clock: host.machine_clock() }).await?;
-    let added = AddedNodes::start(host, MainChain::new(Arc::clone(follower.replica()), ledger), record, follower.clock()).await?;
-    Ok(Role::Side { follower: Box::new(follower), added })
+fn start_side(host: &Arc<Host>, name: String) -> BoxFuture<'_, Result<Role, DeployError>> {
+    Box::pin(async move {
+        let (genesis, data) = (Arc::clone(&host.genesis), &host.settings.data);
+        let ledger = open_cache(data, &genesis, PartitionId::MAIN, &host.name)?;
+        let transport = follower_transport(host, name).await?;
+        let past = if host.is_first_start() { Past::Marked } else { Past::Unknown };
+        let record = ChainRecord::open(data, host.chains.only.as_ref(), past)?;
+        if past == Past::Marked {
+            host.end_first_start()?;
+        }
+        let config = FollowerConfig { genesis, partition: PartitionId::MAIN, clock: host.settings.clock };
+        let follower =
+            Follower::start(config, FollowerSeams { ledger: Arc::clone(&ledger), transport, clock: host.machine_clock() }).await?;
+        let added =
+            AddedNodes::start(host, MainChain::new(Arc::clone(follower.replica()), ledger), record, follower.clock()).await?;
+        Ok(Role::Side { follower: Box::new(follower), added })
+    })
 }
 
 async fn follower_transport(host: &Host, name: String) -> Result<Arc<dyn Transport>, DeployError> {

@@ -151,6 +151,10 @@ const fn is_damage(error: &NodeError) -> bool {
     matches!(error, NodeError::Ledger(LedgerError::Damaged(_)) | NodeError::Journal(_))
 }
 
+pub(super) fn no_hooks(_authority: usize) -> Arc<dyn NodeHooks> {
+    Arc::new(NoHooks)
+}
+
 /// Starts each added chain, and lists it in the directory.
 pub(super) struct AddedChains {
     pub(super) common: Arc<Common>,
@@ -170,7 +174,7 @@ impl ChainStarter for AddedChains {
         }
         let ledgers = self.common.open_ledgers(added.partition).await?;
         self.common.beginnings.note_begun(added.partition)?;
-        let chain = LocalChain::start(&self.common, ledgers, &self.mains, |_| Arc::new(NoHooks)).await?;
+        let chain = LocalChain::start(&self.common, ledgers, &self.mains, no_hooks).await?;
         let (replica, ledger) = (Arc::clone(chain.nodes[0].replica()), Arc::clone(&chain.ledgers[0]));
         self.directory.insert(Chain::new(replica, ledger, Arc::clone(&chain.queue), chain.view()));
         Ok(Some(chain))

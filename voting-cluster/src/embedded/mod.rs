@@ -28,6 +28,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use tracing::warn;
@@ -42,13 +43,13 @@ use voting_core::seams::{BallotQueue, Clock, Ledger, LedgerError, QueueError, St
 
 use self::beginnings::Beginnings;
 pub use self::beginnings::FIRST_START;
-use self::chain::{AddedChains, Common, LocalChain};
+use self::chain::{AddedChains, Common, LocalChain, no_hooks};
 pub use self::seams::{EmbeddedSeams, QueueFactory, TransportFactory};
 use crate::chains::{ChainRunner, MainChain};
 use crate::clock::SystemClock;
 use crate::durable::replace_json;
 use crate::ledger::file_name;
-use crate::node::{NoHooks, Node, NodeError, NodeHooks};
+use crate::node::{Node, NodeError, NodeHooks};
 use crate::private;
 use crate::redis::{Namespace, Redis, RedisBackends, RedisConfig, RedisError};
 use crate::replica::{EntryStatus, Replica, Submitted};
@@ -437,8 +438,12 @@ impl Embedded {
     /// # Errors
     /// [`EmbeddedError`] naming the part that failed.
     pub async fn start_on(config: EmbeddedConfig, seams: EmbeddedSeams) -> Result<Self, EmbeddedError> {
-        // The future is so deep that callers would exceed the compiler's recursion limit without the box.
-        Box::pin(Self::assemble(config, seams, |_| Arc::new(NoHooks))).await
+        Self::assemble_without_hooks(config, seams).await
+    }
+
+    /// Not `async`, so that it is compiled here and not in every crate that starts a network.
+    fn assemble_without_hooks(config: EmbeddedConfig, seams: EmbeddedSeams) -> BoxFuture<'static, Result<Self, EmbeddedError>> {
+        Box::pin(Self::assemble(config, seams, no_hooks))
     }
 
     /// Like [`Embedded::start`], with a custom clock and hooks for each authority on the main chain.

@@ -4,6 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::FutureExt as _;
+use futures_util::future::BoxFuture;
 use thiserror::Error;
 use tokio::sync::{mpsc, watch};
 use tokio::task::{JoinHandle, JoinSet};
@@ -135,49 +137,56 @@ impl Follower {
         Self::start_from(origin, config, seams).await
     }
 
-    async fn start_from(origin: LedgerState, config: FollowerConfig, seams: FollowerSeams) -> Result<Self, FollowerError> {
-        let RecoveredState { tip, head, boards, archiver, spill } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
-        let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
-        let names = names_of(tip.state.epoch());
-        let first = first_source(seams.transport.name(), names.len());
-        let source = Source { name: names[first].clone(), answers: false, head: Height(0) };
-        let (sender, source) = watch::channel(source);
-        let (heartbeats, heartbeat_inbox) = mpsc::channel(1_024);
-        let chain = config.genesis.chain_id(config.partition);
-        let clock = Arc::new(SyncedClock::new(Arc::clone(&seams.clock), config.clock, tip.state.epoch(), None));
-        let (membership, members) = Membership::new(chain, replica.epoch(), Arc::clone(&clock) as _);
-        let inquiries = Arc::new(Inquiries::new(Arc::clone(&seams.transport), names.clone()));
-        let follow = FollowerTask {
-            chain,
-            seams,
-            replica: Arc::clone(&replica),
-            epoch: tip.state.epoch().number,
-            tip,
-            spill: spill.clone(),
-            names,
-            source_index: first,
-            source: sender,
-            heartbeats,
-            inquiries: Arc::clone(&inquiries),
-            clock: Arc::clone(&clock),
-            last_response: Instant::now(),
-            confirmed: Height(0),
-        };
-        let (stop, stopping) = watch::channel(false);
-        let mut background = JoinSet::new();
-        background.spawn(membership.run(heartbeat_inbox));
-        if let Some(archiver) = archiver {
-            background.spawn(archiver.run(Arc::clone(&replica)));
-        }
-        let task = tokio::spawn(async move {
-            let result = spill.guard(follow.run(stopping)).await;
-            background.shutdown().await;
-            if let Err(error) = &result {
-                warn!(%error, "following has ended");
+    fn start_from(
+        origin: LedgerState,
+        config: FollowerConfig,
+        seams: FollowerSeams,
+    ) -> BoxFuture<'static, Result<Self, FollowerError>> {
+        Box::pin(async move {
+            let RecoveredState { tip, head, boards, archiver, spill } =
+                replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
+            let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
+            let names = names_of(tip.state.epoch());
+            let first = first_source(seams.transport.name(), names.len());
+            let source = Source { name: names[first].clone(), answers: false, head: Height(0) };
+            let (sender, source) = watch::channel(source);
+            let (heartbeats, heartbeat_inbox) = mpsc::channel(1_024);
+            let chain = config.genesis.chain_id(config.partition);
+            let clock = Arc::new(SyncedClock::new(Arc::clone(&seams.clock), config.clock, tip.state.epoch(), None));
+            let (membership, members) = Membership::new(chain, replica.epoch(), Arc::clone(&clock) as _);
+            let inquiries = Arc::new(Inquiries::new(Arc::clone(&seams.transport), names.clone()));
+            let follow = FollowerTask {
+                chain,
+                seams,
+                replica: Arc::clone(&replica),
+                epoch: tip.state.epoch().number,
+                tip,
+                spill: spill.clone(),
+                names,
+                source_index: first,
+                source: sender,
+                heartbeats,
+                inquiries: Arc::clone(&inquiries),
+                clock: Arc::clone(&clock),
+                last_response: Instant::now(),
+                confirmed: Height(0),
+            };
+            let (stop, stopping) = watch::channel(false);
+            let mut background = JoinSet::new();
+            background.spawn(membership.run(heartbeat_inbox).boxed());
+            if let Some(archiver) = archiver {
+                background.spawn(archiver.run(Arc::clone(&replica)).boxed());
             }
-            result
-        });
-        Ok(Self { replica, members, source, inquiries, clock, stop, task })
+            let task = tokio::spawn(async move {
+                let result = spill.guard(follow.run(stopping)).await;
+                background.shutdown().await;
+                if let Err(error) = &result {
+                    warn!(%error, "following has ended");
+                }
+                result
+            });
+            Ok(Self { replica, members, source, inquiries, clock, stop, task })
+        })
     }
 
     /// The final state, up to the last block received.

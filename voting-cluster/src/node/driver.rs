@@ -9,6 +9,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use tokio::sync::{mpsc, watch};
 use tokio::task::{AbortHandle, JoinSet};
 use tokio::time::Instant;
@@ -89,7 +90,7 @@ impl Driver {
         let status = driver.status.subscribe();
         let events = driver.sender.clone();
         let deliver = move |from, message| drop(events.try_send(Event::Message { from, message }));
-        driver.tasks.spawn(receive::run(Arc::clone(&driver.shared), routes, deliver));
+        driver.tasks.spawn(receive::run(Arc::clone(&driver.shared), routes, deliver).boxed());
         Ok((driver, status))
     }
 

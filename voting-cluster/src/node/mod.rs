@@ -32,6 +32,8 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use futures_util::FutureExt as _;
+use futures_util::future::BoxFuture;
 use parking_lot::{Mutex, MutexGuard};
 use thiserror::Error;
 use tokio::sync::{Notify, mpsc, watch};
@@ -340,79 +342,84 @@ impl Node {
     }
 
     /// Starts a node on the main chain, or on one that `main` has added. `shared_work` is that of another node of the same chain.
-    pub(crate) async fn start_sharing(
+    pub(crate) fn start_sharing(
         config: NodeConfig,
         seams: NodeSeams,
         main: Option<MainChain>,
         shared_work: Option<Arc<SharedWork>>,
-    ) -> Result<Self, NodeError> {
-        let origin = match &main {
-            Some(main) => main.replica.state().origin_of(config.partition).ok_or(NodeError::UnknownChain(config.partition))?,
-            None => LedgerState::genesis(&config.genesis, config.partition),
-        };
-        if config.keys.is_empty() {
-            return Err(NodeError::NoKey);
-        }
-        let NodeSeams { ledger, queue, transport, clock, hooks } = seams;
-        if config.first_start {
-            begin_journal(ledger.as_ref()).await?;
-        }
-        let RecoveredState { tip, head, boards, archiver, spill } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
-        let shared_work = shared_work.map_or_else(|| Arc::new(SharedWork::new(tip.state.chain())), SharedWork::join);
-        let replica = Arc::new(Replica::new(tip.state.clone(), head, boards).with_verifier(Arc::clone(&shared_work.verifier)));
-        let seat = Arc::new(Seat::take(&tip.state, &config)?);
-        let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
-        let (settled, to_settle) = mpsc::channel(MAX_QUEUED_ACKS);
-        let shared = Arc::new(Shared {
-            chain: tip.state.chain(),
-            main: main.clone(),
-            seat: watch::Sender::new(seat),
-            name: transport.name().clone(),
-            config,
-            ledger,
-            queue,
-            transport,
-            clock,
-            synced: Arc::clone(&synced),
-            hooks,
-            replica: Arc::clone(&replica),
-            taken: intake::TakenEntries::default(),
-            shared_work: Arc::clone(&shared_work),
-            short: Mutex::default(),
-            tree: Mutex::new(Tree::new(tip)),
-            mempool: Mutex::default(),
-            waiting_since: Mutex::new(None),
-            is_catching_up: AtomicBool::new(false),
-            pace: Mutex::default(),
-            work: Notify::new(),
-            has_work: watch::Sender::new(false),
-            load: LoadMeter::new(),
-            settled,
-        });
-        let (stop, stopping) = watch::channel(false);
-        let (follow, requests) = mpsc::channel(MAX_QUEUED_FOLLOW_REQUESTS);
-        let (heartbeats, heartbeat_inbox) = mpsc::channel(MAX_QUEUED_HEARTBEATS);
-        let (clock_messages, arrived) = mpsc::channel(MAX_QUEUED_CLOCK_MESSAGES);
-        let (membership, members) = Membership::new(shared.chain, replica.epoch(), Arc::clone(&synced) as _);
-        let routes = Routes { follow, heartbeats: heartbeats.clone(), clock: clock_messages };
-        let (driver, status) = driver::Driver::recover(Arc::clone(&shared), head, routes).await?;
-        let server =
-            Server { ledger: Arc::clone(&shared.ledger), transport: Arc::clone(&shared.transport), replica: Arc::clone(&replica) };
-        let (mut background, held) = (JoinSet::new(), Arc::downgrade(&shared));
-        background.spawn(intake::run(Arc::clone(&shared)));
-        background.spawn(intake::send_acknowledgements(Arc::clone(&shared.queue), to_settle));
-        background.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived));
-        if let Some(main) = main {
-            background.spawn(relay::run(Arc::clone(&shared), main));
-        }
-        background.spawn(heartbeat::run(shared, status.clone(), heartbeats));
-        background.spawn(membership.beside(Arc::clone(&shared_work.heartbeats)).run(heartbeat_inbox));
-        background.spawn(server.run(requests));
-        if let Some(archiver) = archiver {
-            background.spawn(archiver.run(Arc::clone(&replica)));
-        }
-        let task = tokio::spawn(run(driver, spill, background, stopping).in_current_span());
-        Ok(Self { shared: held, shared_work, replica, clock: synced, status, members, stop, task })
+    ) -> BoxFuture<'static, Result<Self, NodeError>> {
+        Box::pin(async move {
+            let origin = match &main {
+                Some(main) => main.replica.state().origin_of(config.partition).ok_or(NodeError::UnknownChain(config.partition))?,
+                None => LedgerState::genesis(&config.genesis, config.partition),
+            };
+            if config.keys.is_empty() {
+                return Err(NodeError::NoKey);
+            }
+            let NodeSeams { ledger, queue, transport, clock, hooks } = seams;
+            if config.first_start {
+                begin_journal(ledger.as_ref()).await?;
+            }
+            let RecoveredState { tip, head, boards, archiver, spill } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
+            let shared_work = shared_work.map_or_else(|| Arc::new(SharedWork::new(tip.state.chain())), SharedWork::join);
+            let replica = Arc::new(Replica::new(tip.state.clone(), head, boards).with_verifier(Arc::clone(&shared_work.verifier)));
+            let seat = Arc::new(Seat::take(&tip.state, &config)?);
+            let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
+            let (settled, to_settle) = mpsc::channel(MAX_QUEUED_ACKS);
+            let shared = Arc::new(Shared {
+                chain: tip.state.chain(),
+                main: main.clone(),
+                seat: watch::Sender::new(seat),
+                name: transport.name().clone(),
+                config,
+                ledger,
+                queue,
+                transport,
+                clock,
+                synced: Arc::clone(&synced),
+                hooks,
+                replica: Arc::clone(&replica),
+                taken: intake::TakenEntries::default(),
+                shared_work: Arc::clone(&shared_work),
+                short: Mutex::default(),
+                tree: Mutex::new(Tree::new(tip)),
+                mempool: Mutex::default(),
+                waiting_since: Mutex::new(None),
+                is_catching_up: AtomicBool::new(false),
+                pace: Mutex::default(),
+                work: Notify::new(),
+                has_work: watch::Sender::new(false),
+                load: LoadMeter::new(),
+                settled,
+            });
+            let (stop, stopping) = watch::channel(false);
+            let (follow, requests) = mpsc::channel(MAX_QUEUED_FOLLOW_REQUESTS);
+            let (heartbeats, heartbeat_inbox) = mpsc::channel(MAX_QUEUED_HEARTBEATS);
+            let (clock_messages, arrived) = mpsc::channel(MAX_QUEUED_CLOCK_MESSAGES);
+            let (membership, members) = Membership::new(shared.chain, replica.epoch(), Arc::clone(&synced) as _);
+            let routes = Routes { follow, heartbeats: heartbeats.clone(), clock: clock_messages };
+            let (driver, status) = driver::Driver::recover(Arc::clone(&shared), head, routes).await?;
+            let server = Server {
+                ledger: Arc::clone(&shared.ledger),
+                transport: Arc::clone(&shared.transport),
+                replica: Arc::clone(&replica),
+            };
+            let (mut background, held) = (JoinSet::new(), Arc::downgrade(&shared));
+            background.spawn(intake::run(Arc::clone(&shared)).boxed());
+            background.spawn(intake::send_acknowledgements(Arc::clone(&shared.queue), to_settle).boxed());
+            background.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived).boxed());
+            if let Some(main) = main {
+                background.spawn(relay::run(Arc::clone(&shared), main).boxed());
+            }
+            background.spawn(heartbeat::run(shared, status.clone(), heartbeats).boxed());
+            background.spawn(membership.beside(Arc::clone(&shared_work.heartbeats)).run(heartbeat_inbox).boxed());
+            background.spawn(server.run(requests).boxed());
+            if let Some(archiver) = archiver {
+                background.spawn(archiver.run(Arc::clone(&replica)).boxed());
+            }
+            let task = tokio::spawn(run(driver, spill, background, stopping).in_current_span());
+            Ok(Self { shared: held, shared_work, replica, clock: synced, status, members, stop, task })
+        })
     }
 
     pub(crate) fn shared_work(&self) -> Arc<SharedWork> {

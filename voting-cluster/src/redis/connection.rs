@@ -16,6 +16,7 @@ use ::redis::{
     AsyncConnectionConfig, Client, Cmd, ConnectionAddr, ConnectionInfo, ErrorKind, FromRedisValue, IntoConnectionInfo,
     ProtocolVersion, ServerErrorKind, Value,
 };
+use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use tokio::sync::RwLock;
 use tokio::time::{Instant, timeout, timeout_at};
@@ -239,31 +240,33 @@ impl Redis {
     }
 
     /// Opens a new connection. With `pushes`, it can carry subscriptions.
-    pub(super) async fn open(&self, pushes: Option<Arc<dyn AsyncPushSender>>) -> ::redis::RedisResult<Link> {
-        if self.detect_cluster().await? {
-            let mut builder = ClusterClientBuilder::new(self.servers())
-                .connection_timeout(CONNECT_TIMEOUT)
-                .response_timeout(RESPONSE_TIMEOUT)
-                .overall_response_timeout(Some(ATTEMPT_TIMEOUT))
-                .retries(DRIVER_RETRIES)
-                .min_retry_wait(20)
-                .max_retry_wait(200);
-            if let Some(pushes) = pushes {
-                let deliver = move |push| pushes.send(push);
-                builder = builder.use_protocol(ProtocolVersion::RESP3).push_sender(deliver);
+    pub(super) fn open(&self, pushes: Option<Arc<dyn AsyncPushSender>>) -> BoxFuture<'_, ::redis::RedisResult<Link>> {
+        Box::pin(async move {
+            if self.detect_cluster().await? {
+                let mut builder = ClusterClientBuilder::new(self.servers())
+                    .connection_timeout(CONNECT_TIMEOUT)
+                    .response_timeout(RESPONSE_TIMEOUT)
+                    .overall_response_timeout(Some(ATTEMPT_TIMEOUT))
+                    .retries(DRIVER_RETRIES)
+                    .min_retry_wait(20)
+                    .max_retry_wait(200);
+                if let Some(pushes) = pushes {
+                    let deliver = move |push| pushes.send(push);
+                    builder = builder.use_protocol(ProtocolVersion::RESP3).push_sender(deliver);
+                }
+                let connecting = async { builder.build()?.get_async_connection().await };
+                let link = timeout(3 * CONNECT_TIMEOUT, connecting).await.map_err(|_| timed_out())??;
+                return Ok(Link::Cluster(link));
             }
-            let connecting = async { builder.build()?.get_async_connection().await };
-            let link = timeout(3 * CONNECT_TIMEOUT, connecting).await.map_err(|_| timed_out())??;
-            return Ok(Link::Cluster(link));
-        }
-        let mut last = None;
-        for server in self.servers() {
-            match open_single(server, pushes.clone()).await {
-                Ok(link) => return Ok(Link::Single(link)),
-                Err(error) => last = Some(error),
+            let mut last = None;
+            for server in self.servers() {
+                match open_single(server, pushes.clone()).await {
+                    Ok(link) => return Ok(Link::Single(link)),
+                    Err(error) => last = Some(error),
+                }
             }
-        }
-        Err(last.unwrap_or_else(timed_out))
+            Err(last.unwrap_or_else(timed_out))
+        })
     }
 
     /// Returns the configured servers, followed by the discovered ones.

@@ -57,6 +57,15 @@ impl People {
         email: &str,
         mut change: impl FnMut(&mut Account) -> bool + Send,
     ) -> Result<Option<Account>, StoreError> {
+        self.apply(email, &mut change).await
+    }
+
+    /// Not generic, so that it is compiled once and not for every caller.
+    async fn apply(
+        &self,
+        email: &str,
+        change: &mut (dyn FnMut(&mut Account) -> bool + Send),
+    ) -> Result<Option<Account>, StoreError> {
         let key = key_of(email)?;
         let mut attempts = 0;
         loop {

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use futures_util::FutureExt as _;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use voting_cluster::leadership::{DEFAULT_LEASE, Leadership};
@@ -54,19 +55,19 @@ impl Duties {
 
     async fn work(&self, state: &GatewayState, stop: watch::Receiver<bool>) {
         let mut tasks = JoinSet::new();
-        tasks.spawn(scheduler::run(state.clone(), stop.clone()));
+        tasks.spawn(scheduler::run(state.clone(), stop.clone()).boxed());
         if self.simulates_trustees {
-            tasks.spawn(demo::run_trustees(state.clone(), stop.clone()));
+            tasks.spawn(demo::run_trustees(state.clone(), stop.clone()).boxed());
         }
         if let Some(data) = self.data.clone() {
-            tasks.spawn(erased::keep_list(state.clone(), data, stop.clone()));
+            tasks.spawn(erased::keep_list(state.clone(), data, stop.clone()).boxed());
         }
         if let Some(plan) = self.backups.clone() {
             let schedule = match self.source.clone() {
                 Some(source) => Schedule::of_server(plan, source),
                 None => Schedule::new(plan),
             };
-            tasks.spawn(schedule.run(state.clone(), stop));
+            tasks.spawn(schedule.run(state.clone(), stop).boxed());
         }
         // A panic of one task must not end the others, so it is passed on only when all have stopped.
         let mut panic = None;

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use futures_util::FutureExt as _;
 use poem::endpoint::BoxEndpoint;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -110,7 +111,7 @@ impl Server {
 
     /// Runs a task until the signal that it is given becomes true. Shutdown waits for it.
     pub(super) fn spawn<F: Future<Output = ()> + Send + 'static>(&mut self, task: impl FnOnce(watch::Receiver<bool>) -> F) {
-        self.tasks.push(tokio::spawn(task(self.stop.subscribe())));
+        self.tasks.push(tokio::spawn(task(self.stop.subscribe()).boxed()));
     }
 
     pub(super) fn owning(self, authorities: Authorities) -> Self {

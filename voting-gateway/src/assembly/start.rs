@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use tokio::net::TcpListener;
 use voting_cluster::deploy::GatewayParts;
 use voting_cluster::leadership::DEFAULT_LEASE;
@@ -72,96 +73,108 @@ impl ServerBuilder {
         Ok(Some(listener))
     }
 
-    async fn start_authorities(&self) -> Result<Authorities, StartError> {
-        let Some((settings, chains)) = self.deployed.as_deref() else {
-            return Ok(Authorities::Embedded(Box::new(Embedded::start_on(self.network.clone(), self.seams.clone()).await?)));
-        };
-        let EmbeddedSeams { clock, store, queue, transport, .. } = &self.seams;
-        let own = [
-            ("clock", clock.is_some()),
-            ("store", store.is_some()),
-            ("queue", queue.is_some()),
-            ("transport", transport.is_some()),
-            ("copy", self.copy.is_some()),
-        ];
-        if let Some((name, _)) = own.into_iter().find(|(_, is_given)| *is_given) {
-            return Err(StartError::Setting { name, source: "a gateway of a deployed network cannot have its own".into() });
-        }
-        Ok(Authorities::Followed(Box::new(GatewayParts::start_with(settings, chains).await?)))
+    fn start_authorities(&self) -> BoxFuture<'_, Result<Authorities, StartError>> {
+        Box::pin(async move {
+            let Some((settings, chains)) = self.deployed.as_deref() else {
+                return Ok(Authorities::Embedded(Box::new(Embedded::start_on(self.network.clone(), self.seams.clone()).await?)));
+            };
+            let EmbeddedSeams { clock, store, queue, transport, .. } = &self.seams;
+            let own = [
+                ("clock", clock.is_some()),
+                ("store", store.is_some()),
+                ("queue", queue.is_some()),
+                ("transport", transport.is_some()),
+                ("copy", self.copy.is_some()),
+            ];
+            if let Some((name, _)) = own.into_iter().find(|(_, is_given)| *is_given) {
+                return Err(StartError::Setting { name, source: "a gateway of a deployed network cannot have its own".into() });
+            }
+            Ok(Authorities::Followed(Box::new(GatewayParts::start_with(settings, chains).await?)))
+        })
     }
 
-    async fn start_gateway(mut self, authorities: &Authorities, listener: Option<TcpListener>) -> Result<Server, StartError> {
-        let mut notices = Vec::new();
-        match authorities {
-            Authorities::Embedded(network) => network.add_chains(self.chains).await?,
-            Authorities::Followed(parts) => {
-                self.locks.get_or_insert_with(|| Arc::clone(&parts.locks));
-                if tokio::time::timeout(CATCH_UP_TIMEOUT, parts.caught_up()).await.is_err() {
-                    notices.push(Notice::NotCaughtUp);
+    fn start_gateway(
+        mut self,
+        authorities: &Authorities,
+        listener: Option<TcpListener>,
+    ) -> BoxFuture<'_, Result<Server, StartError>> {
+        Box::pin(async move {
+            let mut notices = Vec::new();
+            match authorities {
+                Authorities::Embedded(network) => network.add_chains(self.chains).await?,
+                Authorities::Followed(parts) => {
+                    self.locks.get_or_insert_with(|| Arc::clone(&parts.locks));
+                    if tokio::time::timeout(CATCH_UP_TIMEOUT, parts.caught_up()).await.is_err() {
+                        notices.push(Notice::NotCaughtUp);
+                    }
                 }
             }
-        }
-        let mut backend = authorities.backend(&self.config.name, self.audit_log().as_deref())?;
-        let (is_embedded, is_demo) = (self.deployed.is_none(), self.config.is_demo);
-        let source = is_embedded.then(|| Source::attach(&mut backend));
-        let copier = match source.clone().zip(self.copy.take()) {
-            Some((source, plan)) => Some(Copier::start(source, plan).await?),
-            None => None,
-        };
-        #[cfg(feature = "openid")]
-        let mut provider = None;
-        if is_demo {
-            self.config.trustees.get_or_insert_with(|| demo::trustees(&backend.pseudonym_secret));
-            if let Some(url) = self.post.public_url.clone().filter(|_| is_embedded) {
-                #[cfg(feature = "openid")]
-                {
-                    let bound = demo::DemoProvider::bind(&url, Arc::clone(&backend.clock)).await;
-                    let (university, sign_in) = bound.map_err(|error| StartError::Demo(format!("its provider: {error}")))?;
-                    (provider, self.sign_in) = (Some(university), sign_in);
+            let mut backend = authorities.backend(&self.config.name, self.audit_log().as_deref())?;
+            let (is_embedded, is_demo) = (self.deployed.is_none(), self.config.is_demo);
+            let source = is_embedded.then(|| Source::attach(&mut backend));
+            let copier = match source.clone().zip(self.copy.take()) {
+                Some((source, plan)) => Some(Copier::start(source, plan).await?),
+                None => None,
+            };
+            #[cfg(feature = "openid")]
+            let mut provider = None;
+            if is_demo {
+                self.config.trustees.get_or_insert_with(|| demo::trustees(&backend.pseudonym_secret));
+                if let Some(url) = self.post.public_url.clone().filter(|_| is_embedded) {
+                    #[cfg(feature = "openid")]
+                    {
+                        let bound = demo::DemoProvider::bind(&url, Arc::clone(&backend.clock)).await;
+                        let (university, sign_in) = bound.map_err(|error| StartError::Demo(format!("its provider: {error}")))?;
+                        (provider, self.sign_in) = (Some(university), sign_in);
+                    }
+                    self.post = Post::to_outbox(url, Arc::clone(&backend.store), Arc::clone(&backend.clock));
                 }
-                self.post = Post::to_outbox(url, Arc::clone(&backend.store), Arc::clone(&backend.clock));
             }
-        }
-        let build = Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: self.config.commit.map(str::to_owned) };
-        let announcement = Announcement { name: self.config.name.clone(), build };
-        let state = GatewayState::with_sign_in(backend, self.config, self.post, self.sign_in);
-        if let Some(copier) = &copier {
-            state.watch_copy(copier.monitor());
-        } else if let (Some(source), Some(data), Some(file)) = (source.clone(), self.network.data.clone(), self.server_file) {
-            let keeper = Keeper::start(source, Arc::clone(&state.ledgers), data, file).await?;
-            state.copy_control.get_or_init(|| Arc::new(keeper));
-        }
-        if let Some(data) = &self.network.data {
-            state.welcome.get_or_init(|| Welcome::within(data));
-        }
-        if is_demo {
-            seed(&state, self.locks.clone()).await?;
-        }
+            let build = Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: self.config.commit.map(str::to_owned) };
+            let announcement = Announcement { name: self.config.name.clone(), build };
+            let state = GatewayState::with_sign_in(backend, self.config, self.post, self.sign_in);
+            if let Some(copier) = &copier {
+                state.watch_copy(copier.monitor());
+            } else if let (Some(source), Some(data), Some(file)) = (source.clone(), self.network.data.clone(), self.server_file) {
+                let keeper = Keeper::start(source, Arc::clone(&state.ledgers), data, file).await?;
+                state.copy_control.get_or_init(|| Arc::new(keeper));
+            }
+            if let Some(data) = &self.network.data {
+                state.welcome.get_or_init(|| Welcome::within(data));
+            }
+            if is_demo {
+                seed(&state, self.locks.clone()).await?;
+            }
 
-        let duties =
-            Duties { backups: self.backups, source: source.clone(), data: self.network.data.clone(), simulates_trustees: is_demo };
-        let mut server = Server::launch(state, listener, duties, self.locks, copier);
-        #[cfg(feature = "openid")]
-        if let Some(provider) = provider {
-            server.spawn(|stop| provider.run(stop));
-        }
-        if let Authorities::Followed(parts) = authorities {
-            let announcing = announcement.keep(Arc::clone(&parts.store), parts.partition);
-            server.spawn(|mut stop| async move {
-                tokio::select! {
-                    () = announcing => {}
-                    () = shutdown::requested(&mut stop) => {}
-                }
-            });
-        }
-        #[cfg(unix)]
-        if let Some((source, data)) = source.zip(self.network.data.as_ref()).filter(|_| !is_demo) {
-            match crate::backup::socket::Socket::listen(data) {
-                Ok(socket) => server.spawn(|stop| socket.run(source, stop)),
-                Err(error) => notices.push(Notice::NoBackupSocket(error)),
+            let duties = Duties {
+                backups: self.backups,
+                source: source.clone(),
+                data: self.network.data.clone(),
+                simulates_trustees: is_demo,
+            };
+            let mut server = Server::launch(state, listener, duties, self.locks, copier);
+            #[cfg(feature = "openid")]
+            if let Some(provider) = provider {
+                server.spawn(|stop| provider.run(stop));
             }
-        }
-        Ok(server.described(self.network.data, notices))
+            if let Authorities::Followed(parts) = authorities {
+                let announcing = announcement.keep(Arc::clone(&parts.store), parts.partition);
+                server.spawn(|mut stop| async move {
+                    tokio::select! {
+                        () = announcing => {}
+                        () = shutdown::requested(&mut stop) => {}
+                    }
+                });
+            }
+            #[cfg(unix)]
+            if let Some((source, data)) = source.zip(self.network.data.as_ref()).filter(|_| !is_demo) {
+                match crate::backup::socket::Socket::listen(data) {
+                    Ok(socket) => server.spawn(|stop| socket.run(source, stop)),
+                    Err(error) => notices.push(Notice::NoBackupSocket(error)),
+                }
+            }
+            Ok(server.described(self.network.data, notices))
+        })
     }
 
     fn audit_log(&self) -> Option<PathBuf> {

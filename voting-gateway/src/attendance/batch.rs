@@ -149,7 +149,7 @@ impl Queues {
             return Ok(());
         }
         let still_hold = |now: Option<&ElectionState>| Ok(now.map_or(Ok(()), |now| now.check_attendance(&steps))?);
-        self.ledgers.act_if(id, Act::Attendance(steps.clone()), still_hold).await
+        self.ledgers.act_if(id, Act::Attendance(steps.clone()), &still_hold).await
     }
 }
 

@@ -14,6 +14,7 @@ use std::io::{self, BufWriter, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use serde::{Deserialize, Serialize};
 use voting_cluster::clock::SystemClock;
 use voting_cluster::embedded::Identity;
@@ -115,20 +116,36 @@ impl Rebuild {
         Self::prepare_from(Origin::Backup, file, data).await
     }
 
-    pub(super) async fn prepare_from(origin: Origin, file: &Path, data: &Path) -> Result<Option<Self>, BackupError> {
-        let (identity, path) = (Identity::load(data)?, file.to_owned());
-        let reader = Reader::open(file)?;
-        let Some(extent) = reader.extent().cloned() else { return Ok(None) };
-        check_network(file, reader.metadata(), identity.genesis.digest())?;
-        if has_ledgers(data, &identity, &extent).await? {
-            return Ok(None);
-        }
-        let summary = blocking(file, move || verify_server(&path)).await?;
-        let erased = Erased::listed_for(file, Some(data), identity.genesis.digest())?;
-        let staging = Staging::create(data)?;
-        let ledgers = unpack(reader, &summary, &identity, &staging.0).await?;
-        let scribe = Scribe::replay(ledgers, identity.authorities.clone()).await?;
-        Ok(Some(Self { file: file.to_owned(), data: data.to_owned(), summary, extent, origin, identity, erased, scribe, staging }))
+    pub(super) fn prepare_from<'a>(
+        origin: Origin,
+        file: &'a Path,
+        data: &'a Path,
+    ) -> BoxFuture<'a, Result<Option<Self>, BackupError>> {
+        Box::pin(async move {
+            let (identity, path) = (Identity::load(data)?, file.to_owned());
+            let reader = Reader::open(file)?;
+            let Some(extent) = reader.extent().cloned() else { return Ok(None) };
+            check_network(file, reader.metadata(), identity.genesis.digest())?;
+            if has_ledgers(data, &identity, &extent).await? {
+                return Ok(None);
+            }
+            let summary = blocking(file, move || verify_server(&path)).await?;
+            let erased = Erased::listed_for(file, Some(data), identity.genesis.digest())?;
+            let staging = Staging::create(data)?;
+            let ledgers = unpack(reader, &summary, &identity, &staging.0).await?;
+            let scribe = Scribe::replay(ledgers, identity.authorities.clone()).await?;
+            Ok(Some(Self {
+                file: file.to_owned(),
+                data: data.to_owned(),
+                summary,
+                extent,
+                origin,
+                identity,
+                erased,
+                scribe,
+                staging,
+            }))
+        })
     }
 
     /// The contents of the backup.

@@ -5,6 +5,7 @@
 
 use std::path::Path;
 
+use futures_util::future::BoxFuture;
 use futures_util::future::try_join_all;
 use serde::Serialize;
 use voting_core::ids::{Digest, ElectionId};
@@ -88,44 +89,46 @@ pub(super) fn check_network(path: &Path, backup: &Metadata, expected: Digest) ->
 }
 
 /// Restores a file whose verification gave `checked`.
-pub(super) async fn restore_verified(
-    store: &dyn Store,
-    path: &Path,
-    checked: &Summary,
+pub(super) fn restore_verified<'a>(
+    store: &'a dyn Store,
+    path: &'a Path,
+    checked: &'a Summary,
     options: Options,
     scope: Scope,
     mut erased: Erased,
-) -> Result<RestoreSummary, BackupError> {
-    // Verification left the file in the page cache, so this needs no blocking thread.
-    let mut reader = Reader::open(path)?;
-    let made = checked.created_at;
-    let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
-    let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);
-    while let Some((key, value)) = reader.next()? {
-        if erased.covers(store, &key).await? {
-            continue;
-        }
-        if key.tag() == members::TAG {
-            has_members = true;
-            // The member list is restored whole or not at all.
-            if kept_list.as_deref().zip(members::version_of_part(key.path())).is_some_and(|(kept, version)| kept != version) {
+) -> BoxFuture<'a, Result<RestoreSummary, BackupError>> {
+    Box::pin(async move {
+        // Verification left the file in the page cache, so this needs no blocking thread.
+        let mut reader = Reader::open(path)?;
+        let made = checked.created_at;
+        let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
+        let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);
+        while let Some((key, value)) = reader.next()? {
+            if erased.covers(store, &key).await? {
                 continue;
             }
+            if key.tag() == members::TAG {
+                has_members = true;
+                // The member list is restored whole or not at all.
+                if kept_list.as_deref().zip(members::version_of_part(key.path())).is_some_and(|(kept, version)| kept != version) {
+                    continue;
+                }
+            }
+            // Beside a newer ledger, a change that was pending long ago would be carried out a second time.
+            if scope == Scope::Server || classify(key.tag(), key.path()) != Some(RecordKind::RollChange) {
+                restorer.take(key, value).await?;
+            }
         }
-        // Beside a newer ledger, a change that was pending long ago would be carried out a second time.
-        if scope == Scope::Server || classify(key.tag(), key.path()) != Some(RecordKind::RollChange) {
-            restorer.take(key, value).await?;
+        restorer.write().await?;
+        restorer.enter(None).await?;
+        if has_members && !options.dry_run {
+            members::tidy(store).await?;
         }
-    }
-    restorer.write().await?;
-    restorer.enter(None).await?;
-    if has_members && !options.dry_run {
-        members::tidy(store).await?;
-    }
-    if reader.summary() != Some(checked) {
-        return Err(reader.changed());
-    }
-    Ok(restorer.done)
+        if reader.summary() != Some(checked) {
+            return Err(reader.changed());
+        }
+        Ok(restorer.done)
+    })
 }
 
 /// The roll that is being restored.

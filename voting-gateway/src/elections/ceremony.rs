@@ -36,7 +36,7 @@ impl Elections {
             )),
             _ => Ok(()),
         };
-        self.ledgers.act_if(election.id(), Act::CloseCeremonyPhase, is_there).await
+        self.ledgers.act_if(election.id(), Act::CloseCeremonyPhase, &is_there).await
     }
 }
 

@@ -15,6 +15,7 @@ use voting_core::state::ElectionState;
 use super::custody::{is_server_alone, server_in};
 use super::service::Elections;
 use crate::codes::Code;
+use crate::ledger::ActCheck;
 use crate::problem::Problem;
 use crate::roll::Audience;
 
@@ -64,7 +65,7 @@ impl Elections {
         let id = charter.definition.id;
         self.rolls.keyring().create(id).await?;
         let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
-        match self.define(charter, is_new).await {
+        match self.define(charter, &is_new).await {
             Err(_) if self.ledgers.chains().election(id).is_some() => Ok(()),
             outcome => outcome,
         }
@@ -94,7 +95,7 @@ impl Elections {
             charter.check()?;
             self.rolls.draft_audiences(before.id(), audiences, Some(before)).await?;
         }
-        self.define(charter, |draft| check_context(expected, draft)).await?;
+        self.define(charter, &|draft| check_context(expected, draft)).await?;
         self.rolls.try_assign_audiences(before.id()).await;
         Ok(())
     }
@@ -112,15 +113,11 @@ impl Elections {
         if draft.phase() == Phase::Draft && charter == draft.charter() {
             return Ok(());
         }
-        self.define(charter, |now| check_context(Some(draft.context()), now)).await
+        self.define(charter, &|now| check_context(Some(draft.context()), now)).await
     }
 
     /// Puts a charter on the ledger if `check` accepts the election's state, and the authorities can read it.
-    pub(crate) async fn define(
-        &self,
-        charter: Charter,
-        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
-    ) -> Result<(), Problem> {
+    pub(crate) async fn define(&self, charter: Charter, check: &ActCheck<'_>) -> Result<(), Problem> {
         self.prepare(&charter).await?;
         self.ledgers.act_if(charter.definition.id, charter.into_act(), check).await
     }

@@ -34,7 +34,7 @@ impl Elections {
         if election.phase() == Phase::Cancelled {
             return Ok(());
         }
-        self.ledgers.act_if(election.id(), Act::Cancel { reason: DELETED_REASON.to_owned() }, is_draft).await
+        self.ledgers.act_if(election.id(), Act::Cancel { reason: DELETED_REASON.to_owned() }, &is_draft).await
     }
 
     /// Publishes an election, or starts the ceremony if it needs other trustees than the server. It must still have the `expected`

@@ -153,7 +153,7 @@ impl Elections {
                 Some(now) if now.phase() == Phase::Draft && now.context() == election.context() => Ok(()),
                 _ => Err(Problem::draft_changed(election.context())),
             };
-            match self.define(Charter { definition: complete, terms: election.terms().clone() }, is_same).await {
+            match self.define(Charter { definition: complete, terms: election.terms().clone() }, &is_same).await {
                 Err(problem) if problem.is(Code::ChangedMeanwhile) && attempt < MAX_ATTEMPTS => {}
                 done => return done,
             }

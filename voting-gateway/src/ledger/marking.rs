@@ -33,13 +33,10 @@ impl Ledgers {
         ];
         for (earlier, act) in acts.into_iter().enumerate() {
             let is_done = |now: Option<&ElectionState>| now.is_some_and(|record| record.acts().len() > earlier);
-            let outcome = self
-                .act_if(
-                    id,
-                    act,
-                    |now| if is_done(now) { Err(Problem::new(Code::ActSequence, "the marker is set")) } else { Ok(()) },
-                )
-                .await;
+            let is_due = |now: Option<&ElectionState>| {
+                if is_done(now) { Err(Problem::new(Code::ActSequence, "the marker is set")) } else { Ok(()) }
+            };
+            let outcome = self.act_if(id, act, &is_due).await;
             if !is_done(self.chains.election(id).as_deref()) {
                 outcome?;
             }

@@ -20,3 +20,4 @@ pub(crate) mod submit;
 pub(crate) mod visibility;
 
 pub(crate) use service::{Ledgers, Signers, Waits};
+pub(crate) use submit::ActCheck;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use tokio::time::{Instant, timeout, timeout_at};
 use voting_cluster::replica::Submitted;
 use voting_cluster::{Chain, EntryStatus};
@@ -24,6 +25,9 @@ const MAX_ACT_ATTEMPTS: usize = 5;
 
 /// How far this replica may lag behind another gateway's: a few blocks on a busy machine.
 pub(crate) const REPLICA_LAG: Duration = Duration::from_millis(500);
+
+/// Decides whether an act still suits an election's state.
+pub(crate) type ActCheck<'a> = dyn Fn(Option<&ElectionState>) -> Result<(), Problem> + Sync + 'a;
 
 impl Ledgers {
     /// Checks that the next block could contain `entry`, so that strangers cannot fill the queue.
@@ -53,46 +57,50 @@ impl Ledgers {
     }
 
     /// Submits an entry to its chain, and waits until it is final or refused. Returns `Pending` after `wait`.
-    pub(crate) async fn submit(&self, entry: &Entry, wait: Duration) -> Result<EntryStatus, Problem> {
-        let (chain, bytes) = (self.chain_for(entry), entry.to_bytes());
-        let submitted = enqueue(&chain, bytes.clone()).await?;
-        Ok(outcome(&chain, bytes.hash(), submitted, wait).await)
+    pub(crate) fn submit<'a>(&'a self, entry: &'a Entry, wait: Duration) -> BoxFuture<'a, Result<EntryStatus, Problem>> {
+        Box::pin(async move {
+            let (chain, bytes) = (self.chain_for(entry), entry.to_bytes());
+            let submitted = enqueue(&chain, bytes.clone()).await?;
+            Ok(outcome(&chain, bytes.hash(), submitted, wait).await)
+        })
     }
 
     /// Carries out an officer's act and returns once it is final.
     pub(crate) async fn act(&self, election: ElectionId, act: Act) -> Result<(), Problem> {
-        self.act_if(election, act, |_| Ok(())).await
+        self.act_if(election, act, &|_| Ok(())).await
     }
 
     /// Carries out an officer's act if `check` accepts the election's state. No other act can come between the check and this act.
-    pub(crate) async fn act_if(
-        &self,
+    pub(crate) fn act_if<'a>(
+        &'a self,
         election: ElectionId,
         act: Act,
-        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
-    ) -> Result<(), Problem> {
-        let chain = self.chains.of(election);
-        let lock = Arc::clone(self.act_locks.lock().entry(chain.partition).or_default());
-        let _one_at_a_time = lock.lock().await;
-        let officer = &self.signers.officer;
-        let mut heights = chain.replica.heights();
-        for _ in 0..MAX_ACT_ATTEMPTS {
-            heights.mark_unchanged();
-            let state = chain.replica.state();
-            let before = state.election(election);
-            check(before.map(AsRef::as_ref))?;
-            let sequence = before.map_or(0, |election| election.acts().len()) as u32 + 1;
-            let signed = OfficerAct { chain: state.chain(), election, sequence, act: act.clone(), officer: officer.public() };
-            match self.submit(&Entry::act(signed, officer), self.waits.act).await? {
-                EntryStatus::Final(_) => return Ok(()),
-                // Another gateway's act came first, and its block may still be on its way to this one.
-                EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => {
-                    drop(timeout(REPLICA_LAG, heights.changed()).await)
+        check: &'a ActCheck<'a>,
+    ) -> BoxFuture<'a, Result<(), Problem>> {
+        Box::pin(async move {
+            let chain = self.chains.of(election);
+            let lock = Arc::clone(self.act_locks.lock().entry(chain.partition).or_default());
+            let _one_at_a_time = lock.lock().await;
+            let officer = &self.signers.officer;
+            let mut heights = chain.replica.heights();
+            for _ in 0..MAX_ACT_ATTEMPTS {
+                heights.mark_unchanged();
+                let state = chain.replica.state();
+                let before = state.election(election);
+                check(before.map(AsRef::as_ref))?;
+                let sequence = before.map_or(0, |election| election.acts().len()) as u32 + 1;
+                let signed = OfficerAct { chain: state.chain(), election, sequence, act: act.clone(), officer: officer.public() };
+                match self.submit(&Entry::act(signed, officer), self.waits.act).await? {
+                    EntryStatus::Final(_) => return Ok(()),
+                    // Another gateway's act came first, and its block may still be on its way to this one.
+                    EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => {
+                        drop(timeout(REPLICA_LAG, heights.changed()).await)
+                    }
+                    status => return Err(undecided(status)),
                 }
-                status => return Err(undecided(status)),
             }
-        }
-        Err(Problem::new(Code::ActSequence, "somebody else is changing this election; check it and try again"))
+            Err(Problem::new(Code::ActSequence, "somebody else is changing this election; check it and try again"))
+        })
     }
 
     /// Returns the refusal that an officer's act would meet in this replica's state. Nothing is submitted.

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::FutureExt as _;
 use poem::http::header::{HOST, ORIGIN, SEC_WEBSOCKET_VERSION};
 use poem::web::websocket::{WebSocket, WebSocketConfig};
 use poem::web::{Data, RemoteAddr};
@@ -75,9 +76,9 @@ fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
         Source { replica: Arc::clone(&backend.replica), ledger: Arc::clone(&backend.ledger) },
         state.ledgers.chains().added(),
     );
-    tokio::spawn(new.run(feed, received, state.live.stop.subscribe()));
-    tokio::spawn(poll_network(state.downgrade(), commands.downgrade(), receivers.network));
-    tokio::spawn(progress::poll(state.downgrade(), commands.downgrade(), receivers.ballots));
+    tokio::spawn(new.run(feed, received, state.live.stop.subscribe()).boxed());
+    tokio::spawn(poll_network(state.downgrade(), commands.downgrade(), receivers.network).boxed());
+    tokio::spawn(progress::poll(state.downgrade(), commands.downgrade(), receivers.ballots).boxed());
     *hub = Some(commands.clone());
     commands
 }

@@ -341,7 +341,7 @@ impl Sender {
                 Verdict::Waits(_) => {}
             }
         }
-        self.commit(round, &mut refused, None, |_| {}).await
+        self.commit(round, &mut refused, None, &|_| {}).await
     }
 
     /// Sets a refused mail aside, and pauses if the trouble is the sender's. Such an attempt does not count against the mail.
@@ -431,7 +431,7 @@ impl Sender {
     async fn settle(&mut self, round: &mut Round) -> Result<bool, StoreError> {
         let turn = round.mailing.turn.as_ref().filter(|_| round.outcome.is_none());
         let under_way = turn.and_then(|turn| turn.under_way.clone());
-        self.commit(round, &mut Vec::new(), under_way, |_| {}).await
+        self.commit(round, &mut Vec::new(), under_way, &|_| {}).await
     }
 
     /// Finds the next mail and claims it.
@@ -442,7 +442,7 @@ impl Sender {
             let end = |mailing: &mut Mailing| {
                 (mailing.state, mailing.trouble) = (MailingState::Stopped, Some(format!("the election is {}", election.phase())));
             };
-            return Ok(if self.commit(round, &mut Vec::new(), None, end).await? { NextMail::Nobody } else { NextMail::Lost });
+            return Ok(if self.commit(round, &mut Vec::new(), None, &end).await? { NextMail::Nobody } else { NextMail::Lost });
         }
         let mut skipped = Vec::new();
         // Start with a mail that was left in flight by a crash or an unavailable server.
@@ -453,7 +453,7 @@ impl Sender {
             return Ok(next);
         }
         loop {
-            if skipped.len() >= MAX_SKIPPED_PER_WRITE && !self.commit(round, &mut skipped, None, |_| {}).await? {
+            if skipped.len() >= MAX_SKIPPED_PER_WRITE && !self.commit(round, &mut skipped, None, &|_| {}).await? {
                 return Ok(NextMail::Lost);
             }
             let Some((label, tries)) = self.candidate(round).await? else { break };
@@ -461,7 +461,7 @@ impl Sender {
                 return Ok(next);
             }
             // Store a skipped retry now, or the loop would pick the same voter again.
-            if tries > 0 && !self.commit(round, &mut skipped, None, |_| {}).await? {
+            if tries > 0 && !self.commit(round, &mut skipped, None, &|_| {}).await? {
                 return Ok(NextMail::Lost);
             }
         }
@@ -473,7 +473,7 @@ impl Sender {
                 (mailing.state, mailing.trouble) = (MailingState::Done, None);
             }
         };
-        if !self.commit(round, &mut skipped, None, end).await? {
+        if !self.commit(round, &mut skipped, None, &end).await? {
             return Ok(NextMail::Lost);
         }
         if round.mailing.state == MailingState::Done {
@@ -542,7 +542,7 @@ impl Sender {
             Plan::Write(kind) => {
                 let letter = Box::new(self.letter(round, election, &known, kind).await?);
                 let under_way = InFlight { label: label.to_owned(), tries };
-                let is_ours = self.commit(round, skipped, Some(under_way), |_| {}).await?;
+                let is_ours = self.commit(round, skipped, Some(under_way), &|_| {}).await?;
                 Ok(Some(if is_ours { NextMail::Mail(letter, Box::new(delivery(DeliveryStatus::Sent))) } else { NextMail::Lost }))
             }
         }
@@ -596,7 +596,7 @@ impl Sender {
         round: &mut Round,
         skipped: &mut Vec<Delivery>,
         under_way: Option<InFlight>,
-        end: impl Fn(&mut Mailing),
+        end: &(dyn Fn(&mut Mailing) + Sync),
     ) -> Result<bool, StoreError> {
         let store = self.mail.store.clone();
         let (election, number) = round.id;

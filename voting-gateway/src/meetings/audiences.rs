@@ -60,7 +60,7 @@ impl Meetings {
             // A vote whose audience is gone is about to be replaced.
             let Ok(charter) = sharing(vote.charter(), meeting.terms().audiences()) else { continue };
             if charter != vote.charter() {
-                self.elections.define(charter, is_still(vote)).await?;
+                self.elections.define(charter, &is_still(vote)).await?;
             }
         }
         Ok(())

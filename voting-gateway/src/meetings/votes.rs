@@ -16,6 +16,7 @@ use super::audiences::{is_still, sharing};
 use super::service::Meetings;
 use super::view::is_called;
 use crate::codes::Code;
+use crate::ledger::ActCheck;
 use crate::problem::Problem;
 
 impl Meetings {
@@ -29,8 +30,8 @@ impl Meetings {
         let charter = fitted(meeting, charter)?;
         let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
         let outcome = match when {
-            VoteTime::Later => self.elections.define(charter, is_new).await,
-            VoteTime::Now | VoteTime::Ahead => self.open_with(meeting, charter, when == VoteTime::Ahead, is_new).await,
+            VoteTime::Later => self.elections.define(charter, &is_new).await,
+            VoteTime::Now | VoteTime::Ahead => self.open_with(meeting, charter, when == VoteTime::Ahead, &is_new).await,
         };
         if exists() { Ok(()) } else { outcome }
     }
@@ -38,7 +39,7 @@ impl Meetings {
     /// Replaces a vote that is on the agenda. It keeps its id and its place.
     pub(crate) async fn replace_vote(&self, meeting: &ElectionState, vote: &ElectionState, new: Charter) -> Result<(), Problem> {
         let is_waiting = |now: Option<&ElectionState>| check_on_agenda(now.unwrap_or(vote));
-        self.elections.define(fitted(meeting, new)?, is_waiting).await
+        self.elections.define(fitted(meeting, new)?, &is_waiting).await
     }
 
     /// Opens a vote that is on the agenda, or calls one that is open ahead.
@@ -47,8 +48,8 @@ impl Meetings {
         let is_done = |now: &ElectionState| now.phase() == Phase::Open && (is_ahead || is_called(now));
         let outcome = match vote.phase() {
             _ if is_done(vote) => Ok(()),
-            Phase::Draft => self.open_with(meeting, fitted(meeting, vote.charter())?, is_ahead, is_still(vote)).await,
-            Phase::Open => self.act_now(id, Act::CallVote, |_| Ok(())).await,
+            Phase::Draft => self.open_with(meeting, fitted(meeting, vote.charter())?, is_ahead, &is_still(vote)).await,
+            Phase::Open => self.act_now(id, Act::CallVote, &|_| Ok(())).await,
             phase => Err(Refusal::Phase { phase, action: "opening the vote" }.into()),
         };
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
@@ -59,7 +60,7 @@ impl Meetings {
         meeting: &ElectionState,
         charter: Charter,
         is_ahead: bool,
-        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
+        check: &ActCheck<'_>,
     ) -> Result<(), Problem> {
         self.elections.prepare(&charter).await?;
         let Charter { definition, terms } = charter;
@@ -71,12 +72,7 @@ impl Meetings {
 
     /// Carries out an act that opens or calls a vote, unless the authorities would hold it back in the hope of more members. The
     /// chair would wait for nothing, or be surprised by a vote that opens later.
-    async fn act_now(
-        &self,
-        id: ElectionId,
-        act: Act,
-        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
-    ) -> Result<(), Problem> {
+    async fn act_now(&self, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
         match self.ledgers.rehearse(id, act.clone())? {
             Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
             Some(refusal) if !refusal.is_permanent() => Err(refusal.into()),

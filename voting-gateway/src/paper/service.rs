@@ -50,7 +50,7 @@ impl Paper {
             let Some(taken) = step else { return Ok(None) };
             let is_unchanged = || due_now().is_ok_and(|now| now.as_ref() == Some(&taken));
             let is_still_due = |_: Option<&ElectionState>| if is_unchanged() { Ok(()) } else { Err(Code::ActSequence.into()) };
-            let Err(problem) = self.ledgers.act_if(id, Act::Paper(taken.clone()), is_still_due).await else {
+            let Err(problem) = self.ledgers.act_if(id, Act::Paper(taken.clone()), &is_still_due).await else {
                 return Ok(Some(taken));
             };
             if !OVERTAKEN.iter().any(|code| problem.is(*code)) {

@@ -26,6 +26,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::{Bytes, BytesMut};
+use futures_util::FutureExt as _;
 use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWrite, BufReader};
@@ -187,12 +188,12 @@ impl DirectTransport {
             let listener = TcpListener::bind(address).await.map_err(|source| DirectError::Listen { address, source })?;
             local = listener.local_addr().ok();
             let server = shared.identity.server().map_err(DirectError::Key)?;
-            tasks.spawn(accept(Arc::clone(&shared), listener, TlsAcceptor::from(server)));
+            tasks.spawn(accept(Arc::clone(&shared), listener, TlsAcceptor::from(server)).boxed());
         }
         for peer in config.peers {
             let Some(address) = peer.address.filter(|_| config.listen.is_none() || config.name < peer.name) else { continue };
             let connector = TlsConnector::from(shared.identity.client(&peer.name).map_err(DirectError::Key)?);
-            tasks.spawn(dial(Arc::clone(&shared), Arc::clone(&shared.peers[&peer.name]), address, connector));
+            tasks.spawn(dial(Arc::clone(&shared), Arc::clone(&shared.peers[&peer.name]), address, connector).boxed());
         }
         Ok(Self { shared, inbox: tokio::sync::Mutex::new(inbox), local, tasks: Mutex::new(tasks) })
     }

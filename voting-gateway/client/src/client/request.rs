@@ -8,6 +8,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
 use http::{HeaderValue, Method, StatusCode};
 use serde::Serialize;
@@ -157,13 +158,15 @@ impl<'a> Request<'a> {
         Some(wait.max(BUSY_WAIT_MIN))
     }
 
-    async fn send_following(&self) -> Result<Response> {
-        let response = self.send_refreshing().await?;
-        if self.may_become_job && response.status == StatusCode::ACCEPTED {
-            self.client.follow(response.json()?).await
-        } else {
-            Ok(response)
-        }
+    fn send_following(&self) -> BoxFuture<'_, Result<Response>> {
+        Box::pin(async move {
+            let response = self.send_refreshing().await?;
+            if self.may_become_job && response.status == StatusCode::ACCEPTED {
+                self.client.follow(response.json()?).await
+            } else {
+                Ok(response)
+            }
+        })
     }
 
     pub(super) async fn send_refreshing(&self) -> Result<Response> {
