@@ -48,11 +48,10 @@ run: tools ## Start four authorities, the gateway and a demo election at http://
 
 # .ci/rustc runs clippy and rustdoc while the tests compile, so `lint` and `docs` are not needed here.
 # The end of the build keeps only one processor busy, and the checks of the web application do not need the program.
-# The Rust tests spend half their time waiting for servers, which leaves room for the browsers.
 .PHONY: test
 test: test-tools web-tools format structure lint-scripts ## Run all checks and tests, except those of test-deploy
 	$(MAKE) --no-print-directory --jobs=2 tested-program web-checks
-	$(MAKE) --no-print-directory --jobs=2 --assume-old=tested-program unit test-browser test-sdk ONLY=
+	$(MAKE) --no-print-directory unit test-sdk test-browser ONLY=
 
 .PHONY: test-deploy
 test-deploy: packages-test machines book-test ## Test packages, containers, machines and the book; needs root or user namespaces, Helm, Compose and mdBook

@@ -17,10 +17,10 @@ const isFree = (port) =>
     probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
   });
 
-/** Finds consecutive free ports, outside the ranges of the Rust tests that run at the same time. */
+/** Finds consecutive free ports. */
 async function freePorts(count) {
   for (let tries = 0; tries < 200; tries++) {
-    const first = 19_000 + Math.floor(Math.random() * (1_000 - count));
+    const first = 20_000 + Math.floor(Math.random() * 10_000);
     const ports = Array.from({ length: count }, (_, n) => first + n);
     if ((await Promise.all(ports.map(isFree))).every(Boolean)) return first;
   }
@@ -71,10 +71,10 @@ export async function startDeployment() {
     processes.push(child);
     return child;
   };
-  const redis = await freePorts(1 + AUTHORITIES + GATEWAYS);
+  const redis = await freePorts(1);
   start('redis-server', ['--port', String(redis), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', '--dir', folder]);
-  const links = redis + 1;
-  const port = links + AUTHORITIES;
+  const links = await freePorts(AUTHORITIES);
+  const port = await freePorts(GATEWAYS);
   const network = join(folder, 'network');
   const init = ['cluster', 'init', network, '--demo', '--redis', `redis://127.0.0.1:${redis}`];
   execFileSync(VOTING, [...init, '--authorities', AUTHORITIES, '--gateways', GATEWAYS, '--port', port, '--link-port', links].map(String));
