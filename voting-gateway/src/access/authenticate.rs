@@ -1,6 +1,5 @@
 //! Turns a bearer token of any kind into a [`Caller`], and checks roles.
 
-use futures_util::future::BoxFuture;
 use poem::http::HeaderMap;
 use poem::http::header::AUTHORIZATION;
 use voting_api::proofs::KeyProof;
@@ -34,25 +33,23 @@ impl Access {
     }
 
     /// Authenticates a bearer token of any kind: office token, voting link, key proof, program token or session.
-    fn authenticate_token<'a>(&'a self, token: &'a str) -> BoxFuture<'a, Result<Option<Caller>, Problem>> {
-        Box::pin(async move {
-            let now = self.clock.now();
-            if office::is_valid(token, self.ledgers.genesis(), &self.ledgers.officer(), now) {
-                let expires_at = now.saturating_add(ACCESS_TTL);
-                return Ok(Some(Caller::stateless(Account::of_office(), expires_at)));
-            }
-            if let Some((election, code)) = links::parse_token(token) {
-                return match self.authenticate_code(Some(election), code, 1).await {
-                    Err(Problem::Unauthorized(_)) => Ok(None),
-                    entered => entered.map(Some),
-                };
-            }
-            if let Some(proof) = KeyProof::parse(token) {
-                return Ok(self.authenticate_key(&proof).ok());
-            }
-            // Boxed again, because this future is large, and voters with links do not need it.
-            Box::pin(self.auth.authenticate_token(token)).await
-        })
+    async fn authenticate_token(&self, token: &str) -> Result<Option<Caller>, Problem> {
+        let now = self.clock.now();
+        if office::is_valid(token, self.ledgers.genesis(), &self.ledgers.officer(), now) {
+            let expires_at = now.saturating_add(ACCESS_TTL);
+            return Ok(Some(Caller::stateless(Account::of_office(), expires_at)));
+        }
+        if let Some((election, code)) = links::parse_token(token) {
+            return match self.authenticate_code(Some(election), code, 1).await {
+                Err(Problem::Unauthorized(_)) => Ok(None),
+                entered => entered.map(Some),
+            };
+        }
+        if let Some(proof) = KeyProof::parse(token) {
+            return Ok(self.authenticate_key(&proof).ok());
+        }
+        // Boxed, because this future is large, and would be part of every handler's.
+        Box::pin(self.auth.authenticate_token(token)).await
     }
 
     /// Authenticates a voter by key proof.

@@ -57,12 +57,10 @@ impl Ledgers {
     }
 
     /// Submits an entry to its chain, and waits until it is final or refused. Returns `Pending` after `wait`.
-    pub(crate) fn submit<'a>(&'a self, entry: &'a Entry, wait: Duration) -> BoxFuture<'a, Result<EntryStatus, Problem>> {
-        Box::pin(async move {
-            let (chain, bytes) = (self.chain_for(entry), entry.to_bytes());
-            let submitted = enqueue(&chain, bytes.clone()).await?;
-            Ok(outcome(&chain, bytes.hash(), submitted, wait).await)
-        })
+    pub(crate) async fn submit(&self, entry: &Entry, wait: Duration) -> Result<EntryStatus, Problem> {
+        let (chain, bytes) = (self.chain_for(entry), entry.to_bytes());
+        let submitted = enqueue(&chain, bytes.clone()).await?;
+        Ok(outcome(&chain, bytes.hash(), submitted, wait).await)
     }
 
     /// Carries out an officer's act and returns once it is final.
