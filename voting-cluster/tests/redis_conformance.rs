@@ -13,14 +13,15 @@ use voting_cluster::testing::RedisServers;
 use voting_cluster::transport::RedisTransport;
 use voting_core::block::EntryBytes;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, LockManager, NodeName, Store, StoreError, SubmitOutcome, Transport};
+use voting_core::seams::{BallotQueue, LockManager, MessageKind, NodeName, Store, StoreError, SubmitOutcome, Transport};
 use voting_core::testing::conformance::lock::LockBuilder;
 use voting_core::testing::conformance::queue::QueueBuilder;
 use voting_core::testing::conformance::store::StoreBuilder;
 use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, lock, queue, store, transport};
 
-use crate::support::wire::{TRIES, Wire, lose_the_reply, scripts_run};
+use crate::support::wire::{TRIES, Wire, calls_of, lose_the_reply, scripts_run};
+use crate::support::{PATIENCE, until};
 
 /// Builds backends in a namespace of their own on servers that all cases share.
 struct Redis {
@@ -180,4 +181,20 @@ async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_cal
         }
         assert!(usize::from(attempt) < TRIES, "no call came in while the server was busy");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_transport_outlives_its_backends_and_unsubscribes_when_it_is_dropped() {
+    const SERVER: usize = 0;
+    let redis = Redis::on(RedisServers::single());
+    let (guard, ends) = TransportBuilder::build(&redis, 2).await;
+    // Each of the four subscriptions tests itself once a second, for as long as it lives.
+    redis.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
+    until("two rounds of echoes", || calls_of(&redis.servers, SERVER, "spublish") >= 8).await;
+    ends[0].send(ends[1].name(), MessageKind::Status, "hello".into()).await.unwrap();
+    assert_eq!(tokio::time::timeout(PATIENCE, ends[1].receive()).await.unwrap().unwrap().bytes, "hello");
+
+    drop((guard, ends));
+    let channels = || redis.servers.ask::<Vec<String>>(SERVER, cmd("PUBSUB").arg("SHARDCHANNELS"));
+    until("the subscriptions to end", || channels().is_empty()).await;
 }

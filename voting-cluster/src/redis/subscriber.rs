@@ -58,20 +58,19 @@ struct Channel {
     echoed: Option<Instant>,
 }
 
-/// A registered handler. Dropping it unsubscribes.
+/// A registered handler. It keeps the subscriber running, and dropping it unsubscribes.
 pub(crate) struct Subscription {
-    shared: Weak<Shared>,
+    shared: Arc<Shared>,
     channel: String,
     number: u64,
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        let Some(shared) = self.shared.upgrade() else { return };
-        if let Some(channel) = shared.channels.lock().get_mut(&self.channel) {
+        if let Some(channel) = self.shared.channels.lock().get_mut(&self.channel) {
             channel.handlers.retain(|(number, _)| *number != self.number);
         }
-        shared.changed.notify_one();
+        self.shared.changed.notify_one();
     }
 }
 
@@ -151,7 +150,7 @@ impl Subscriber {
             channels.entry(channel.clone()).or_insert_with(fresh).handlers.push((number, Arc::new(handler)));
         }
         self.0.changed.notify_one();
-        Subscription { shared: Arc::downgrade(&self.0), channel, number }
+        Subscription { shared: Arc::clone(&self.0), channel, number }
     }
 
     /// Waits for the first echo on a channel. After that, no message is missed until the next failure.
@@ -180,7 +179,7 @@ impl Subscriber {
     }
 }
 
-/// Keeps the subscriptions alive until the subscriber is gone.
+/// Keeps the subscriptions alive until they and the subscriber are gone.
 async fn run(weak: Weak<Shared>) {
     let mut link: Option<(u64, Link)> = None;
     let mut connections = 0;

@@ -28,9 +28,14 @@ impl Wire {
 
 /// Returns the number of scripts that a server has run since its statistics were reset.
 pub(crate) fn scripts_run(servers: &RedisServers, id: usize) -> u64 {
+    calls_of(servers, id, "eval")
+}
+
+/// Like [`scripts_run`], for the commands whose names start with `prefix`.
+pub(crate) fn calls_of(servers: &RedisServers, id: usize, prefix: &str) -> u64 {
     let stats: String = servers.ask(id, cmd("INFO").arg("commandstats"));
     let calls = |line: &str| line.split("calls=").nth(1)?.split(',').next()?.parse::<u64>().ok();
-    stats.lines().filter(|line| line.starts_with("cmdstat_eval")).filter_map(calls).sum()
+    stats.lines().filter(|line| line.starts_with(&format!("cmdstat_{prefix}"))).filter_map(calls).sum()
 }
 
 /// How long a server is busy while a call comes in.
