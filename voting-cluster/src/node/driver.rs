@@ -371,6 +371,10 @@ impl Driver {
             self.shared.mempool().expire(tree.finalized(), now)
         };
         self.shared.note_work();
+        if !self.shared.is_up_to_date() {
+            // A block that this authority lacks may have made them valid. They stay in the queue, which hands them out again.
+            self.shared.taken.settle(refused.iter().map(|(hash, _)| *hash));
+        }
         intake::refuse(&self.shared, refused).await;
     }
 }

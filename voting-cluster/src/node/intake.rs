@@ -102,7 +102,7 @@ pub(super) async fn run(shared: Arc<Shared>) {
     let mut reclaimed_at = shared.clock.monotonic();
     loop {
         // An observer leaves the queue to the authorities. So does one whose state may be too old to judge entries by.
-        let can_judge = shared.seat().me.is_some() && !shared.is_catching_up.load(Ordering::Relaxed);
+        let can_judge = shared.seat().me.is_some() && !shared.is_catching_up.load(Ordering::Relaxed) && !shared.is_cut_off();
         if !can_judge || shared.mempool().len() >= MEMPOOL_HIGH_WATER || shared.stalled_for() >= CUT_OFF_AFTER {
             tokio::time::sleep(RETRY_DELAY).await;
             continue;

@@ -12,6 +12,7 @@
 mod answers;
 mod campaign;
 mod clock;
+mod contact;
 mod driver;
 mod finalize;
 mod heartbeat;
@@ -234,6 +235,7 @@ struct Shared {
     synced: Arc<SyncedClock>,
     hooks: Arc<dyn NodeHooks>,
     replica: Arc<Replica>,
+    members: watch::Receiver<Vec<Member>>,
     taken: intake::TakenEntries,
     shared_work: Arc<SharedWork>,
     /// Lock order: `short` or `tree`, then `mempool`.
@@ -366,6 +368,7 @@ impl Node {
             let seat = Arc::new(Seat::take(&tip.state, &config)?);
             let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
             let (settled, to_settle) = mpsc::channel(MAX_QUEUED_ACKS);
+            let (membership, members) = Membership::new(tip.state.chain(), replica.epoch(), Arc::clone(&synced) as _);
             let shared = Arc::new(Shared {
                 chain: tip.state.chain(),
                 main: main.clone(),
@@ -379,6 +382,7 @@ impl Node {
                 synced: Arc::clone(&synced),
                 hooks,
                 replica: Arc::clone(&replica),
+                members: members.clone(),
                 taken: intake::TakenEntries::default(),
                 shared_work: Arc::clone(&shared_work),
                 short: Mutex::default(),
@@ -396,7 +400,6 @@ impl Node {
             let (follow, requests) = mpsc::channel(MAX_QUEUED_FOLLOW_REQUESTS);
             let (heartbeats, heartbeat_inbox) = mpsc::channel(MAX_QUEUED_HEARTBEATS);
             let (clock_messages, arrived) = mpsc::channel(MAX_QUEUED_CLOCK_MESSAGES);
-            let (membership, members) = Membership::new(shared.chain, replica.epoch(), Arc::clone(&synced) as _);
             let routes = Routes { follow, heartbeats: heartbeats.clone(), clock: clock_messages };
             let (driver, status) = driver::Driver::recover(Arc::clone(&shared), head, routes).await?;
             let server = Server {
