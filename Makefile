@@ -48,6 +48,7 @@ run: tools ## Start four authorities, the gateway and a demo election at http://
 
 # .ci/rustc runs clippy and rustdoc while the tests compile, so `lint` and `docs` are not needed here.
 # The end of the build keeps only one processor busy, and the checks of the web application do not need the program.
+# The suites run in turn: beside three browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
 .PHONY: test
 test: test-tools web-tools format structure lint-scripts ## Run all checks and tests, except those of test-deploy
 	$(MAKE) --no-print-directory --jobs=2 tested-program web-checks
