@@ -1,4 +1,5 @@
 //! The network continues while single authorities stop, restart, or have failing, hung or full disks.
+mod behind;
 mod proposals;
 mod simulation;
 

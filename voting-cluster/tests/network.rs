@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use voting_cluster::membership::Health;
 use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus};
 use voting_core::codec::Canonical;
 use voting_core::election::Phase;
@@ -10,7 +9,7 @@ use voting_core::entry::Act;
 use voting_core::ids::Height;
 use voting_core::testing::key;
 
-use crate::support::{PATIENCE, act, must, open, submit, until, vote};
+use crate::support::{PATIENCE, act, must, open, submit, vote};
 
 /// Every authority reaches the first one's height, with the same chain and the same state.
 async fn assert_agreement(network: &Embedded) {
@@ -144,25 +143,5 @@ async fn cut_off_one_of(authorities: usize) {
     }
     assert_agreement(&network).await;
     assert_eq!(network.nodes()[3].replica().state().election(election.id).unwrap().voted(), 60);
-    network.shutdown().await.unwrap();
-}
-
-/// It still reaches the queue, but knows neither the election nor its voters.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_authority_that_is_cut_off_leaves_the_entries_to_the_others() {
-    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
-    let outsider = &network.nodes()[3];
-    let sees_peers = |health| outsider.members().borrow()[..3].iter().all(|member| member.health == health);
-    until("the first heartbeats", || sees_peers(Health::Alive)).await;
-    network.network().isolate(&"authority-3".into());
-    // The authorities take turns at the queue, so it gets one of these entries before it misses anybody.
-    let election = open(&network, 12).await;
-
-    until("the peers to be missed", || sees_peers(Health::Down)).await;
-    for n in 0..12 {
-        let ballot = vote(&network, &election, &key(n), 0);
-        must(&network, &ballot).await;
-        assert_eq!(outsider.replica().status(&ballot.to_bytes().hash()), EntryStatus::Unknown);
-    }
     network.shutdown().await.unwrap();
 }

@@ -34,6 +34,9 @@ pub const MAX_HELD: usize = 5_000;
 const MAX_CHANGES_WAITING: usize = 4;
 /// How long an entry may be held: many times the time to finality.
 pub const MAX_HOLD_TIME: Duration = Duration::from_millis(1_000);
+/// How often an authority that may be behind holds an entry again. That outlasts the lag of a busy machine. Without a limit, an entry
+/// that the others refused long ago could still enter a block.
+const MAX_EXTENSIONS: u8 = 2;
 /// Extra delay before rechecking an act that is due: the agreed time may run slightly slower than monotonic time.
 const DUE_MARGIN: Duration = Duration::from_millis(2);
 
@@ -82,6 +85,8 @@ pub struct Mempool {
     next: u64,
     /// The wall time from the last [`Mempool::set_time`].
     time: Timestamp,
+    may_be_behind: bool,
+    undecided: Vec<EntryHash>,
 }
 
 #[derive(Debug)]
@@ -89,6 +94,7 @@ struct Slot {
     entry: Arc<VerifiedEntry>,
     number: u64,
     held_until: Option<Duration>,
+    extensions: u8,
 }
 
 impl Mempool {
@@ -96,6 +102,17 @@ impl Mempool {
     /// pool uses the time of the last block.
     pub const fn set_time(&mut self, now: Timestamp) {
         self.time = now;
+    }
+
+    /// Says whether there may be final blocks that this authority lacks. They could make a held entry valid, so one that is past its
+    /// deadline is then not refused. It is held a little longer, and finally left [undecided](Mempool::take_undecided).
+    pub const fn set_may_be_behind(&mut self, may_be_behind: bool) {
+        self.may_be_behind = may_be_behind;
+    }
+
+    /// Returns the entries that were removed without a decision since the last call. Another authority must judge them.
+    pub fn take_undecided(&mut self) -> Vec<EntryHash> {
+        std::mem::take(&mut self.undecided)
     }
 
     /// Validates an entry against the finalized state and adds it. `now` is monotonic time.
@@ -148,7 +165,7 @@ impl Mempool {
             None => drop(self.ready.insert(number, Arc::clone(&entry))),
             Some(until) => drop(self.held.insert((until, entry.hash()))),
         }
-        self.entries.insert(entry.hash(), Slot { entry, number, held_until });
+        self.entries.insert(entry.hash(), Slot { entry, number, held_until, extensions: 0 });
         if held_until.is_some() { Admission::Held } else { Admission::Ready }
     }
 
@@ -296,6 +313,15 @@ impl Mempool {
                     (Some(hold_time), None) => Some(now + hold_time),
                     (Some(_), Some(until)) if now < until => continue,
                     (Some(hold_time), Some(_)) if is_being_certified => Some(now + hold_time),
+                    (Some(hold_time), Some(_)) if self.may_be_behind && slot.extensions < MAX_EXTENSIONS => {
+                        slot.extensions += 1;
+                        Some(now + hold_time)
+                    }
+                    (Some(_), Some(_)) if self.may_be_behind => {
+                        self.remove(&hash);
+                        self.undecided.push(hash);
+                        continue;
+                    }
                     _ => {
                         self.remove(&hash);
                         refused.push((hash, refusal));
@@ -509,6 +535,47 @@ mod tests {
         assert!(pool.expire(&tip(&chain), NOW).is_empty());
         assert_eq!(pool.next_expiry(), Some(NOW + MAX_HOLD_TIME));
         assert!(matches!(pool.expire(&tip(&chain), NOW + MAX_HOLD_TIME).as_slice(), [(_, Refusal::UnknownElection { .. })]));
+    }
+
+    #[test]
+    fn held_ballots_are_judged_once_the_authority_has_caught_up() {
+        let (mut chain, election) = (TestChain::new(4), definition(1, &["A", "B"]));
+        let [member, stranger] = [0, 1].map(|voter| verified(&chain, &vote(&chain, &election, voter, 0)));
+        let mut pool = Mempool::default();
+        for ballot in [&member, &stranger] {
+            assert_eq!(pool.admit(Arc::clone(ballot), &tip(&chain), NOW), Admission::Held);
+        }
+        pool.set_may_be_behind(true);
+        assert_eq!(pool.expire(&tip(&chain), NOW + MAX_HOLD_TIME), []);
+        assert_eq!(pool.finalized(&[], &tip(&chain), NOW + 2 * MAX_HOLD_TIME), []);
+
+        chain.open_election(&election, 1).unwrap();
+        pool.set_may_be_behind(false);
+        let refused = pool.finalized(&[], &tip(&chain), NOW + 3 * MAX_HOLD_TIME);
+        assert!(matches!(refused.as_slice(), [(hash, Refusal::NotCertified { .. })] if *hash == stranger.hash()));
+        assert!(pool.is_ready(&member.hash()));
+        assert_eq!(pool.take_undecided(), []);
+    }
+
+    #[test]
+    fn an_authority_that_stays_behind_refuses_only_what_no_block_can_make_valid() {
+        let (mut chain, election) = opened(1);
+        let [second, stranger] = [0, 1].map(|voter| verified(&chain, &vote(&chain, &election, voter, 1)));
+        let mut pool = Mempool::default();
+        pool.set_may_be_behind(true);
+        for ballot in [&second, &stranger] {
+            pool.admit(Arc::clone(ballot), &tip(&chain), NOW);
+        }
+        let first = vote(&chain, &election, 0, 0);
+        let block = [verified(&chain, &first)];
+        chain.append(&[first]).unwrap();
+        assert!(matches!(pool.finalized(&block, &tip(&chain), NOW).as_slice(), [(_, Refusal::AlreadyVoted { .. })]));
+
+        for _ in 0..=MAX_EXTENSIONS {
+            assert_eq!(pool.expire(&tip(&chain), pool.next_expiry().unwrap()), []);
+        }
+        assert!(pool.is_empty());
+        assert_eq!([pool.take_undecided(), pool.take_undecided()], [vec![stranger.hash()], vec![]]);
     }
 
     #[test]

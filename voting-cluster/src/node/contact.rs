@@ -3,9 +3,15 @@
 //! An authority that is cut off from its peers may still reach the queue. It would refuse every ballot of an election or a voter that
 //! it has not heard of. None of those counts as work, so it would not notice a stall either.
 
+use std::sync::Arc;
+
+use voting_core::entry::VerifiedEntry;
+use voting_core::ids::{EntryHash, Height};
+use voting_core::state::Refusal;
+
 use super::Shared;
 use crate::membership::{Health, Member};
-use crate::mempool::MAX_HOLD_TIME;
+use crate::mempool::{MAX_HOLD_TIME, Tip};
 
 impl Shared {
     /// Whether so many authorities have fallen silent that the rest are not a quorum.
@@ -13,9 +19,19 @@ impl Shared {
         !self.has_quorum_of(|member| matches!(member.health, Health::Alive | Health::Unknown))
     }
 
-    /// Whether a quorum has reported, within the time for which an entry is held, that it has no newer block.
-    pub(super) fn is_up_to_date(&self) -> bool {
-        let height = self.replica.state().height();
+    /// Removes newly final entries from the mempool, and returns those that `tip` refuses. An entry that a missing block could make
+    /// valid is not refused. It stays in the queue, which hands it out again.
+    pub(super) fn revalidate_mempool(&self, finalized: &[Arc<VerifiedEntry>], tip: &Tip) -> Vec<(EntryHash, Refusal)> {
+        let may_be_behind = !self.is_newest(tip.state.height());
+        let mut mempool = self.mempool();
+        mempool.set_may_be_behind(may_be_behind);
+        let refused = mempool.finalized(finalized, tip, self.clock.monotonic());
+        self.taken.settle(mempool.take_undecided().into_iter());
+        refused
+    }
+
+    /// Whether a quorum has reported, within the time for which an entry is held, that it has no block above `height`.
+    fn is_newest(&self, height: Height) -> bool {
         self.has_quorum_of(|member| {
             member.silent_for().is_some_and(|silence| silence < MAX_HOLD_TIME)
                 && member.heartbeat.as_ref().is_some_and(|heartbeat| heartbeat.height <= height)

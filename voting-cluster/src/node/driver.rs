@@ -365,16 +365,8 @@ impl Driver {
     }
 
     async fn expire_held(&self) {
-        let now = self.shared.clock.monotonic();
-        let refused = {
-            let tree = self.shared.tree.lock();
-            self.shared.mempool().expire(tree.finalized(), now)
-        };
+        let refused = self.shared.revalidate_mempool(&[], self.shared.tree.lock().finalized());
         self.shared.note_work();
-        if !self.shared.is_up_to_date() {
-            // A block that this authority lacks may have made them valid. They stay in the queue, which hands them out again.
-            self.shared.taken.settle(refused.iter().map(|(hash, _)| *hash));
-        }
         intake::refuse(&self.shared, refused).await;
     }
 }

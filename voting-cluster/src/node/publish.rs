@@ -16,7 +16,6 @@ use crate::replica::Committed;
 
 /// Publishes a block that the ledger has on disk.
 pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, candidate: &Candidate) {
-    let now = shared.clock.monotonic();
     let header = &finalized.block.header;
     // A voter may have two entries: a certification and a ballot.
     let ballots = candidate.entries.iter().filter(|entry| entry.ballot_hash().is_some()).count() as u32;
@@ -24,7 +23,7 @@ pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, can
     let refused = {
         let mut tree = shared.tree.lock();
         tree.finalize(candidate);
-        shared.mempool().finalized(&candidate.entries, tree.finalized(), now)
+        shared.revalidate_mempool(&candidate.entries, tree.finalized())
     };
     let committed = Arc::new(Committed {
         block: finalized,
