@@ -1,5 +1,6 @@
 //! The network continues while single authorities stop, restart, or have failing, hung or full disks.
 mod behind;
+mod filter;
 mod proposals;
 mod simulation;
 

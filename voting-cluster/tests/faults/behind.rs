@@ -1,61 +1,29 @@
 //! An authority that lacks final blocks must not refuse the ballots that those blocks make valid. Time is simulated.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use async_trait::async_trait;
-use bytes::Bytes;
 use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_cluster::membership::{DOWN_AFTER, Health};
 use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::MemoryTransport;
 use voting_core::entry::Entry;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::ids::ElectionId;
 use voting_core::mempool::MAX_HOLD_TIME;
-use voting_core::seams::{BallotQueue as _, Envelope, ManualClock, MessageKind, NodeName, Transport, TransportError};
+use voting_core::seams::{BallotQueue as _, Clock, Envelope, ManualClock, MessageKind};
 use voting_core::testing::TestChain;
 
+use super::filter::Filter;
 use super::{Cluster, Disk, PATIENCE};
 use crate::support::clock::TokioClock;
 
 const BEHIND: usize = 3;
 
-/// A transport on which only heartbeats arrive.
-struct HeartbeatsOnly(MemoryTransport);
+struct HeartbeatsOnly;
 
-#[async_trait]
-impl Transport for HeartbeatsOnly {
-    fn name(&self) -> &NodeName {
-        self.0.name()
-    }
-
-    async fn send(&self, to: &NodeName, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
-        self.0.send(to, kind, bytes).await
-    }
-
-    async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
-        self.0.broadcast(kind, bytes).await
-    }
-
-    async fn send_acknowledged(
-        &self,
-        to: &NodeName,
-        kind: MessageKind,
-        bytes: Bytes,
-        timeout: Duration,
-    ) -> Result<(), TransportError> {
-        self.0.send_acknowledged(to, kind, bytes, timeout).await
-    }
-
-    async fn receive(&self) -> Result<Envelope, TransportError> {
-        loop {
-            let envelope = self.0.receive().await?;
-            if envelope.kind == MessageKind::Heartbeat {
-                return Ok(envelope);
-            }
-        }
+impl Filter for HeartbeatsOnly {
+    fn passes(&self, arrived: &Envelope) -> bool {
+        arrived.kind == MessageKind::Heartbeat
     }
 }
 
@@ -65,13 +33,11 @@ async fn start() -> Cluster {
     cluster
 }
 
-/// Restarts the authority without consensus messages, and returns a queue that it alone reads. That queue hands an entry out only once.
-async fn restart_apart(cluster: &mut Cluster) -> Arc<MemoryQueue> {
-    cluster.stop(BEHIND).await;
-    let own = Arc::new(MemoryQueue::new(10, Arc::new(ManualClock::new(TestChain::FOUNDED))));
+/// Restarts the authority without consensus messages, and returns a queue that it alone reads.
+async fn restart_apart(cluster: &mut Cluster, queue_clock: Arc<dyn Clock>) -> Arc<MemoryQueue> {
+    let own = Arc::new(MemoryQueue::new(10, queue_clock));
     let common = std::mem::replace(&mut cluster.queue, own);
-    let transport = HeartbeatsOnly(cluster.network.join(cluster.name(BEHIND)));
-    cluster.start_node_on(BEHIND, Arc::clone(&cluster.clock), Arc::new(transport)).await;
+    cluster.restart_filtered(BEHIND, Arc::new(HeartbeatsOnly)).await;
     let mut members = cluster.node(BEHIND).members();
     members.wait_for(|members| members.iter().all(|member| member.health == Health::Alive)).await.unwrap();
     std::mem::replace(&mut cluster.queue, common)
@@ -97,18 +63,30 @@ async fn left_undecided(cluster: &Cluster, queue: &MemoryQueue, ballot: &Entry) 
 #[tokio::test(start_paused = true)]
 async fn an_authority_that_is_cut_off_leaves_the_entries_to_the_others() {
     let mut cluster = start().await;
-    let queue = restart_apart(&mut cluster).await;
+    let clock = Arc::clone(&cluster.clock);
+    let queue = restart_apart(&mut cluster, clock).await;
     cluster.network.isolate(&cluster.name(BEHIND));
     let ballots = ballots_of_a_new_election(&mut cluster).await;
     assert_eq!(left_undecided(&cluster, &queue, &ballots[0]).await, (0, 1), "it takes one before it misses its peers");
     assert_eq!(left_undecided(&cluster, &queue, &ballots[1]).await, (1, 1), "and none afterwards");
-    cluster.must(0, &ballots).await;
+
+    // Nobody sends the ballots again. Another authority finds them in that queue.
+    let waiters: Vec<_> = ballots.iter().map(|ballot| cluster.node(0).replica().watch(ballot.to_bytes().hash())).collect();
+    cluster.stop(1).await;
+    cluster.queue = queue;
+    cluster.start_node(1).await;
+    for waiter in waiters {
+        let outcome = waiter.wait(PATIENCE).await;
+        assert!(matches!(outcome, EntryStatus::Final(_)), "{outcome:?}");
+    }
+    assert_eq!(cluster.voted(0), 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_authority_that_hears_of_newer_blocks_leaves_the_entries_to_the_others() {
     let mut cluster = start().await;
-    let queue = restart_apart(&mut cluster).await;
+    // While its clock stands still, the queue hands an entry out only once.
+    let queue = restart_apart(&mut cluster, Arc::new(ManualClock::new(TestChain::FOUNDED))).await;
     let ballots = ballots_of_a_new_election(&mut cluster).await;
     assert_eq!(left_undecided(&cluster, &queue, &ballots[0]).await, (0, 1));
     assert_eq!(cluster.voted(0), 1);

@@ -2,11 +2,8 @@
 
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
-use async_trait::async_trait;
 use borsh::BorshDeserialize as _;
-use bytes::Bytes;
 use voting_cluster::EntryStatus;
 use voting_consensus::Message;
 use voting_core::block::BlockHeader;
@@ -15,10 +12,11 @@ use voting_core::election::ElectionDefinition;
 use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct};
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::ids::{BlockHash, ElectionId};
-use voting_core::seams::{Envelope, Ledger as _, MessageKind, NodeName, Transport, TransportError};
+use voting_core::seams::{Envelope, Ledger as _, MessageKind};
 use voting_core::testing::{chain::pseudonym, key};
 
 use super::Cluster;
+use super::filter::Filter;
 
 /// The first bytes of a short proposal and of its answer.
 pub(super) const SHORT: u8 = 0x80;
@@ -37,9 +35,8 @@ enum Flaw {
     MissesSharing,
 }
 
-/// A transport that records the proposals which arrive.
+/// Records the proposals that arrive.
 struct Tap {
-    inner: Box<dyn Transport>,
     flaw: Flaw,
     seen: Mutex<Seen>,
 }
@@ -55,7 +52,7 @@ struct Seen {
     served: usize,
 }
 
-impl Tap {
+impl Filter for Tap {
     fn passes(&self, Envelope { kind, bytes, .. }: &Envelope) -> bool {
         let mut seen = self.seen.lock().unwrap();
         match (kind, bytes.split_first()) {
@@ -79,42 +76,11 @@ impl Tap {
             _ => true,
         }
     }
-}
 
-#[async_trait]
-impl Transport for Tap {
-    fn name(&self) -> &NodeName {
-        self.inner.name()
-    }
-
-    async fn send(&self, to: &NodeName, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
+    fn on_send(&self, kind: MessageKind, bytes: &[u8]) {
         if let (MessageKind::Consensus, Some((&WANTED, answer))) = (kind, bytes.split_first()) {
             let (block, missing) = <(BlockHash, Vec<u32>)>::try_from_slice(answer).unwrap();
             self.seen.lock().unwrap().asked.extend(missing.first().map(|_| block));
-        }
-        self.inner.send(to, kind, bytes).await
-    }
-
-    async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
-        self.inner.broadcast(kind, bytes).await
-    }
-
-    async fn send_acknowledged(
-        &self,
-        to: &NodeName,
-        kind: MessageKind,
-        bytes: Bytes,
-        timeout: Duration,
-    ) -> Result<(), TransportError> {
-        self.inner.send_acknowledged(to, kind, bytes, timeout).await
-    }
-
-    async fn receive(&self) -> Result<Envelope, TransportError> {
-        loop {
-            let envelope = self.inner.receive().await?;
-            if self.passes(&envelope) {
-                return Ok(envelope);
-            }
         }
     }
 }
@@ -131,10 +97,8 @@ async fn blocks_travel_as_hashes_and_whole_only_to_older_authorities() {
     }
     let mut taps = Vec::new();
     for (index, flaw) in [Flaw::None, Flaw::None, Flaw::Older, Flaw::MissesSharing].into_iter().enumerate() {
-        cluster.stop(index).await;
-        let inner = Box::new(cluster.network.join(cluster.name(index)));
-        let tap = Arc::new(Tap { inner, flaw, seen: Mutex::default() });
-        cluster.start_node_on(index, Arc::clone(&cluster.clock), Arc::clone(&tap) as _).await;
+        let tap = Arc::new(Tap { flaw, seen: Mutex::default() });
+        cluster.restart_filtered(index, Arc::clone(&tap) as _).await;
         taps.push(tap);
     }
 
