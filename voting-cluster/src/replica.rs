@@ -14,7 +14,8 @@ use parking_lot::Mutex;
 use tokio::sync::{broadcast, oneshot, watch};
 use voting_core::archive::Archive;
 use voting_core::block::FinalizedBlock;
-use voting_core::entry::{EntryBytes, VerifiedEntry};
+use voting_core::codec::Canonical;
+use voting_core::entry::{Entry, EntryBytes, VerifiedEntry};
 use voting_core::epoch::Epoch;
 use voting_core::ids::{BallotCode, BallotHash, ElectionId, EntryHash, Height};
 use voting_core::seams::{BallotQueue, LedgerHead, QueueError, SubmitOutcome};
@@ -94,12 +95,13 @@ impl EntryTracker {
         Self { statuses: LruCache::sparse(const { NonZeroUsize::new(REMEMBERED_ENTRIES).unwrap() }), waiting: HashMap::new() }
     }
 
-    /// Sets an entry's status. An update does not postpone its eviction.
+    /// Sets an entry's status, unless it is final. An update does not postpone its eviction.
     fn remember(&mut self, hash: EntryHash, status: EntryStatus) {
-        if let Some(current) = self.statuses.peek_mut(&hash) {
-            *current = status;
-        } else {
-            self.statuses.put(hash, status);
+        match self.statuses.peek_mut(&hash) {
+            // A quorum's block outweighs one authority's refusal, whichever arrives first.
+            Some(EntryStatus::Final(_)) => {}
+            Some(current) => *current = status,
+            None => drop(self.statuses.put(hash, status)),
         }
     }
 
@@ -247,13 +249,10 @@ impl Replica {
 
     /// Marks an entry as pending, unless it is already final.
     pub fn note_pending(&self, hash: EntryHash) {
-        let mut entries = self.entries.lock();
-        if !matches!(entries.statuses.peek(&hash), Some(EntryStatus::Final(_))) {
-            entries.remember(hash, EntryStatus::Pending);
-        }
+        self.entries.lock().remember(hash, EntryStatus::Pending);
     }
 
-    /// Marks an entry as refused and wakes its waiters.
+    /// Marks an entry as refused, unless it is already final, and wakes its waiters.
     pub fn note_refused(&self, hash: EntryHash, code: impl Into<Cow<'static, str>>, reason: String) {
         let code = code.into();
         let status = EntryStatus::Refused { code, reason };
@@ -292,11 +291,29 @@ impl Replica {
         if matches!(known, EntryStatus::Final(_)) {
             return Ok(Submitted::Decided(known));
         }
+        // The cache is empty after a restart, and the authorities drop a recorded entry from the queue without a word.
+        if let Some(position) = self.find_entry(&entry) {
+            return Ok(Submitted::Decided(EntryStatus::Final(position)));
+        }
         // A refused entry may have become valid. But while the queue still lists it, no authority judges it again.
         if queue.submit(entry).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
             return Ok(Submitted::Decided(known));
         }
         Ok(Submitted::Waiting(waiter))
+    }
+
+    /// Finds an unverified entry in the final state. A new entry of an election costs no signature check.
+    fn find_entry(&self, bytes: &EntryBytes) -> Option<Position> {
+        let (state, entry) = (self.state(), Entry::from_canonical(bytes.as_slice()).ok()?);
+        let Some(election) = entry.election() else {
+            return state.position_of(&VerifiedEntry::verify_across_chains(bytes.clone(), state.chain()).ok()?);
+        };
+        let election = state.election(election)?;
+        match entry {
+            // A ballot's hash does not cover its signature.
+            Entry::Cast(signed) => election.ballot_position(signed.hash()).filter(|_| signed.verify()),
+            _ => election.entry_position(bytes.hash()),
+        }
     }
 
     /// Finds a ballot's election and position.
@@ -341,7 +358,7 @@ impl Replica {
 mod tests {
     use super::*;
     use voting_core::testing::{TestChain, definition};
-    use voting_core::{Height, entry::Entry, testing};
+    use voting_core::{Height, testing};
 
     fn committed(chain: &TestChain, at: usize) -> Arc<Committed> {
         let block = chain.blocks[at].clone();

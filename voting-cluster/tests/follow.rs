@@ -131,6 +131,29 @@ async fn who_waits_at_a_follower_learns_of_refusals() {
     network.shutdown().await.unwrap();
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_refusal_does_not_undo_a_recorded_entry() {
+    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+    let election = open(&network, 2).await;
+    let follower = follow(&network, "gateway", Arc::new(MemoryLedger::new())).await;
+    let ballots = [0, 1].map(|voter| vote(&network, &election, &key(voter), 0));
+    let [recorded, unsent] = ballots.each_ref().map(|ballot| ballot.to_bytes().hash());
+    let waiter = follower.replica().watch(recorded);
+    must(&network, &ballots[0]).await;
+    let status = waiter.wait(PATIENCE).await;
+    assert!(matches!(status, EntryStatus::Final(_)), "{status:?}");
+
+    // The second refusal shows that the follower has read the first.
+    let refusals = vec![(recorded, "wrong_phase", "not open"), (unsent, "wrong_phase", "not open")];
+    let waiter = follower.replica().watch(unsent);
+    let peer = network.network().join(NodeName::from("peer"));
+    peer.send(&NodeName::from("gateway"), MessageKind::Status, borsh::to_vec(&refusals).unwrap().into()).await.unwrap();
+    assert!(matches!(waiter.wait(PATIENCE).await, EntryStatus::Refused { .. }));
+    assert_eq!(follower.replica().status(&recorded), status);
+    follower.shutdown().await.unwrap();
+    network.shutdown().await.unwrap();
+}
+
 /// Blocks of another network and garbage are both rejected.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_believes_certificates_only() {

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus};
 use voting_core::codec::Canonical;
 use voting_core::election::Phase;
-use voting_core::entry::Act;
+use voting_core::entry::{Act, Entry};
+use voting_core::epoch::change::ApprovedChange;
 use voting_core::ids::Height;
 use voting_core::testing::key;
 
@@ -143,5 +144,35 @@ async fn cut_off_one_of(authorities: usize) {
     }
     assert_agreement(&network).await;
     assert_eq!(network.nodes()[3].replica().state().election(election.id).unwrap().voted(), 60);
+    network.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_entry_that_is_resent_after_a_restart_gets_its_position() {
+    let folder = tempfile::tempdir().unwrap();
+    let config = EmbeddedConfig { data: Some(folder.path().to_owned()), ..EmbeddedConfig::default() };
+    let network = Embedded::start(config.clone()).await.unwrap();
+    let election = open(&network, 1).await;
+    let ballot = vote(&network, &election, &key(0), 0);
+    let closing = act(&network, election.id, Act::Advance { to: Phase::Closed });
+    let mut change = ApprovedChange::new(network.replica().state().chain_additions(2).remove(0));
+    network.identity().authorities.iter().for_each(|key| change.approve(key));
+    let new_chain = Entry::Change(change);
+    let mut recorded = Vec::new();
+    for entry in [&ballot, &closing, &new_chain] {
+        let status = submit(&network, entry).await;
+        assert!(matches!(status, EntryStatus::Final(_)), "{status:?}");
+        recorded.push((entry, status));
+    }
+    network.shutdown().await.unwrap();
+
+    let network = Embedded::start(config).await.unwrap();
+    for (entry, status) in recorded {
+        assert_eq!(submit(&network, entry).await, status);
+    }
+    let Entry::Cast(mut forged) = ballot else { unreachable!() };
+    forged.signature = key(1).sign(b"something else");
+    let status = submit(&network, &Entry::Cast(forged)).await;
+    assert!(matches!(&status, EntryStatus::Refused { code, .. } if code == "invalid_signature"), "{status:?}");
     network.shutdown().await.unwrap();
 }
