@@ -153,6 +153,7 @@ fn voters(network: &Deployment) -> [Person; 3] {
 /// The elections of the demonstration.
 fn demo_elections(person: &Person) -> [String; 2] {
     let elections = person.run(&["elections", "list", "--output", "json"]).exits(0).json();
+    assert!(elections.to_string().contains("Summer outing"), "a new network has the newer samples too: {elections}");
     [0, 1].map(|n| elections[n]["id"].as_str().unwrap().to_owned())
 }
 

@@ -128,6 +128,10 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     };
     let mut network = Deployment::start_saved(voting(), |folder| unpack("1/network.tar.xz", folder), restore);
     let admin = person(&network, 0, "admin@example.com", "adminpass");
+    // A gateway of that release may still be running, and could not read the newer samples.
+    let elections = admin.json(&["elections", "list"]).to_string();
+    assert!(elections.contains("Bicycle shed") && !elections.contains("Summer outing"), "{elections}");
+    assert_eq!(admin.json(&["meetings", "list"]), json!([]));
     let of_server = std::fs::read_dir(admin.state_dir().join("servers")).unwrap().next().unwrap().unwrap().path();
     std::fs::rename(kept.join("imports"), of_server.join("imports")).unwrap();
     let (before, mut noted) = (acknowledged(&admin).len(), Notes::new());

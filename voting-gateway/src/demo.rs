@@ -50,13 +50,26 @@ const VOTING_PERIOD: Duration = Duration::from_secs(30 * 86_400);
 /// # Errors
 /// The [`Problem`] of the first step that failed. Calling again resumes there.
 pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
+    seed_accounts_and_elections(state, ELECTIONS).await?;
+    meeting::seed(state, meeting_id(state), &voters()).await
+}
+
+/// Like [`seed`], for one gateway of several. An earlier release's demonstration ends with the guarded election, and gets no more:
+/// gateways that still run that release would stop at the newer samples, whose formats they cannot read.
+pub(crate) async fn seed_shared(state: &GatewayState) -> Result<(), Problem> {
+    let phase = |number| state.ledgers.chains().election(id_of(state, number)).map(|election| election.phase());
+    let is_of_earlier_release = phase(GUARDED) >= Some(Phase::Open) && phase(SECRET).is_none();
+    if is_of_earlier_release { seed_accounts_and_elections(state, GUARDED + 1).await } else { seed(state).await }
+}
+
+async fn seed_accounts_and_elections(state: &GatewayState, elections: u8) -> Result<(), Problem> {
     for (email, name, password, role) in ACCOUNTS {
         state.create_account(email, name, password, &[role], PasswordRule::Demo).await.map_err(Problem::internal)?;
     }
-    for number in 0..ELECTIONS {
+    for number in 0..elections {
         seed_election(state, number).await?;
     }
-    meeting::seed(state, meeting_id(state), &voters()).await
+    Ok(())
 }
 
 /// Returns the id of the demonstration's meeting, once it is [seeded](seed).

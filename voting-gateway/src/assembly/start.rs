@@ -192,7 +192,7 @@ async fn seed(state: &GatewayState, locks: Option<Arc<dyn LockManager>>) -> Resu
         Some(locks) => {
             let guard = LockGuard::acquire(locks, "demonstration", DEFAULT_LEASE, SEED_LOCK_TIMEOUT).await;
             let guard = guard.map_err(|error| StartError::Demo(error.to_string()))?;
-            guard.run(demo::seed(state)).await.map_err(|error| StartError::Demo(error.to_string()))?
+            guard.run(demo::seed_shared(state)).await.map_err(|error| StartError::Demo(error.to_string()))?
         }
     };
     seeded.map_err(|problem| StartError::Demo(format!("{problem:?}")))
