@@ -437,9 +437,10 @@ $(PYTHON_OWN)/installed: .ci/linters/requirements.txt
 	$(PYTHON_OWN)/bin/pip install --quiet --disable-pip-version-check --requirement $<
 	touch $@
 
-FROM ?= 21d319d
+FROM ?= 21d319d ef10e48b
 
 .PHONY: upgrade-test
-upgrade-test: test-tools ## A network that runs the program of the commit FROM is upgraded, one process after the other, while ballots are cast; needs the git history
+upgrade-test: test-tools ## A network that runs the program of each release, or of the commit FROM, is upgraded, one process after the other, while ballots are cast; needs the git history
 	$(TESTED) --test it --no-run
-	older=$$(.ci/older $(FROM)); VOTING_OLDER=$$older $(TESTED) --test it -- --ignored --nocapture --test-threads=1 upgrade::
+	for commit in $(FROM); do older=$$(.ci/older $$commit); \
+	  VOTING_OLDER=$$older $(TESTED) --test it -- --ignored --nocapture --test-threads=1 upgrade::; done
