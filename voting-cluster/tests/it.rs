@@ -21,5 +21,6 @@ mod purge;
 mod redis_conformance;
 mod redis_faults;
 mod redis_manual;
+mod slow_sends;
 mod spill;
 mod support;

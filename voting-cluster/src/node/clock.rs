@@ -6,6 +6,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::StreamExt as _;
+use futures_util::future::{OptionFuture, join};
+use futures_util::stream::FuturesUnordered;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 use tracing::debug;
@@ -22,29 +25,44 @@ use crate::membership::{Health, Member};
 /// A clock message and its monotonic arrival time.
 pub(super) type TimedEnvelope = (Envelope, Duration);
 
+/// Turns that wait for their sends. Beyond this, messages stay in their queue.
+const MAX_UNFINISHED_TURNS: usize = 256;
+
 /// Runs until the node stops.
+///
+/// Turns overlap, because a send may take a round trip to Redis. If each waited for the one before, a backlog could last for ever:
+/// late answers are discarded, and a clock without answers keeps asking at its highest rate.
 pub(super) async fn run(shared: Arc<Shared>, members: watch::Receiver<Vec<Member>>, mut arrived: mpsc::Receiver<TimedEnvelope>) {
     let mut tick = interval(TICK);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut seats = shared.seat.subscribe();
+    let mut turns = FuturesUnordered::new();
     loop {
-        if seats.has_changed().unwrap_or(false) {
-            let seat = Arc::clone(&seats.borrow_and_update());
-            shared.synced.reseat(&seat.epoch, seat.me);
-        }
-        let seat = shared.seat();
-        shared.synced.follow(master(&shared, &seat, &members.borrow()));
-        request_time(&shared.synced, shared.transport.as_ref(), &seat.epoch).await;
-        tokio::select! {
+        let has_room = turns.len() < MAX_UNFINISHED_TURNS;
+        let message = tokio::select! {
             biased;
-            message = arrived.recv() => match message {
-                Some((envelope, at)) => receive(&shared, &seat, envelope, at).await,
+            Some(()) = turns.next() => continue,
+            Ok(()) = seats.changed() => {
+                let seat = Arc::clone(&seats.borrow_and_update());
+                shared.synced.reseat(&seat.epoch, seat.me);
+                None
+            }
+            message = arrived.recv(), if has_room => match message {
+                Some(message) => Some(message),
                 None => return,
             },
-            _ = tick.tick() => {}
-            _ = seats.changed() => seats.mark_changed(),
-        }
+            _ = tick.tick(), if has_room => None,
+        };
+        let seat = shared.seat();
+        shared.synced.follow(master(&shared, &seat, &members.borrow()));
+        turns.push(take_turn(&shared, seat, message));
     }
+}
+
+/// Handles the message, if any, and sends the requests that are due.
+async fn take_turn(shared: &Shared, seat: Arc<Seat>, message: Option<TimedEnvelope>) {
+    let receiving = OptionFuture::from(message.map(|(envelope, at)| receive(shared, &seat, envelope, at)));
+    join(receiving, request_time(&shared.synced, shared.transport.as_ref(), &seat.epoch)).await;
 }
 
 /// Chooses the master clock: the elected leader if it is alive, otherwise the first authority that is not silent.
