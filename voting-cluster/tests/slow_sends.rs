@@ -4,60 +4,39 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use bytes::Bytes;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use voting_cluster::clock::ClockState;
 use voting_cluster::embedded::Identity;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::node::NoHooks;
 use voting_cluster::queue::MemoryQueue;
-use voting_cluster::transport::{MemoryNetwork, MemoryTransport};
+use voting_cluster::transport::MemoryNetwork;
 use voting_cluster::{EmbeddedConfig, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig, NodeSeams};
 use voting_core::ids::PartitionId;
-use voting_core::seams::{Clock, Envelope, MessageKind, NodeName, Transport, TransportError};
+use voting_core::seams::Clock;
 
+use crate::support::PATIENCE;
 use crate::support::clock::TokioClock;
+use crate::support::filter::{Filter, Filtered};
 
 /// The longest that a send over Redis waits for its reply.
 const SEND_TIME: Duration = Duration::from_millis(50);
 
 struct Slow {
-    inner: MemoryTransport,
     /// Messages pile up until then.
     stalled_until: Instant,
 }
 
 #[async_trait]
-impl Transport for Slow {
-    fn name(&self) -> &NodeName {
-        self.inner.name()
-    }
-
-    async fn send(&self, to: &NodeName, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
-        let sent = self.inner.send(to, kind, bytes).await;
+impl Filter for Slow {
+    async fn after_send(&self) {
         sleep(SEND_TIME).await;
-        sent
     }
 
-    async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
-        self.inner.broadcast(kind, bytes).await
-    }
-
-    async fn send_acknowledged(
-        &self,
-        to: &NodeName,
-        kind: MessageKind,
-        bytes: Bytes,
-        wait: Duration,
-    ) -> Result<(), TransportError> {
-        self.inner.send_acknowledged(to, kind, bytes, wait).await
-    }
-
-    async fn receive(&self) -> Result<Envelope, TransportError> {
+    async fn before_receive(&self) {
         if Instant::now() < self.stalled_until {
             sleep_until(self.stalled_until).await;
         }
-        self.inner.receive().await
     }
 }
 
@@ -68,7 +47,7 @@ async fn clocks_are_synchronised_after_a_stall_at_the_start() {
     let (genesis, network) = (Arc::new(identity.genesis), MemoryNetwork::new());
     let queue = Arc::new(MemoryQueue::new(10, Arc::clone(&clock)));
     let stalled_until = Instant::now() + Duration::from_secs(3);
-    let join = |name: &str| Arc::new(Slow { inner: network.join(name.into()), stalled_until });
+    let join = |name: &str| Arc::new(Filtered { inner: network.join(name.into()), filter: Arc::new(Slow { stalled_until }) });
 
     let mut nodes = Vec::new();
     for (authority, key) in genesis.epoch.authorities.iter().zip(identity.authorities) {
@@ -91,7 +70,7 @@ async fn clocks_are_synchronised_after_a_stall_at_the_start() {
 
     for clock in nodes.iter().map(Node::clock).chain(gateways.iter().map(Follower::clock)) {
         let mut state = clock.state();
-        let is_synced = timeout(Duration::from_secs(60), state.wait_for(|state| *state == ClockState::Synced)).await.is_ok();
+        let is_synced = timeout(PATIENCE, state.wait_for(|state| *state == ClockState::Synced)).await.is_ok();
         assert!(is_synced, "{:?}", clock.report());
     }
 }

@@ -13,9 +13,9 @@ use voting_core::mempool::MAX_HOLD_TIME;
 use voting_core::seams::{BallotQueue as _, Clock, Envelope, ManualClock, MessageKind};
 use voting_core::testing::TestChain;
 
-use super::filter::Filter;
 use super::{Cluster, Disk, PATIENCE};
 use crate::support::clock::TokioClock;
+use crate::support::filter::Filter;
 
 const BEHIND: usize = 3;
 

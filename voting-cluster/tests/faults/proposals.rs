@@ -16,7 +16,7 @@ use voting_core::seams::{Envelope, Ledger as _, MessageKind};
 use voting_core::testing::{chain::pseudonym, key};
 
 use super::Cluster;
-use super::filter::Filter;
+use crate::support::filter::Filter;
 
 /// The first bytes of a short proposal and of its answer.
 pub(super) const SHORT: u8 = 0x80;

@@ -1,5 +1,6 @@
 //! Helpers that run an election on an embedded network.
 pub(crate) mod clock;
+pub(crate) mod filter;
 pub(crate) mod replay;
 pub(crate) mod scratch;
 pub(crate) mod wire;
