@@ -4,16 +4,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use futures_util::future::{join_all, select_all};
+use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 use voting_cluster::clock::ClockState;
 use voting_cluster::embedded::Identity;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::node::NoHooks;
 use voting_cluster::queue::MemoryQueue;
 use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{EmbeddedConfig, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig, NodeSeams};
+use voting_cluster::{EmbeddedConfig, EntryStatus, Follower, FollowerConfig, FollowerSeams, Node, NodeConfig, NodeSeams};
+use voting_core::election::ElectionDefinition;
+use voting_core::entry::{Act, Entry, OfficerAct};
 use voting_core::ids::PartitionId;
-use voting_core::seams::Clock;
+use voting_core::seams::{BallotQueue, Clock, MessageKind, NodeName, Transport};
+use voting_core::testing::definition;
 
 use crate::support::PATIENCE;
 use crate::support::clock::TokioClock;
@@ -40,37 +44,122 @@ impl Filter for Slow {
     }
 }
 
+struct Network {
+    identity: Identity,
+    links: MemoryNetwork,
+    queue: Arc<MemoryQueue>,
+    nodes: Vec<Node>,
+    gateways: Vec<Follower>,
+}
+
+impl Network {
+    async fn start(gateway_count: usize, stall: Duration) -> Self {
+        let clock: Arc<dyn Clock> = Arc::new(TokioClock(Instant::now()));
+        let identity = Identity::generate(&EmbeddedConfig::default(), clock.as_ref()).unwrap();
+        let (genesis, links) = (Arc::new(identity.genesis.clone()), MemoryNetwork::new());
+        let queue = Arc::new(MemoryQueue::new(10, Arc::clone(&clock)));
+        let stalled_until = Instant::now() + stall;
+        let join = |name: &str| Arc::new(Filtered { inner: links.join(name.into()), filter: Arc::new(Slow { stalled_until }) });
+
+        let mut nodes = Vec::new();
+        for (authority, key) in genesis.epoch.authorities.iter().zip(&identity.authorities) {
+            let seams = NodeSeams {
+                ledger: Arc::new(MemoryLedger::new()),
+                queue: Arc::clone(&queue) as _,
+                transport: join(&authority.name),
+                clock: Arc::clone(&clock),
+                hooks: Arc::new(NoHooks),
+            };
+            let config = NodeConfig { first_start: true, ..NodeConfig::new(Arc::clone(&genesis), key.clone()) };
+            nodes.push(Node::start(config, seams).await.unwrap());
+        }
+        let mut gateways = Vec::new();
+        for name in (0..gateway_count).map(|number| format!("gateway-{number}")) {
+            let config = FollowerConfig { genesis: Arc::clone(&genesis), partition: PartitionId::MAIN, clock: Default::default() };
+            let seams = FollowerSeams { ledger: Arc::new(MemoryLedger::new()), transport: join(&name), clock: Arc::clone(&clock) };
+            gateways.push(Follower::start(config, seams).await.unwrap());
+        }
+        Self { identity, links, queue, nodes, gateways }
+    }
+
+    /// Records a new election, and returns how much later than the last authority the last gateway has it.
+    async fn lag_of_gateways(&self, election: u8) -> Duration {
+        let (officer, replica) = (&self.identity.officer, self.nodes[0].replica());
+        let draft = ElectionDefinition { registrar: self.identity.registrar.public(), ..definition(election, &["Ada", "Bob"]) };
+        let chain = replica.state().chain();
+        let act = OfficerAct { chain, election: draft.id, sequence: 1, act: Act::Define(draft), officer: officer.public() };
+        let entry = Entry::act(act, officer).to_bytes();
+        let waiter = replica.watch(entry.hash());
+        self.queue.submit(entry).await.unwrap();
+        let EntryStatus::Final(position) = waiter.wait(PATIENCE).await else { panic!("the election was not recorded") };
+        timeout(PATIENCE, join_all(self.nodes.iter().map(|node| node.replica().reached(position.height)))).await.unwrap();
+        let recorded = Instant::now();
+        timeout(PATIENCE, join_all(self.gateways.iter().map(|gateway| gateway.replica().reached(position.height)))).await.unwrap();
+        recorded.elapsed()
+    }
+
+    /// Has 40 peers ask one authority 25 times each. Counts its answers before its first send returns, and after.
+    async fn flood(&self, kind: MessageKind, question: &'static [u8], answer: MessageKind) -> [usize; 2] {
+        let peers: Vec<_> = (0..40).map(|number| self.links.join(NodeName(format!("peer-{number}")))).collect();
+        let start = Instant::now();
+        let authority = NodeName(self.identity.genesis.epoch.authorities[0].name.clone());
+        for _ in 0..25 {
+            for peer in &peers {
+                peer.send(&authority, kind, question.into()).await.unwrap();
+            }
+            sleep(Duration::from_millis(1)).await;
+        }
+        let mut answers = [0, 0];
+        while let Ok((envelope, ..)) = timeout_at(start + 10 * SEND_TIME, select_all(peers.iter().map(Transport::receive))).await {
+            if envelope.unwrap().kind == answer {
+                answers[usize::from(start.elapsed() >= SEND_TIME)] += 1;
+            }
+        }
+        answers
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn clocks_are_synchronised_after_a_stall_at_the_start() {
-    let clock: Arc<dyn Clock> = Arc::new(TokioClock(Instant::now()));
-    let identity = Identity::generate(&EmbeddedConfig::default(), clock.as_ref()).unwrap();
-    let (genesis, network) = (Arc::new(identity.genesis), MemoryNetwork::new());
-    let queue = Arc::new(MemoryQueue::new(10, Arc::clone(&clock)));
-    let stalled_until = Instant::now() + Duration::from_secs(3);
-    let join = |name: &str| Arc::new(Filtered { inner: network.join(name.into()), filter: Arc::new(Slow { stalled_until }) });
-
-    let mut nodes = Vec::new();
-    for (authority, key) in genesis.epoch.authorities.iter().zip(identity.authorities) {
-        let seams = NodeSeams {
-            ledger: Arc::new(MemoryLedger::new()),
-            queue: Arc::clone(&queue) as _,
-            transport: join(&authority.name),
-            clock: Arc::clone(&clock),
-            hooks: Arc::new(NoHooks),
-        };
-        let config = NodeConfig { first_start: true, ..NodeConfig::new(Arc::clone(&genesis), key) };
-        nodes.push(Node::start(config, seams).await.unwrap());
-    }
-    let mut gateways = Vec::new();
-    for name in ["gateway-0", "gateway-1"] {
-        let config = FollowerConfig { genesis: Arc::clone(&genesis), partition: PartitionId::MAIN, clock: Default::default() };
-        let seams = FollowerSeams { ledger: Arc::new(MemoryLedger::new()), transport: join(name), clock: Arc::clone(&clock) };
-        gateways.push(Follower::start(config, seams).await.unwrap());
-    }
-
-    for clock in nodes.iter().map(Node::clock).chain(gateways.iter().map(Follower::clock)) {
+    let network = Network::start(2, Duration::from_secs(3)).await;
+    for clock in network.nodes.iter().map(Node::clock).chain(network.gateways.iter().map(Follower::clock)) {
         let mut state = clock.state();
         let is_synced = timeout(PATIENCE, state.wait_for(|state| *state == ClockState::Synced)).await.is_ok();
         assert!(is_synced, "{:?}", clock.report());
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_does_not_wait_for_the_blocks_of_the_others() {
+    let network = Network::start(32, Duration::ZERO).await;
+    for election in 1..=20 {
+        let lag = network.lag_of_gateways(election).await;
+        // The authority may be in the middle of a round, and the gateway in the middle of its own two requests.
+        assert!(lag <= 4 * SEND_TIME, "election {election} arrived after {lag:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn requests_for_blocks_are_answered_side_by_side_up_to_a_limit() {
+    let network = Network::start(0, Duration::ZERO).await;
+    let beyond_the_head = &[1; 8];
+    let [at_once, later] = network.flood(MessageKind::Follow, beyond_the_head, MessageKind::Blocks).await;
+    assert_eq!(at_once, 16);
+    assert!(later > 100, "{later}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn inquiries_are_answered_side_by_side_up_to_a_limit() {
+    let network = Network::start(0, Duration::ZERO).await;
+    let about_no_entries = &[0; 13];
+    assert_eq!(network.flood(MessageKind::Inquiry, about_no_entries, MessageKind::Response).await, [64, 64]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn requests_for_the_time_are_answered_side_by_side_up_to_a_limit() {
+    let network = Network::start(0, Duration::ZERO).await;
+    let request_zero = &[0; 9];
+    let answers = network.flood(MessageKind::Clock, request_zero, MessageKind::Clock).await;
+    // The other authorities take a few of the turns, and of the places in the queue.
+    assert!(answers.iter().all(|count| (240..=256).contains(count)), "{answers:?}");
 }

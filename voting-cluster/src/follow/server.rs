@@ -1,13 +1,16 @@
 //! The authority's side of the protocol: sends final blocks to followers.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::future::join;
+use futures_util::{StreamExt as _, stream};
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tracing::{debug, warn};
+use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical;
 use voting_core::ids::Height;
 use voting_core::seams::{Envelope, Ledger, LedgerError, MessageKind, NodeName, Transport};
@@ -19,6 +22,8 @@ use crate::replica::Replica;
 const FOLLOWER_TIMEOUT: Duration = Duration::from_secs(3);
 /// Each follower costs a copy of every block.
 const MAX_FOLLOWERS: usize = 256;
+/// Followers that get a message at the same time. The transport may hold a copy for each.
+const MAX_UNFINISHED_SENDS: usize = 16;
 /// Blocks read at a time.
 const PAGE_BLOCKS: usize = voting_consensus::MAX_CATCH_UP_BLOCKS;
 
@@ -37,86 +42,81 @@ struct Progress {
     last_request: Instant,
 }
 
-/// The last encoded message. It is cached because followers mostly need the same blocks.
-struct EncodedBlocks {
-    from: Height,
-    next: Height,
-    bytes: Bytes,
+impl Progress {
+    /// Whether the next block exists, and lies within the follower's window.
+    fn is_due(&self, head: Height) -> bool {
+        self.next <= head && self.next.0 < self.requested.0.saturating_add(WINDOW_BLOCKS)
+    }
 }
 
 impl Server {
     /// Runs until requests end.
+    ///
+    /// A send may take a round trip to Redis. So each round takes the waiting requests together, and its sends overlap.
     pub(crate) async fn run(self, mut requests: mpsc::Receiver<Envelope>) {
         let mut heights = self.replica.heights();
         let mut followers: HashMap<NodeName, Progress> = HashMap::new();
-        let mut cached = None;
+        let mut arrived = Vec::new();
         loop {
-            let mut answer_at_once = None;
             tokio::select! {
-                request = requests.recv() => match request {
-                    Some(envelope) => answer_at_once = record_request(&mut followers, envelope),
-                    None => return,
-                },
+                count = requests.recv_many(&mut arrived, MAX_FOLLOWERS) => if count == 0 { return },
                 changed = heights.changed() => if changed.is_err() { return },
             }
+            let asked: HashSet<_> = arrived.drain(..).filter_map(|request| record_request(&mut followers, request)).collect();
             let now = Instant::now();
             followers.retain(|_, progress| now.saturating_duration_since(progress.last_request) < FOLLOWER_TIMEOUT);
             let head = *heights.borrow_and_update();
-            if let Some(name) = answer_at_once
-                && followers.get(&name).is_some_and(|progress| progress.next > head)
-            {
-                self.send(&name, Bytes::from(Blocks { head, blocks: Vec::new() }.to_canonical())).await;
-            }
-            for (name, progress) in &mut followers {
-                if let Err(error) = self.advance(name, progress, head, &mut cached).await {
-                    warn!(%error, "blocks for a follower cannot be read");
-                    return;
-                }
+            let is_idle = |name: &NodeName| followers.get(name).is_some_and(|progress| progress.next > head);
+            let idle: Vec<_> = asked.into_iter().filter(is_idle).collect();
+            let answer_idle = self.send(&idle, Blocks { head, blocks: Vec::new() });
+            if let ((), Err(error)) = join(answer_idle, self.advance(&mut followers, head)).await {
+                warn!(%error, "blocks for a follower cannot be read");
+                return;
             }
         }
     }
 
-    /// Sends a follower its missing blocks, within its window.
-    async fn advance(
-        &self,
-        name: &NodeName,
-        progress: &mut Progress,
-        head: Height,
-        cached: &mut Option<EncodedBlocks>,
-    ) -> Result<(), LedgerError> {
-        while progress.next <= head && progress.next.0 < progress.requested.0.saturating_add(WINDOW_BLOCKS) {
-            let (next, bytes) = match cached {
-                Some(cached) if cached.from == progress.next => (cached.next, cached.bytes.clone()),
-                _ => match self.encode(progress.next, head).await? {
-                    Some(fresh) => {
-                        let result = (fresh.next, fresh.bytes.clone());
-                        *cached = Some(fresh);
-                        result
-                    }
-                    None => return Ok(()),
-                },
-            };
-            self.send(name, bytes).await;
-            progress.next = next;
+    /// Sends the followers their missing blocks. Those at the same height, as most are, share each message.
+    async fn advance(&self, followers: &mut HashMap<NodeName, Progress>, head: Height) -> Result<(), LedgerError> {
+        let mut groups: BTreeMap<Height, Vec<_>> = BTreeMap::new();
+        for (name, progress) in followers.iter_mut().filter(|(_, progress)| progress.is_due(head)) {
+            groups.entry(progress.next).or_default().push((name, progress));
+        }
+        // Voters wait for the followers near the head, so those come first.
+        for (mut from, mut group) in groups.into_iter().rev() {
+            while !group.is_empty() {
+                let blocks = self.page(from, head).await?;
+                let Some(last) = blocks.last() else { break };
+                from = last.block.header.height.next();
+                let names: Vec<_> = group.iter().map(|(name, _)| (*name).clone()).collect();
+                self.send(&names, Blocks { head, blocks }).await;
+                group.retain_mut(|(_, progress)| {
+                    progress.next = from;
+                    progress.is_due(head)
+                });
+            }
         }
         Ok(())
     }
 
-    async fn encode(&self, from: Height, head: Height) -> Result<Option<EncodedBlocks>, LedgerError> {
+    /// Reads as many blocks as one message holds.
+    async fn page(&self, from: Height, head: Height) -> Result<Vec<FinalizedBlock>, LedgerError> {
         let mut blocks = match self.replica.recent(from) {
             Some(first) if from == head => vec![first.block.as_ref().clone()],
             _ => self.ledger.blocks(from, PAGE_BLOCKS).await?,
         };
         voting_consensus::trim_to_message(&mut blocks);
-        let Some(last) = blocks.last() else { return Ok(None) };
-        let next = last.block.header.height.next();
-        Ok(Some(EncodedBlocks { from, next, bytes: Bytes::from(Blocks { head, blocks }.to_canonical()) }))
+        Ok(blocks)
     }
 
-    async fn send(&self, to: &NodeName, bytes: Bytes) {
-        if let Err(error) = self.transport.send(to, MessageKind::Blocks, bytes).await {
-            debug!(%to, %error, "blocks were not sent; the follower will ask again");
-        }
+    async fn send(&self, followers: &[NodeName], blocks: Blocks) {
+        let bytes = &Bytes::from(blocks.to_canonical());
+        let send = |to| async move {
+            if let Err(error) = self.transport.send(to, MessageKind::Blocks, bytes.clone()).await {
+                debug!(%to, %error, "blocks were not sent; the follower will ask again");
+            }
+        };
+        stream::iter(followers).for_each_concurrent(MAX_UNFINISHED_SENDS, send).await;
     }
 }
 

@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use futures_util::{FutureExt as _, StreamExt as _, stream};
 use tokio::sync::{Semaphore, mpsc};
 use tracing::debug;
 use voting_consensus::Message;
@@ -23,6 +24,8 @@ const MAX_QUEUED_BATCHES: usize = 4_096;
 const MAX_QUEUED_BATCH_BYTES: usize = 64 * 1024 * 1024;
 /// Followers' inquiries waiting for an answer.
 const MAX_QUEUED_INQUIRIES: usize = 64;
+/// Answers that are being sent. A send may take a round trip to Redis, so one at a time would not keep up with a few busy gateways.
+const MAX_UNFINISHED_ANSWERS: usize = 64;
 /// Replies to short proposals waiting to be sent: one for each of the most authorities that a network can have.
 const MAX_QUEUED_REPLIES: usize = voting_core::epoch::MAX_AUTHORITIES;
 
@@ -51,11 +54,9 @@ pub(super) async fn run(shared: Arc<Shared>, routes: Routes, deliver: impl Fn(No
             router.route(envelope);
         }
     };
-    let answer = async {
-        while let Some(inquiry) = asked.recv().await {
-            answers::reply(shared, &inquiry).await;
-        }
-    };
+    let answer = stream::poll_fn(|context| asked.poll_recv(context))
+        .for_each_concurrent(MAX_UNFINISHED_ANSWERS, |inquiry| async move { answers::reply(shared, &inquiry).await })
+        .boxed();
     let reply = async {
         while let Some((to, kind, bytes)) = unsent.recv().await {
             if let Err(error) = shared.transport.send(&to, kind, Bytes::from(bytes)).await {
