@@ -26,8 +26,8 @@ use std::fmt;
 use std::time::{Duration, Instant};
 
 use http::Method;
+use voting_api::TrusteeDuty;
 use voting_api::proofs::proof;
-use voting_api::{SignedEntry, TrusteeDuty};
 use voting_core::crypto::SigningKey;
 use voting_core::election::Phase;
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
@@ -190,8 +190,8 @@ impl Trustee {
 
     async fn post(&self, chain: ChainId, step: TrusteeStep) -> Result<()> {
         let act = TrusteeAct { chain, election: self.election, step, trustee: self.key.public() };
-        let body = SignedEntry::from(&Entry::trustee(act, &self.key));
-        self.client.anonymous(Method::POST, format!("/elections/{}/trustees", self.election)).json(&body).send().await.map(drop)
+        let entry = Entry::trustee(act, &self.key);
+        self.client.anonymous(Method::POST, format!("/elections/{}/trustees", self.election)).record(&entry).await
     }
 }
 

@@ -14,8 +14,9 @@ use http::{HeaderValue, Method, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use voting_api::PASS_HEADER;
 use voting_api::uploads::upload_time;
+use voting_api::{PASS_HEADER, SignedEntry};
+use voting_core::entry::Entry;
 
 use super::response::{Download, Response, transport_error};
 use super::{Auth, Client};
@@ -50,11 +51,15 @@ pub struct Request<'a> {
     may_become_job: bool,
     /// Whether to try again with a token if the election or the file is unknown.
     may_be_hidden: bool,
+    /// Whether a second attempt is harmless after one that took effect.
+    is_repeatable: bool,
 }
 
 impl<'a> Request<'a> {
     pub(super) fn new(client: &'a Client, method: Method, path: String) -> Self {
         let auth = if method == Method::GET { Auth::IfSignedIn } else { Auth::Required };
+        // A gateway that ignores idempotency keys would make a draft of each retry, once the authorities are back.
+        let is_repeatable = method != Method::POST || path != "/elections";
         Self {
             client,
             method,
@@ -64,6 +69,7 @@ impl<'a> Request<'a> {
             auth,
             may_become_job: false,
             may_be_hidden: false,
+            is_repeatable,
         }
     }
 
@@ -74,6 +80,11 @@ impl<'a> Request<'a> {
 
     pub(super) fn or_as_member(self) -> Self {
         Self { may_be_hidden: true, ..self }
+    }
+
+    /// Rules out a retry after an attempt that may still take effect.
+    pub(crate) fn at_most_once(self) -> Self {
+        Self { is_repeatable: false, ..self }
     }
 
     /// Adds a header.
@@ -119,6 +130,14 @@ impl<'a> Request<'a> {
         self.send_once().await
     }
 
+    /// Sends a trustee's step or a challenge, and succeeds if it is recorded, even by an earlier attempt that seemed to fail.
+    pub(crate) async fn record(self, entry: &Entry) -> Result<()> {
+        match self.json(&SignedEntry::from(entry)).send().await {
+            Err(error) if error.has_code("duplicate_ballot") => Ok(()),
+            outcome => outcome.map(drop),
+        }
+    }
+
     /// Sends the request. Repeats it only after renewing a rejected session, or after the user has confirmed.
     pub async fn send_once(&self) -> Result<Response> {
         match (self.send_following().await, &self.client.confirmer) {
@@ -152,8 +171,7 @@ impl<'a> Request<'a> {
 
     /// Returns how long to wait before the request is repeated, if it may be.
     fn busy_wait(&self, problem: &Problem) -> Option<Duration> {
-        // A gateway that ignores idempotency keys would make a draft of each retry, once the authorities are back.
-        let may_duplicate = self.method == Method::POST && self.path == "/elections" && problem.may_take_effect();
+        let may_duplicate = !self.is_repeatable && problem.may_take_effect();
         let wait = problem.retry_after.filter(|wait| problem.is_busy() && !may_duplicate && *wait <= BUSY_WAIT_MAX)?;
         Some(wait.max(BUSY_WAIT_MIN))
     }

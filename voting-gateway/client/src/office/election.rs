@@ -9,6 +9,7 @@
 
 use std::time::Duration;
 
+use http::Method;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
 use voting_api::{Cancel, Close, NewTerms, Prolong, SecrecyModel};
@@ -93,14 +94,14 @@ impl Election {
     /// Like [`Self::publish`], for a caller that has just fetched the election.
     pub async fn publish_from(&self, mut shown: ShownElection) -> Result<Progress> {
         if shown.election.phase == Phase::Draft {
-            shown = self.publish_now().await?;
+            shown = self.step_to(&[Phase::Ready, Phase::Scheduled], "/publish", &Nothing {}).await?;
         }
         let progress = self.wait_for_trustees(shown, |awaited| matches!(awaited, WaitsFor::Ceremony { .. })).await?;
         if progress.waits_for.is_some() || progress.shown.election.phase == Phase::Scheduled {
             return Ok(progress);
         }
         // This fixes the key. In a later phase, the gateway says why it is too late.
-        self.publish_now().await.map(done)
+        self.step_to(&[Phase::Scheduled], "/publish", &Nothing {}).await.map(done)
     }
 
     /// Takes one step towards publication, and waits for nobody. The gateway refuses while a key ceremony is under way.
@@ -121,7 +122,7 @@ impl Election {
             }
             _ => {}
         }
-        self.open_now().await
+        self.step_to(&[Phase::Open], "/open", &Nothing {}).await
     }
 
     /// Opens an election that is published. Unlike [`Self::open`], it leaves it to the gateway to refuse any other.
@@ -139,7 +140,7 @@ impl Election {
     /// Like [`Self::close`], for a caller that has just fetched the election.
     pub async fn close_from(&self, shown: ShownElection) -> Result<Progress> {
         if shown.election.model.sealing.is_none() && shown.election.phase != Phase::Published {
-            let shown = self.step("/close", &Close::default()).await?;
+            let shown = self.step_to(&[Phase::Published], "/close", &Close::default()).await?;
             return Ok(Progress { waits_for: shown.waits_for(), shown });
         }
         // The server then publishes even if this program ends first. It holds back a revealing result that nobody has seen yet.
@@ -162,7 +163,10 @@ impl Election {
 
     async fn count(&self, mut shown: ShownElection, publishes: bool) -> Result<Progress> {
         if !matches!(shown.election.phase, Phase::Tallied | Phase::Published) {
-            shown = self.step("/close", &Close { publish: Some(publishes) }).await?;
+            let request = self.client.request(Method::POST, self.path("/close")).json(&Close { publish: Some(publishes) });
+            // The gateway takes a second request, after the decryption, as consent to publish a revealing result.
+            let request = if publishes { request.at_most_once() } else { request };
+            shown = request.fetch().await?;
         }
         let waits_for_server = is_secret(&shown) && !self.patience.is_zero();
         let patient = self.clone().with_patience(if waits_for_server { self.patience.max(SERVER_PATIENCE) } else { self.patience });
@@ -170,12 +174,12 @@ impl Election {
         if progress.waits_for.is_some() || progress.shown.election.phase != Phase::Closed {
             return Ok(progress);
         }
-        self.step_to_result("/close", &Close { publish: Some(false) }).await.map(done)
+        self.step_to(&[Phase::Published], "/close", &Close { publish: Some(false) }).await.map(done)
     }
 
     /// Publishes a certified result, whatever it reveals.
     pub async fn publish_result(&self) -> Result<ShownElection> {
-        self.step_to_result("/publish-result", &Nothing {}).await
+        self.step_to(&[Phase::Published], "/publish-result", &Nothing {}).await
     }
 
     /// Downloads the election, verifies it and returns the recounted result. The options of each contest are in the order in
@@ -213,8 +217,10 @@ impl Election {
     }
 
     /// Goes on with the key ceremony without the trustees that it waits for. They take no further part in this election.
+    ///
+    /// After an error, look at the election before you call this again: the ceremony may by then be waiting for other trustees.
     pub async fn leave_out_missing_trustees(&self) -> Result<ShownElection> {
-        self.client.request(http::Method::POST, self.path("/ceremony/close")).json(&Nothing {}).send().await?;
+        self.client.request(Method::POST, self.path("/ceremony/close")).json(&Nothing {}).at_most_once().send().await?;
         self.show().await
     }
 
@@ -226,11 +232,11 @@ impl Election {
         self.client.post(&self.path(route), body).await
     }
 
-    /// Like [`Self::step`], where the gateway may have published the result by itself in the meantime.
-    async fn step_to_result(&self, route: &str, body: &impl Serialize) -> Result<ShownElection> {
+    /// Like [`Self::step`], but also succeeds if the scheduler, or an attempt that seemed to fail, has already reached the goal.
+    async fn step_to(&self, goal: &[Phase], route: &str, body: &impl Serialize) -> Result<ShownElection> {
         match self.step(route, body).await {
-            Err(error) if error.has_code("wrong_phase") => {
-                Some(self.show().await?).filter(|shown| shown.election.phase == Phase::Published).ok_or(error)
+            Err(error) if error.has_code("wrong_phase") || error.has_code("ceremony_unfinished") => {
+                Some(self.show().await?).filter(|shown| goal.contains(&shown.election.phase)).ok_or(error)
             }
             stepped => stepped,
         }

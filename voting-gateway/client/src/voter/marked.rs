@@ -1,7 +1,6 @@
 //! Filling in a new ballot, testing its seal, and signing it.
 
 use http::Method;
-use voting_api::SignedEntry;
 use voting_core::BallotHash;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::crypto::SigningKey;
@@ -75,9 +74,9 @@ impl Marked {
         let fresh = sealer.seal(self.key.public(), *sequence, selections)?;
         let (ballot, opening) = std::mem::replace(prepared, fresh).challenge();
         let held = sealer.open(&ballot, &opening)?;
-        let entry = SignedEntry::from(&Entry::challenge(Challenge { ballot, opening }, &self.key));
+        let entry = Entry::challenge(Challenge { ballot, opening }, &self.key);
         let path = format!("/elections/{}/challenges", booth.election.id);
-        booth.voter.client.request(Method::POST, path).auth(Auth::IfSignedIn).json(&entry).send().await?;
+        booth.voter.client.request(Method::POST, path).auth(Auth::IfSignedIn).record(&entry).await?;
         Ok(held)
     }
 
