@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::codec::Canonical as _;
@@ -32,6 +32,7 @@ use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::demo;
 use crate::elections::disclosure::Disclosure;
+use crate::elections::phases::Publish;
 use crate::elections::translations;
 use crate::ledger::members::{own_ballot, own_key};
 use crate::ledger::restores;
@@ -256,16 +257,28 @@ impl ElectionsApi {
     /// voted stays unpublished until the call is repeated. If a mix takes long, or no quorum is available to certify the count,
     /// the gateway finishes later by itself.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
-    async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<NotedElection>, Problem> {
+    async fn close(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// Never publish a result that reveals how people voted, even if the call is repeated. It has no effect in meetings.
+        hold_revealing: Query<Option<bool>>,
+        body: Json<Close>,
+    ) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
-        let (id, publishes) = (election.id(), body.publish.unwrap_or(true));
-        if !publishes {
+        let id = election.id();
+        let publish = match (body.publish, hold_revealing.0) {
+            (Some(false), _) => Publish::No,
+            (_, Some(true)) => Publish::UnlessRevealing,
+            _ => Publish::OnceWarned,
+        };
+        if publish == Publish::No {
             refuse_in_meetings(&election, "a result is published as soon as it is counted")?;
         }
         match (election.is_meeting(), election.meeting_id()) {
             (true, _) => self.0.meetings.close(id).await?,
             (_, Some(_)) => self.0.meetings.close_vote(id).await?,
-            _ => self.0.elections.close(&election, publishes).await?,
+            _ => self.0.elections.close(&election, publish).await?,
         }
         self.show(election.id(), Some(&caller)).await
     }

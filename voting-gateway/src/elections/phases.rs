@@ -21,6 +21,16 @@ use crate::ledger::members::roll_id;
 use crate::ledger::visibility::DELETED_REASON;
 use crate::problem::Problem;
 
+/// Whether closing an election publishes its result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Publish {
+    No,
+    /// Not if it reveals how people voted.
+    UnlessRevealing,
+    /// A revealing result too, if the request comes after the decryption, and so after the warning.
+    OnceWarned,
+}
+
 impl Elections {
     /// Hides a draft for good. The ledger forgets nothing, so the draft is cancelled with a reason that marks it as deleted.
     pub(crate) async fn delete_draft(&self, election: &ElectionState) -> Result<(), Problem> {
@@ -111,12 +121,12 @@ impl Elections {
         if election.closes_at() == until { Ok(()) } else { self.ledgers.act(election.id(), Act::Prolong { until }).await }
     }
 
-    /// Closes an election and counts it, unless that needs trustees or takes long. With `publishes`, the result becomes public. But
-    /// one that reveals how people voted is published only by a request that comes after the decryption, and so after the warning.
+    /// Closes an election and counts it, unless that needs trustees or takes long.
     ///
     /// An election with paper stays closed until its paper is counted. The scheduler then does the rest.
-    pub(crate) async fn close(&self, before: &ElectionState, publishes: bool) -> Result<(), Problem> {
-        let id = before.id();
+    pub(crate) async fn close(&self, before: &ElectionState, publish: Publish) -> Result<(), Problem> {
+        let (id, publishes) = (before.id(), publish != Publish::No);
+        let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
         let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
         if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
             self.ledgers.advance(before, Phase::Closed).await?;
@@ -134,7 +144,7 @@ impl Elections {
             self.ledgers.step_to(&decrypted, Phase::Tallied, self.certify_result(id)).await?;
         }
         let counted = now()?;
-        if publishes && counted.phase() == Phase::Tallied && (before.tally().is_some() || Disclosure::of(&counted).is_none()) {
+        if publishes && counted.phase() == Phase::Tallied && (may_reveal || Disclosure::of(&counted).is_none()) {
             self.publish_result(&counted).await?;
         }
         if now()?.phase() == Phase::Cancelled {
@@ -210,7 +220,7 @@ mod tests {
             server.voter(link).await.unwrap().cast([Choice::one(name)]).await.unwrap();
         }
         for seen in [now(), now()] {
-            elections.close(&seen, false).await.unwrap();
+            elections.close(&seen, Publish::No).await.unwrap();
         }
         assert_eq!(now().phase(), Phase::Tallied);
         for seen in [now(), now()] {

@@ -16,6 +16,7 @@ use super::audiences::{is_still, sharing};
 use super::service::Meetings;
 use super::view::is_called;
 use crate::codes::Code;
+use crate::elections::phases::Publish;
 use crate::ledger::ActCheck;
 use crate::problem::Problem;
 
@@ -89,7 +90,7 @@ impl Meetings {
         if is_done(&before) {
             return Ok(());
         }
-        let outcome = self.elections.close(&before, true).await;
+        let outcome = self.elections.close(&before, Publish::OnceWarned).await;
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
     }
 

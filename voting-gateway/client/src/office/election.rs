@@ -163,10 +163,8 @@ impl Election {
 
     async fn count(&self, mut shown: ShownElection, publishes: bool) -> Result<Progress> {
         if !matches!(shown.election.phase, Phase::Tallied | Phase::Published) {
-            let request = self.client.request(Method::POST, self.path("/close")).json(&Close { publish: Some(publishes) });
-            // The gateway takes a second request, after the decryption, as consent to publish a revealing result.
-            let request = if publishes { request.at_most_once() } else { request };
-            shown = request.fetch().await?;
+            // Without the parameter, the gateway would take a retry as consent to publish a revealing result.
+            shown = self.step_to(&[Phase::Published], "/close?hold_revealing=true", &Close { publish: Some(publishes) }).await?;
         }
         let waits_for_server = is_secret(&shown) && !self.patience.is_zero();
         let patient = self.clone().with_patience(if waits_for_server { self.patience.max(SERVER_PATIENCE) } else { self.patience });

@@ -90,17 +90,18 @@ async fn a_trustees_steps_and_a_voters_challenges_succeed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_organisers_steps_succeed() {
     let server = listening().await;
-    for (draft, is_guarded) in [(board().open_ballots(), false), (board().trustee("Ann", key(1).public()), true)] {
+    let guarded = board().trustee("Ann", key(1).public());
+    for (draft, is_guarded) in [(board().open_ballots(), false), (board().secret_ballots(), false), (guarded, true)] {
         let direct = enrolled(&server, draft).await;
+        // With fewer than ten ballots, a sealed result would be held back.
+        direct.enrol((4..=10).map(|number| format!("member{number}@example.org"))).await.unwrap();
         let progress = run_impatiently(&server, &direct, Vec::new()).with_patience(Duration::ZERO).publish().await.unwrap();
         assert_eq!(progress.waits_for.is_some(), is_guarded);
         let attending = is_guarded.then(|| tokio::spawn(server.client().trustee(direct.id(), key(1)).attend()));
         let election = run_impatiently(&server, &direct, Vec::new());
         assert_eq!(election.open().await.unwrap().election.phase, Phase::Open);
-        vote(&server, &direct, &["Ada", "Bob", "Ada"]).await;
-        if election.close().await.unwrap().waits_for == Some(WaitsFor::Review) {
-            election.publish_result().await.unwrap();
-        }
+        vote(&server, &direct, &["Ada", "Bob"].repeat(5)).await;
+        assert_eq!(election.close().await.unwrap().waits_for, None);
         assert_eq!(direct.show().await.unwrap().election.phase, Phase::Published);
         if let Some(attending) = attending {
             attending.await.unwrap().unwrap();
@@ -115,11 +116,9 @@ async fn a_result_that_reveals_a_vote_stays_unpublished() {
     let direct = enrolled(&server, board().secret_ballots()).await;
     direct.open().await.unwrap();
     vote(&server, &direct, &["Ada"]).await;
-    let election = run_impatiently(&server, &direct, Vec::new());
-    let closed = election.close().await;
+    let closed = run_impatiently(&server, &direct, Vec::new()).close().await.unwrap();
     assert_eq!(direct.show().await.unwrap().election.phase, Phase::Tallied);
-    assert!(closed.unwrap_err().has_code("no_quorum"));
-    assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::Review));
+    assert_eq!(closed.waits_for, Some(WaitsFor::Review));
     server.shutdown().await.unwrap();
 }
 

@@ -18094,7 +18094,10 @@ export interface operations {
     };
     closeElection: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Never publish a result that reveals how people voted, even if the call is repeated. It has no effect in meetings. */
+                hold_revealing?: boolean;
+            };
             header?: never;
             path: {
                 id: string;

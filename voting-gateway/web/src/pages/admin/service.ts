@@ -149,8 +149,9 @@ export const deleteDraft = async (election: Election): Promise<Election> => {
   return election;
 };
 export const openVoting = (id: string): Promise<Election> => responseBody(api.POST('/elections/{id}/open', path(id)));
+/** Never publishes a revealing result, not even on a second attempt: only the dialog for `publishResult` shows the warning. */
 export const closeVoting = (id: string, publish: boolean): Promise<Election> =>
-  responseBody(api.POST('/elections/{id}/close', { ...path(id), body: { publish } }));
+  responseBody(api.POST('/elections/{id}/close', { params: { path: { id }, query: { hold_revealing: true } }, body: { publish } }));
 export const publishResult = (id: string): Promise<Election> =>
   responseBody(api.POST('/elections/{id}/publish-result', path(id)));
 export const cancelElection = (id: string, reason: string): Promise<Election> =>
