@@ -119,15 +119,23 @@ impl<'a> Request<'a> {
 
     /// Sends the request, and retries a few times while the gateway is busy.
     pub async fn send(&self) -> Result<Response> {
+        self.attempts().await.last
+    }
+
+    /// Like [`Self::send`], for a request that the gateway refuses once it has taken effect.
+    pub(crate) async fn attempts(&self) -> Attempts {
+        let mut may_have_worked = false;
         for _ in 0..BUSY_RETRIES {
-            let outcome = self.send_once().await;
-            let Some(wait) = outcome.as_ref().err().and_then(Error::problem).and_then(|problem| self.busy_wait(problem)) else {
-                return outcome;
+            let last = self.send_once().await;
+            let problem = last.as_ref().err().and_then(Error::problem);
+            let Some(wait) = problem.and_then(|problem| self.busy_wait(problem)) else {
+                return Attempts { last, may_have_worked };
             };
+            may_have_worked |= problem.is_some_and(Problem::may_take_effect);
             self.client.notify(Notice::Busy(wait));
             tokio::time::sleep(wait).await;
         }
-        self.send_once().await
+        Attempts { last: self.send_once().await, may_have_worked }
     }
 
     /// Sends a trustee's step or a challenge, and succeeds if it is recorded, even by an earlier attempt that seemed to fail.
@@ -235,6 +243,20 @@ impl<'a> Request<'a> {
             request = request.header("x-device", self.client.wallet.device_secret()?);
         }
         request.body(self.body.clone().map_err(invalid)?).map_err(invalid)
+    }
+}
+
+/// How a request and its retries ended.
+pub(crate) struct Attempts {
+    pub(crate) last: Result<Response>,
+    /// Whether an attempt before the last may have taken effect.
+    may_have_worked: bool,
+}
+
+impl Attempts {
+    /// Whether the last attempt was refused with `code`, possibly because an earlier one had worked.
+    pub(crate) fn is_refused_retry(&self, code: &str) -> bool {
+        self.may_have_worked && self.last.as_ref().is_err_and(|error| error.has_code(code))
     }
 }
 

@@ -127,7 +127,7 @@ impl Election {
 
     /// Opens an election that is published. Unlike [`Self::open`], it leaves it to the gateway to refuse any other.
     pub async fn open_now(&self) -> Result<ShownElection> {
-        self.step("/open", &Nothing {}).await
+        self.step_once(Phase::Open, "/open", &Nothing {}).await
     }
 
     /// Ends the voting, has the count certified, and publishes the result, unless that would reveal how individuals voted.
@@ -206,12 +206,13 @@ impl Election {
 
     /// Ends the election without a result. The reason is public.
     pub async fn cancel(&self, reason: impl Into<String>) -> Result<ShownElection> {
-        self.step("/cancel", &Cancel { reason: reason.into() }).await
+        self.step_once(Phase::Cancelled, "/cancel", &Cancel { reason: reason.into() }).await
     }
 
     /// Deletes an election that was never published.
     pub async fn delete(&self) -> Result<()> {
-        self.client.delete(&self.path("")).await
+        let attempts = self.client.request(Method::DELETE, self.path("")).attempts().await;
+        if attempts.is_refused_retry("unknown_election") { Ok(()) } else { attempts.last.map(drop) }
     }
 
     /// Goes on with the key ceremony without the trustees that it waits for. They take no further part in this election.
@@ -234,10 +235,25 @@ impl Election {
     async fn step_to(&self, goal: &[Phase], route: &str, body: &impl Serialize) -> Result<ShownElection> {
         match self.step(route, body).await {
             Err(error) if error.has_code("wrong_phase") || error.has_code("ceremony_unfinished") => {
-                Some(self.show().await?).filter(|shown| goal.contains(&shown.election.phase)).ok_or(error)
+                self.show_if_in(goal).await?.ok_or(error)
             }
             stepped => stepped,
         }
+    }
+
+    /// Like [`Self::step_to`], but an election that had reached the goal before this call is still refused.
+    async fn step_once(&self, goal: Phase, route: &str, body: &impl Serialize) -> Result<ShownElection> {
+        let attempts = self.client.request(Method::POST, self.path(route)).json(body).attempts().await;
+        if attempts.is_refused_retry("wrong_phase")
+            && let Some(shown) = self.show_if_in(&[goal]).await?
+        {
+            return Ok(shown);
+        }
+        attempts.last?.json()
+    }
+
+    async fn show_if_in(&self, phases: &[Phase]) -> Result<Option<ShownElection>> {
+        Ok(Some(self.show().await?).filter(|shown| phases.contains(&shown.election.phase)))
     }
 
     /// Watches the election while it waits for something that `may_come`, until nothing has moved for too long.

@@ -36,7 +36,7 @@ struct Impatient {
 impl Transport for Impatient {
     async fn send(&self, request: http::Request<Bytes>) -> Result<http::Response<BodyStream>, TransportError> {
         let (response, path) = (self.inner.send(request.clone()).await?, request.uri().path());
-        let has_changed = request.method() == "POST" && path.starts_with("/elections/") && response.status().is_success();
+        let has_changed = request.method() != "GET" && path.starts_with("/elections/") && response.status().is_success();
         if !has_changed || !self.seen.lock().insert((path.to_owned(), request.body().clone())) {
             return Ok(response);
         }
@@ -107,6 +107,26 @@ async fn an_organisers_steps_succeed() {
             attending.await.unwrap().unwrap();
         }
     }
+    server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_step_that_works_only_once_succeeds_and_is_then_refused() {
+    let server = listening().await;
+    let now = voting_client::system::now();
+    let [closes, until] = [1, 2].map(|hours| now.saturating_add(Duration::from_hours(hours)));
+    let direct = enrolled(&server, board().announced_times(now, closes)).await;
+    direct.publish().await.unwrap();
+    let election = run_impatiently(&server, &direct, Vec::new());
+    assert_eq!(election.open_now().await.unwrap().election.phase, Phase::Open);
+    assert!(election.open_now().await.unwrap_err().has_code("wrong_phase"));
+    assert_eq!(election.prolong(until).await.unwrap().election.closes_at, until);
+    assert_eq!(election.cancel("Called in error").await.unwrap().election.phase, Phase::Cancelled);
+    assert!(election.cancel("Called in error").await.unwrap_err().has_code("wrong_phase"));
+
+    let draft = run_impatiently(&server, &enrolled(&server, board()).await, Vec::new());
+    draft.delete().await.unwrap();
+    assert!(draft.delete().await.unwrap_err().has_code("unknown_election"));
     server.shutdown().await.unwrap();
 }
 
