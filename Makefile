@@ -48,11 +48,15 @@ run: tools ## Start four authorities, the gateway and a demo election at http://
 
 # .ci/rustc runs clippy and rustdoc while the tests compile, so `lint` and `docs` are not needed here.
 # The end of the build keeps only one processor busy, and the checks of the web application do not need the program.
-# The suites run in turn: beside three browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
 .PHONY: test
 test: test-tools web-tools format structure lint-scripts ## Run all checks and tests, except those of test-deploy
 	$(MAKE) --no-print-directory --jobs=2 tested-program web-checks
-	$(MAKE) --no-print-directory unit test-sdk test-browser ONLY=
+	$(MAKE) --no-print-directory --jobs=2 foreground unit-background
+
+# These run in turn: beside three browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
+.PHONY: foreground
+foreground:
+	for suite in unit-foreground test-sdk test-browser; do $(MAKE) --no-print-directory $$suite ONLY=; done
 
 .PHONY: test-deploy
 test-deploy: packages-test machines book-test ## Test packages, containers, machines and the book; needs root or user namespaces, Helm, Compose and mdBook
@@ -124,10 +128,21 @@ lint-scripts: script-tools ## Formatting, lints and types of TypeScript, JavaScr
 	.ci/lint
 
 .PHONY: unit
-unit: test-tools ## Lints, and unit, property, integration, simulation and fault tests
-	RUST_TEST_THREADS=$(TEST_THREADS) $(TESTED)
+unit: unit-foreground unit-background ## Lints, and unit, property, integration, simulation and fault tests
+
+# A runner picks the suites, because selecting packages would change the features, and compile everything again.
+in-lane = $(TESTED) --config "target.'cfg(all())'.runner = ['$(CURDIR)/.ci/lane', '$(1)']"
+
+.PHONY: unit-foreground
+unit-foreground: test-tools
+	RUST_TEST_THREADS=$(TEST_THREADS) $(call in-lane,foreground)
 	.ci/items target/documented tests/released/*/items.txt
 	VOTING_BIN=target/debug/voting packaging/monitoring/check
+
+# The output is printed in one piece, so that it does not mix with that of the other suites.
+.PHONY: unit-background
+unit-background: test-tools
+	output=$$($(call in-lane,background) --tests 2>&1) || status=$$?; echo "$$output"; exit $${status:-0}
 
 # Features are independent of each other, so CI checks only the two ends: none here, and all in the tests.
 .PHONY: lint-lean
