@@ -18,9 +18,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::crypto::PublicKey;
-use crate::entry::{Entry, VerifiedEntry};
+use crate::entry::{Act, Entry, VerifiedEntry};
 use crate::ids::{BlockHash, ElectionId, EntryHash};
-use crate::state::{BlockDraft, EntryEffect, LedgerState, Refusal};
+use crate::state::{BlockDraft, EntryEffect, LedgerState, MeetingRefusal, Refusal};
 use crate::time::Timestamp;
 
 #[allow(deprecated, reason = "released path")]
@@ -383,9 +383,15 @@ fn hold_time(entry: &VerifiedEntry, refusal: &Refusal) -> Option<Duration> {
         Refusal::TooEarly { not_before, now, .. } => {
             Some(not_before.since(*now) + DUE_MARGIN).filter(|wait| *wait <= MAX_HOLD_TIME)
         }
+        // The meeting may be in a block that has not arrived here. A vote that only joins the agenda surprises nobody by coming late.
+        Refusal::Meeting(MeetingRefusal::NoMeeting(_)) if is_definition(entry) => Some(MAX_HOLD_TIME),
         refusal if refusal.is_permanent() => None,
         _ => Some(MAX_HOLD_TIME),
     }
+}
+
+fn is_definition(entry: &VerifiedEntry) -> bool {
+    matches!(entry.entry(), Entry::Act(signed) if matches!(signed.content.act, Act::DefineWithTerms { .. }))
 }
 
 /// Returns the meeting, or the election with proxies, that an entry belongs to. There, any entry can invalidate any other: a
@@ -417,7 +423,7 @@ fn voter_of(entry: &VerifiedEntry) -> Option<(ElectionId, PublicKey)> {
 mod tests {
     use super::*;
     use crate::election::{ElectionDefinition, Phase, Timing};
-    use crate::entry::{Act, KeyReplacement};
+    use crate::entry::KeyReplacement;
     use crate::ids::View;
     use crate::preference::PreferLeader;
     use crate::state::BlockContext;

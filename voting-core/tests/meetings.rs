@@ -13,7 +13,8 @@ use voting_core::count::{MajorityBase, RequiredMajority};
 use voting_core::election::{Charter, Headcount, Phase, Precedence, ProxyRules, Question, Quorum, RevoteRule, Terms, VoteOf};
 use voting_core::entry::AttendanceChange::{Arrive, Leave, Revoke};
 use voting_core::entry::{Act, AttendanceStep, Entry, KeyReplacement, PaperMark, PaperStep, VerifiedEntry};
-use voting_core::mempool::{Admission, Mempool, Tip};
+use voting_core::ids::BlockHash;
+use voting_core::mempool::{Admission, MAX_HOLD_TIME, Mempool, Tip};
 use voting_core::state::{ElectionState, MAX_VOTES, Refusal};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::meetings::{self, PROXIES, grant, opening};
@@ -152,6 +153,27 @@ fn the_loser_of_a_race_leaves_the_mempool() {
     let revocation = meeting.chain.act(meeting.id, Act::Attendance(vec![meeting.step(4, Revoke)]));
     assert_eq!(loses(&mut meeting, by_holder.clone(), in_person), "voted_in_person");
     assert_eq!(loses(&mut other, by_holder, revocation), "not_the_holder");
+}
+
+#[test]
+fn a_vote_that_overtakes_its_meeting_waits_for_it() {
+    let meeting = announced();
+    let behind = Tip { hash: BlockHash::GENESIS, state: TestChain::new(4).state };
+    let current = Tip { hash: meeting.chain.head().unwrap().hash, state: meeting.chain.state.clone() };
+    let vote = meeting.motion(2, false, MajorityBase::Cast);
+    let [definition, opened] = [vote.clone().into_act(), opening(vote, true)].map(|act| {
+        let entry = meeting.chain.act(ElectionId([2; 16]), act);
+        Arc::new(VerifiedEntry::verify(entry.to_bytes(), meeting.chain.chain()).unwrap())
+    });
+    let mut pool = Mempool::default();
+    assert!(matches!(pool.admit(opened, &behind, Duration::ZERO), Admission::Refused(_)), "no vote opens by itself later");
+
+    assert_eq!(pool.admit(Arc::clone(&definition), &behind, Duration::ZERO), Admission::Held);
+    assert_eq!(pool.expire(&behind, MAX_HOLD_TIME).remove(0).1.code(), "no_meeting");
+
+    assert_eq!(pool.admit(Arc::clone(&definition), &behind, Duration::ZERO), Admission::Held);
+    assert_eq!(pool.expire(&current, Duration::ZERO), []);
+    assert!(pool.is_ready(&definition.hash()));
 }
 
 #[test]
