@@ -4,13 +4,13 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, afterEach, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
 import { oneTimeCode, plugIn, withoutAutofill } from './factors.mjs';
-import { call, castVote, demoElection, freePort, openElection, openWindow, PEOPLE, runAs, signIn, startBrowser, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, demoElection, freePort, openElection, openWindow, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
 const PASSWORD = 'correct horse battery staple';
@@ -18,22 +18,19 @@ const SIZES = { zoomed: { width: 195, height: 422 }, phone: { width: 390, height
 
 let gateway, url, browser, folder;
 const windows = [];
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-account-'));
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  folder = temporaryFolder('account');
   gateway = await startGateway();
   url = gateway.url;
-  browser = await startBrowser();
 });
-afterEach(async () => {
+test.afterEach(async () => {
   const closing = windows.splice(0);
   await Promise.all(closing.map(({ context }) => context.close()));
   assert.deepEqual(closing.flatMap(({ faults }) => faults), []);
 });
-after(async () => {
-  await browser?.close();
-  await gateway?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
+test.afterAll(() => gateway?.stop());
 
 const button = (within, name) => within.getByRole('button', { name, exact: true });
 const press = (within, name) => button(within, name).click();
@@ -124,8 +121,8 @@ async function firstStep(page, { email, password }) {
   await sees(page, 'One more step');
 }
 
-describe('passkeys', () => {
-  it('are recommended to administrators, who can decline, and not to voters', async () => {
+test.describe('passkeys', () => {
+  test('are recommended to administrators, who can decline, and not to voters', async () => {
     const page = await newDevice();
     await page.goto('/app/login');
     await button(page, 'Use a passkey').waitFor();
@@ -141,7 +138,7 @@ describe('passkeys', () => {
     assert.equal(await button(page, 'Not now').count(), 0);
   });
 
-  it('are added, renamed and removed, and sign in without an address', async () => {
+  test('are added, renamed and removed, and sign in without an address', async () => {
     const { person, page, authenticator } = await newOrganiser('Pia');
     await addFirstPasskey(page);
     await press(page, 'Add a passkey');
@@ -183,7 +180,7 @@ describe('passkeys', () => {
     await inspect(suggesting, 'account-de');
   });
 
-  it('fail on another origin that relays everything to the gateway', async (t) => {
+  test('fail on another origin that relays everything to the gateway', async ({ defer }) => {
     const { page, authenticator } = await newOrganiser('Finn');
     await addFirstPasskey(page);
     // The relay differs only in its port, so the browser signs, and the gateway must notice.
@@ -193,7 +190,7 @@ describe('passkeys', () => {
       response.end(JSON.stringify({ passkey_origin: relay.url, providers: [] }));
       return true;
     });
-    t.after(relay.stop);
+    defer(relay.stop);
     const misled = await newDevice({ at: relay.url });
     await plugIn(misled, await authenticator.credentials());
     await misled.goto('/app/login');
@@ -205,8 +202,8 @@ describe('passkeys', () => {
   });
 });
 
-describe('a second factor', () => {
-  it('is a code from an app or a recovery code, and each works once', async () => {
+test.describe('a second factor', () => {
+  test('is a code from an app or a recovery code, and each works once', async () => {
     const { person, page } = await newOrganiser('Toni');
     await press(page, 'Set up an app');
     const key = await dialog(page).locator('code').innerText();
@@ -242,7 +239,7 @@ describe('a second factor', () => {
     await button(page, 'Set up an app').waitFor();
   });
 
-  it('outlasts a password reset, until an administrator removes it', async () => {
+  test('outlasts a password reset, until an administrator removes it', async () => {
     const { person, page } = await newOrganiser('Rita');
     await addFirstPasskey(page);
     await mailsTo(person, /A passkey was added/);
@@ -270,13 +267,13 @@ describe('a second factor', () => {
     await signIn(other, person);
   });
 
-  it('is set up first where the organisation requires it', async (t) => {
+  test('is set up first where the organisation requires it', async ({ defer }) => {
     const home = mkdtempSync(join(folder, 'club-'));
     const config = join(home, 'voting.toml');
     await runAs(home, '', ['serve', '--init', home, '--organisation', 'Chess Club', '--listen', `127.0.0.1:${await freePort()}`]);
     appendFileSync(config, '\n[sign_in]\nrequire_second_factor = true\ncontact = "office@example.org"\n');
     const server = await startServing(config);
-    t.after(server.stop);
+    defer(server.stop);
     const { link } = JSON.parse(await runAs(home, '', ['people', 'add', 'secretary@example.org', '--role', 'admin', '--config', config, '--output', 'json']));
     const page = await newDevice({ at: new URL(link).origin });
     await page.goto('/app/login');
@@ -300,7 +297,7 @@ describe('a second factor', () => {
     await button(page, 'Change secretary').waitFor();
   });
 
-  it('is asked again before an election opens and before its roll or links are read', async () => {
+  test('is asked again before an election opens and before its roll or links are read', async () => {
     const { person, page } = await newOrganiser('Conny');
     const dates = { start_date: new Date(Date.now() - 60_000), end_date: new Date(Date.now() + 86_400_000) };
     const { id } = await call(url, 'POST', '/elections', { title: 'Treasurer', candidates: ['Ada', 'Bob'], timing: 'officer', secrecy: 'open', ...dates }, person);
@@ -341,8 +338,8 @@ describe('a second factor', () => {
   });
 });
 
-describe('an account', () => {
-  it('reports a new device, lists and ends its session, and changes its password', async () => {
+test.describe('an account', () => {
+  test('reports a new device, lists and ends its session, and changes its password', async () => {
     const { person, page } = await newOrganiser('Sam');
     const other = await newDevice({ userAgent: 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0' });
     await signIn(other, person, '/app/keyboard');
@@ -378,7 +375,7 @@ describe('an account', () => {
     assert.deepEqual(alerts.map((text) => text.match(/Device: (\w+)/)[1]), ['Firefox'], 'known devices cause no mail');
   });
 
-  it('shows a program’s token once, and revokes it', async () => {
+  test('shows a program’s token once, and revokes it', async () => {
     const { page } = await newOrganiser('Tom');
     await press(page, 'New token');
     await page.getByLabel('Name', { exact: true }).fill('Member database');
@@ -405,16 +402,16 @@ describe('an account', () => {
   });
 });
 
-describe('a device', () => {
+test.describe('a device', () => {
   const poll = ({ device_code }) => call(url, 'POST', '/auth/device/poll', { device_code });
 
-  it('that runs `voting login` is approved with a passkey', async (t) => {
+  test('that runs `voting login` is approved with a passkey', async ({ defer }) => {
     const { person, page } = await newOrganiser('Cleo');
     await addFirstPasskey(page);
     await signOut(page);
     const home = mkdtempSync(join(folder, 'terminal-'));
     const login = spawn(VOTING, ['login', '--no-browser'], { env: { ...process.env, VOTING_STATE_DIR: home, VOTING_URL: url }, stdio: ['ignore', 'ignore', 'pipe'] });
-    t.after(() => login.kill());
+    defer(() => login.kill());
     const ended = once(login, 'close');
     let said = '';
     const code = await new Promise((resolve, reject) => {
@@ -435,7 +432,7 @@ describe('a device', () => {
     assert.ok((await runAs(home, url, ['whoami'])).includes(person.email));
   });
 
-  it('is found by its typed code, and denied', async () => {
+  test('is found by its typed code, and denied', async () => {
     const request = await call(url, 'POST', '/auth/device');
     const page = await newDevice();
     await signIn(page, PEOPLE.carol, '/app/device');
@@ -450,7 +447,7 @@ describe('a device', () => {
     await assert.rejects(poll(request), /device_denied/);
   });
 
-  it('at another address cannot be approved by a link alone', async () => {
+  test('at another address cannot be approved by a link alone', async () => {
     const request = await call(url, 'POST', '/auth/device');
     const page = await newDevice();
     // Browser and test share an address.
@@ -472,7 +469,7 @@ describe('a device', () => {
   });
 });
 
-describe('the demonstration’s provider', () => {
+test.describe('the demonstration’s provider', () => {
   const PROVIDER = 'Use my Demo University account';
   const choose = (page, name) => page.getByRole('button', { name }).click();
 
@@ -488,7 +485,7 @@ describe('the demonstration’s provider', () => {
     await Promise.all([tab.waitForEvent('close'), choose(tab, name)]);
   }
 
-  it('leads a voter to the ballot that they came for, also after a refusal', async () => {
+  test('leads a voter to the ballot that they came for, also after a refusal', async () => {
     const id = await demoElection(url, 'Board election');
     const page = await newDevice();
     await page.goto(`/app/elections/${id}`);
@@ -507,7 +504,7 @@ describe('the demonstration’s provider', () => {
     await button(page, PROVIDER).waitFor();
   });
 
-  it('is offered to someone whom a roll does not know by address', async () => {
+  test('is offered to someone whom a roll does not know by address', async () => {
     const id = await openElection(url, await tokenOf(url, PEOPLE.admin), { title: 'Senate', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
     const page = await newDevice();
     await signIn(page, PEOPLE.bob, `/app/elections/${id}`);
@@ -518,7 +515,7 @@ describe('the demonstration’s provider', () => {
     await page.locator('.option input').first().check();
   });
 
-  it('tells people on no roll what was looked for, and whom to ask', async () => {
+  test('tells people on no roll what was looked for, and whom to ask', async () => {
     const page = await newDevice();
     await page.goto('/app/login');
     await signInAs(page, 'Erin');
@@ -541,7 +538,7 @@ describe('the demonstration’s provider', () => {
     assert.doesNotMatch(await max.content(), /\.invalid/);
   });
 
-  it('keeps a device’s code, confirms and resumes in another tab, and is followed by the second factor', async () => {
+  test('keeps a device’s code, confirms and resumes in another tab, and is followed by the second factor', async () => {
     const { user_code: code, device_code } = await call(url, 'POST', '/auth/device');
     const page = await newDevice();
     await plugIn(page);

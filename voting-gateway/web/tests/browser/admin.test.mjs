@@ -1,26 +1,23 @@
 // The administration: creating and running an election, and access control.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, tabTo, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
-let app, browser, token, office;
-before(async () => {
+let app, token, office;
+test.beforeAll(async ({ browser }) => {
   app = await startApp();
-  browser = await startBrowser();
   token = await tokenOf(app.url, PEOPLE.admin);
-  // All tests share one window, because sign-ins are rate-limited.
+  // All tests share one window.
   office = await openWindow(browser, app.url);
   office.page.setDefaultTimeout(15_000);
   await signIn(office.page, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
@@ -46,8 +43,8 @@ async function settled(page) {
   await page.waitForTimeout(250);
 }
 
-describe('setting up', () => {
-  it('goes from nothing to an open election that alice can vote in', async () => {
+test.describe('setting up', () => {
+  test('goes from nothing to an open election that alice can vote in', async ({ browser }) => {
     const { page, faults } = office;
     await page.goto('/app/admin');
     await page.getByRole('link', { name: 'New election' }).click();
@@ -143,7 +140,7 @@ describe('setting up', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('begins with what is voted on, which brings the rules that people expect', async () => {
+  test('begins with what is voted on, which brings the rules that people expect', async () => {
     const { page } = office;
     const rulesOf = async (kind, title, names = []) => {
       await page.goto('/app/admin/new');
@@ -175,7 +172,7 @@ describe('setting up', () => {
     assert.deepEqual(await rulesOf('Lists', 'Council', ['Red', 'Blue']), ['sainte-lague', 5, 1, 'most-votes', 'lot', 'Red,Blue']);
   });
 
-  it('makes an option of each line that is pasted', async () => {
+  test('makes an option of each line that is pasted', async () => {
     const { page } = office;
     await page.goto('/app/admin/new?step=questions');
     const paste = (number, text) =>
@@ -195,7 +192,7 @@ describe('setting up', () => {
     assert.equal((await names())[2], 'Mary Somerville');
   });
 
-  it('begins like an earlier election, without its voters and its past dates', async () => {
+  test('begins like an earlier election, without its voters and its past dates', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url, { storageState: await office.context.storageState() });
     const asked = { title: 'Who?', method: 'plurality', seats: 2, max: 2, options: [{ name: 'Ada', description: 'Since 2020' }, { name: 'Bob' }] };
     const old = await openElection(app.url, token, { title: 'Board of last year', description: 'For all members', contests: [asked], timing: 'fixed' });
@@ -217,7 +214,7 @@ describe('setting up', () => {
     await context.close();
   });
 
-  it('copies the link for voters once the election is published', async () => {
+  test('copies the link for voters once the election is published', async () => {
     const { page } = office;
     await page.goto(`/app/admin/${await draft('Not yet public')}`);
     await heading(page, 'Not yet public');
@@ -230,7 +227,7 @@ describe('setting up', () => {
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${new URL(page.url()).origin}/app/elections/${id}`);
   });
 
-  it('shows how a membership list is understood, and lets that be changed', async () => {
+  test('shows how a membership list is understood, and lets that be changed', async () => {
     const id = await draft('Members');
     const { page } = office;
     await page.goto(`/app/admin/${id}/edit?step=voters`);
@@ -255,7 +252,7 @@ describe('setting up', () => {
     await page.getByRole('cell', { name: '017 · ann@example.com' }).waitFor();
   });
 
-  it('searches the roll, corrects a voter and strikes one out, with the keyboard', async () => {
+  test('searches the roll, corrects a voter and strikes one out, with the keyboard', async () => {
     const id = await draft('Corrected');
     await api('POST', `/elections/${id}/voters`, 'Member no,Name,Votes\n1,Ann Lee,1\n2,Ben Lee,0.5\n3,Cyd,1\n', 'text/csv');
     const { page } = office;
@@ -282,7 +279,7 @@ describe('setting up', () => {
     assert.deepEqual(voters.map(({ label, weight }) => [label, weight]), [['2', 25], ['3', 10]]);
   });
 
-  it('takes ten thousand voters', async () => {
+  test('takes ten thousand voters', async () => {
     const id = await draft('Ten thousand');
     const { page } = office;
     await page.goto(`/app/admin/${id}/edit?step=voters`);
@@ -296,7 +293,7 @@ describe('setting up', () => {
     await page.getByText('Voters 1 to 200 of 10,000').waitFor();
   });
 
-  it('says what is missing and leads there; warns before changes are lost', async () => {
+  test('says what is missing and leads there; warns before changes are lost', async () => {
     const { page } = office;
     const id = await draft('Half done');
     await page.goto(`/app/admin/${id}/edit?step=check`);
@@ -325,7 +322,7 @@ describe('setting up', () => {
     assert.equal((await api('GET', `/elections/${id}`)).contests[0].title, 'Half done');
   });
 
-  it('shows what the gateway refuses', async () => {
+  test('shows what the gateway refuses', async () => {
     const { page } = office;
     const id = await draft('Refused');
     await page.goto(`/app/admin/${id}/edit?step=basics`);
@@ -343,7 +340,7 @@ describe('setting up', () => {
     await heading(page, 'Questions');
   });
 
-  it('leads from a refusal to the step where it is mended, and says it there', async () => {
+  test('leads from a refusal to the step where it is mended, and says it there', async () => {
     const { page } = office;
     const id = await draft('Too late');
     await api('POST', `/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
@@ -365,7 +362,7 @@ describe('setting up', () => {
     await page.reload();
   });
 
-  it('offers what becomes of ties by the kind of options, and refuses majorities out of reach', async () => {
+  test('offers what becomes of ties by the kind of options, and refuses majorities out of reach', async () => {
     const { page } = office;
     const id = await draft('Who wins');
     await page.goto(`/app/admin/${id}/edit?step=questions`);
@@ -387,7 +384,7 @@ describe('setting up', () => {
     assert.deepEqual(thresholds, { majority: 'simple', quorum_percent: 40, quorum_of: 'weight', ties: 'fail' });
   });
 
-  it('has ties go by the order of the list, and rankings by the settings of their method', async () => {
+  test('has ties go by the order of the list, and rankings by the settings of their method', async () => {
     const { page } = office;
     const id = await draft('Ties by the list');
     await page.goto(`/app/admin/${id}/edit?step=questions`);
@@ -411,7 +408,7 @@ describe('setting up', () => {
     assert.deepEqual([contest.tie_order?.length, contest.unranked, contest.earlier_stages], [options.length, undefined, 'ignore']);
   });
 
-  it('has names stand in an order drawn for each voter, if that is wanted, and never yes and no', async () => {
+  test('has names stand in an order drawn for each voter, if that is wanted, and never yes and no', async () => {
     const { page } = office;
     const id = await draft('Names drawn');
     await page.goto(`/app/admin/${id}/edit?step=questions`);
@@ -430,7 +427,7 @@ describe('setting up', () => {
     assert.equal((await api('GET', `/elections/${id}`)).contests[0].order, 'listed');
   });
 
-  it('works with the keyboard alone', async () => {
+  test('works with the keyboard alone', async () => {
     const { page } = office;
     const focus = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label'));
     await page.goto('/app/admin/new');
@@ -490,8 +487,8 @@ describe('setting up', () => {
   });
 });
 
-describe('running', () => {
-  it('cancels with a reason that everyone reads', async () => {
+test.describe('running', () => {
+  test('cancels with a reason that everyone reads', async () => {
     const { page } = office;
     const id = await openElection(app.url, token, { title: 'To be cancelled', candidates: ['Ada', 'Bob'] });
     await page.goto(`/app/admin/${id}`);
@@ -506,9 +503,9 @@ describe('running', () => {
     await page.getByRole('region', { name: 'Finished' }).getByText('To be cancelled').waitFor();
   });
 
-  it('freezes a roll, which everyone sees', async () => {
+  test('freezes a roll, which everyone sees', async ({ browser }) => {
     const id = await draft('Frozen roll');
-    const folder = mkdtempSync(join(tmpdir(), 'voting-credentials-'));
+    const folder = temporaryFolder('credentials');
     await runVoting(app.url, ['voters', 'credentials', '--count', '2', '-o', join(folder, 'credentials')]);
     const made = JSON.parse(readFileSync(join(folder, 'credentials/public.json'), 'utf8'));
     rmSync(folder, { recursive: true });
@@ -544,7 +541,7 @@ describe('running', () => {
     await reader.context.close();
   });
 
-  it('shows the audit log to officers alone, and notices what was changed in it', async () => {
+  test('shows the audit log to officers alone, and notices what was changed in it', async ({ browser }) => {
     const id = await openElection(app.url, token, { title: 'Written down', candidates: ['Ada', 'Bob'] });
     const { page, faults } = office;
     await page.goto('/app/admin');
@@ -571,7 +568,7 @@ describe('running', () => {
     await context.close();
   });
 
-  it('asks who comes without a session to sign in, and leads back', async () => {
+  test('asks who comes without a session to sign in, and leads back', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/app/admin/new');
     await page.waitForURL('**/app/login?back=%2Fapp%2Fadmin%2Fnew');
@@ -584,9 +581,9 @@ describe('running', () => {
   });
 });
 
-describe('pages of the administration', () => {
+test.describe('pages of the administration', () => {
   let paths;
-  before(async () => {
+  test.beforeAll(async () => {
     const id = await draft('Looked at');
     await api('POST', `/elections/${id}/voters`, 'email,name\nalice@example.com,Alice\n', 'text/csv');
     const open = await openElection(app.url, token, { title: 'Looked at while open', candidates: ['Ada', 'Bob'] });
@@ -594,7 +591,7 @@ describe('pages of the administration', () => {
     paths = ['/app/log', '/app/admin', '/app/admin/new', '/app/admin/new?step=check', ...steps, `/app/admin/${id}`, `/app/admin/${open}`];
   });
 
-  it('are accessible', async () => {
+  test('are accessible', async () => {
     const { page, faults } = office;
     faults.length = 0;
     for (const path of paths) {
@@ -616,7 +613,7 @@ describe('pages of the administration', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('fit 320 × 568 without scrolling sideways', async () => {
+  test('fit 320 × 568 without scrolling sideways', async () => {
     const { page } = office;
     await page.setViewportSize({ width: 320, height: 568 });
     for (const path of paths) {
@@ -628,7 +625,7 @@ describe('pages of the administration', () => {
     await page.setViewportSize({ width: 1280, height: 720 });
   });
 
-  it('speak German', async () => {
+  test('speak German', async () => {
     const { page } = office;
     await page.goto('/app/admin');
     await page.locator('.menu > summary').click();

@@ -1,9 +1,9 @@
 // The organisation's name, logo, colour and contact on the pages, and the voter's home page.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, castVote, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
 import { button, PHONE, shows } from './meeting.mjs';
 
 const NAME = 'The <b>Thornbury</b> & "District" Amateur Rowing, Sculling and Canoeing Association of 1887';
@@ -12,11 +12,13 @@ const WIDE_LOGO = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 600 100"
   <text x="110" y="72" font-family="sans-serif" font-size="64" fill="#036">THORNBURY</text></svg>`;
 
 let app;
-let browser;
 let ask;
 let election;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async () => {
+  app = await startApp();
   const token = await tokenOf(app.url, PEOPLE.admin);
   ask = async (path, body, method = 'POST') => {
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
@@ -35,10 +37,8 @@ before(async () => {
   await hideAndInvite(election);
   for (const step of ['publish', 'open']) await ask(`/elections/${election}/${step}`, {});
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Makes an election or a meeting one that visitors cannot list, gives it a voter, and returns its pass. */
 async function hideAndInvite(id) {
@@ -63,7 +63,7 @@ async function enterCode(page, code) {
 
 const codeIn = async (id) => (await ask(`/elections/${id}/links`)).links[0].code;
 
-it('without a profile, the home page asks for a code and leaves the tools to organisers', async () => {
+test('without a profile, the home page asks for a code and leaves the tools to organisers', async ({ browser }) => {
   const { context, page } = await openWindow(browser, app.url);
   await page.goto('/');
   await page.getByRole('heading', { name: 'Enter your access code' }).waitFor();
@@ -77,7 +77,7 @@ it('without a profile, the home page asks for a code and leaves the tools to org
   await context.close();
 });
 
-it('an administrator sets a long name, a wide logo and a glaring colour', async () => {
+test('an administrator sets a long name, a wide logo and a glaring colour', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.admin, '/app/admin');
   await page.getByRole('link', { name: 'Name and logo' }).click();
@@ -108,7 +108,7 @@ it('an administrator sets a long name, a wide logo and a glaring colour', async 
   await context.close();
 });
 
-it('a member sees them at once, and votes with the code alone', async () => {
+test('a member sees them at once, and votes with the code alone', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url, PHONE);
   let sendLogo;
   const isWanted = new Promise((resolve) => {
@@ -160,7 +160,7 @@ it('a member sees them at once, and votes with the code alone', async () => {
   await context.close();
 });
 
-it('the projector shows them, and a code leads from the home page into a meeting', async () => {
+test('the projector shows them, and a code leads from the home page into a meeting', async ({ browser }) => {
   const { id } = await ask('/meetings', { title: 'Annual General Meeting' });
   const pass = await hideAndInvite(id);
   await ask(`/meetings/${id}/announce`, {});

@@ -1,8 +1,8 @@
 // Steps that reach voters say what they will do, and ask first.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { linksOf, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { linksOf, openElection, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
 import { button } from './meeting.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -11,21 +11,17 @@ const VOTERS = [
   { email: 'ben@example.org', name: 'Ben Ott' },
 ];
 
-let app, browser, token, id, page;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app, token, id, page;
+test.beforeAll(async ({ browser, demo }) => {
+  app = demo;
   token = await tokenOf(app.url, PEOPLE.admin);
   id = await openElection(app.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] }, VOTERS);
   ({ page } = await openWindow(browser, app.url, PHONE));
   await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
-it('replaces a voting link only after asking', async () => {
+test('replaces a voting link only after asking', async () => {
   const links = () => linksOf(app.url, token, id);
   const issued = await links();
   const dialog = page.getByRole('dialog');
@@ -45,7 +41,7 @@ it('replaces a voting link only after asking', async () => {
   assert.notDeepEqual(await links(), issued);
 });
 
-it('says how many invitations it will send', async () => {
+test('says how many invitations it will send', async () => {
   await page.goto(`/app/admin/${id}/mail`);
   await button(page, 'Send 2 invitations').click();
   assert.deepEqual(await sticksOut(page), []);

@@ -1,16 +1,15 @@
 // Score and party-list ballots, from the page to the certified count and the bundle.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, tokenOf, toLastPage } from './harness.mjs';
 
 const VOTERS = ['alice', 'bob', 'carol'];
-let app, browser, admin;
+let app, admin;
 const windows = {};
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(async ({ browser, demo }) => {
+  app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
   for (const name of VOTERS) {
     windows[name] = await openWindow(browser, app.url);
@@ -18,10 +17,7 @@ before(async () => {
     await signIn(windows[name].page, PEOPLE[name]);
   }
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 /** Votes through the UI; `mark` fills in the ballot. Returns the text of the review page. */
 async function vote(name, id, mark) {
@@ -50,8 +46,8 @@ async function closed(id) {
 const options = (...names) => names.map((name) => ({ name }));
 const figures = (contest, what) => Object.fromEntries(contest.options.map((option) => [option.name, option[what]]));
 
-describe('ballots', () => {
-  it('of scores, pressed and typed, are counted as they were given', async () => {
+test.describe('ballots', () => {
+  test('of scores, pressed and typed, are counted as they were given', async () => {
     const contests = [
       { title: 'Venues', method: 'score', max_score: 5, options: options('Hall', 'School', 'Café') },
       { title: 'Budget', method: 'score', max_score: 100, options: options('Choir', 'Band') },
@@ -86,7 +82,7 @@ describe('ballots', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('for lists are counted, and give seats', async () => {
+  test('for lists are counted, and give seats', async () => {
     for (const method of ['dhondt', 'sainte-lague']) {
       const contests = [{ title: 'Council', method, seats: 3, options: options('Greens', 'Reds', 'Blues') }];
       const id = await openElection(app.url, admin, { title: `Lists (${method})`, contests });
@@ -105,7 +101,7 @@ describe('ballots', () => {
     }
   });
 
-  it('can be verified offline by who has voted, before the result is everyone’s', async () => {
+  test('can be verified offline by who has voted, before the result is everyone’s', async () => {
     const id = await openElection(app.url, admin, { title: 'Bundle', candidates: ['Ada', 'Bob'] });
     const { page } = windows.alice;
     const button = page.getByRole('button', { name: 'Download bundle' });

@@ -1,17 +1,19 @@
 // Elections on added chains: voting, receipts, audits, live updates and the network page.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
 
-let app, browser, admin;
+let app, admin;
 /** The demonstration's sealed election, and a new open one on each chain, by number. */
 let sealed;
 const open = [];
-before(async () => {
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async () => {
   app = await startApp('--chains', '3');
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
   sealed = await demoElection(app.url, 'Bicycle shed (sealed)');
   // The demonstration's fourth election and its meeting are in the way. Without them, each chain has one election.
@@ -20,10 +22,8 @@ before(async () => {
   await call(app.url, 'POST', `/elections/${await demoElection(app.url, 'Summer outing (secret)')}/cancel`, { reason: 'Not needed' }, PEOPLE.admin);
   for (const number of [0, 1, 2]) open.push(await openElection(app.url, admin, { title: `Treasurer ${number}`, candidates: ['Ada', 'Bob'] }));
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
@@ -62,8 +62,8 @@ async function verifyEverything(page, id) {
   await button(page, 'Verify everything').click();
 }
 
-describe('a network with three chains', () => {
-  it('gives a new election to the chain with the fewest running ones, lowest number first', async () => {
+test.describe('a network with three chains', () => {
+  test('gives a new election to the chain with the fewest running ones, lowest number first', async () => {
     const demonstrations = await Promise.all(['Board election', 'Evening for the weekly meeting'].map((title) => demoElection(app.url, title)));
     assert.deepEqual([...demonstrations, sealed].map(chainOf), [0, 1, 2]);
     assert.deepEqual(open.map(chainOf), [0, 1, 2]);
@@ -71,7 +71,7 @@ describe('a network with three chains', () => {
     for (const id of [sealed, ...open]) assert.equal((await call(app.url, 'GET', `/elections/${id}`)).chain, chains[chainOf(id)].chain);
   });
 
-  it('takes open ballots on two chains in one visit, and their receipts hold', async () => {
+  test('takes open ballots on two chains in one visit, and their receipts hold', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const queries = noteEpochQueries(page);
     await signIn(page, PEOPLE.alice);
@@ -109,7 +109,7 @@ describe('a network with three chains', () => {
     await context.close();
   });
 
-  it('takes a sealed ballot on an added chain, where the audit and the trustee’s page hold', async () => {
+  test('takes a sealed ballot on an added chain, where the audit and the trustee’s page hold', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const queries = noteEpochQueries(page);
     await signIn(page, PEOPLE.bob, `/app/elections/${sealed}/vote`);
@@ -124,7 +124,7 @@ describe('a network with three chains', () => {
     await context.close();
   });
 
-  it('updates the list of elections from every chain, and audits a finished election', async () => {
+  test('updates the list of elections from every chain, and audits a finished election', async ({ browser }) => {
     const ids = [];
     for (const number of [0, 1, 2]) ids.push(await openElection(app.url, admin, { title: `Moving ${number}`, candidates: ['Ada', 'Bob'], results: 'public' }));
     assert.deepEqual(ids.map(chainOf), [0, 1, 2]);
@@ -149,7 +149,7 @@ describe('a network with three chains', () => {
     await context.close();
   });
 
-  it('shows the table of chains, and what keeps a chain from recording', async () => {
+  test('shows the table of chains, and what keeps a chain from recording', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/app/network');
     const table = page.getByRole('region', { name: 'Chains' });

@@ -1,22 +1,18 @@
 // Checking a ballot by its code or a saved receipt.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
 
-let app, browser;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app;
+test.beforeAll(({ demo }) => {
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
-it('a ballot is recorded, or not, or its receipt proves nothing', async () => {
+test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, async ({ browser }) => {
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Treasurer', candidates: ['Ina', 'Bob'] });
   const { context, page, faults } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.alice);
@@ -70,7 +66,7 @@ it('a ballot is recorded, or not, or its receipt proves nothing', async () => {
   await context.close();
 });
 
-it('whoever has a code instead of a password finds where to type it', async () => {
+test('whoever has a code instead of a password finds where to type it', async ({ browser }) => {
   const { context, page } = await openWindow(browser, app.url);
   await page.goto('/app/elections');
   await page.getByLabel('Access code').waitFor();

@@ -1,9 +1,8 @@
 // A server waits for its continuous copy, whose folder goes away and comes back: what the administrator and a voter see.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
+import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
   call,
@@ -14,19 +13,19 @@ import {
   openWindow,
   runAs,
   signIn,
-  startBrowser,
   startServing,
   sticksOut,
   tokenOf,
   voted,
 } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
 const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 
-let folder, share, server, app, browser;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-copy-'));
+let folder, share, server, app;
+test.beforeAll(async () => {
+  folder = temporaryFolder('copy');
   share = join(folder, 'share');
   mkdirSync(share);
   const config = join(folder, 'voting.toml');
@@ -36,16 +35,14 @@ before(async () => {
   const invited = await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', '--config', config]);
   await call(server.url, 'POST', '/auth/password', { token: /password#(\S+)/.exec(invited)[1], password: SECRETARY.password });
   app = await applicationAt(server.url);
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
-it('warns the administrator, and keeps a ballot pending, until the copy is back', async () => {
+test('warns the administrator, and keeps a ballot pending, until the copy is back', async ({ browser }) => {
   const token = await tokenOf(server.url, SECRETARY);
   const id = await openElection(server.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] });
   const [{ url: link }] = await linksOf(server.url, token, id);

@@ -1,23 +1,19 @@
 // Counting files in the browser: every format gives the same report as the command line, and no data leaves the page.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { bltOf, openWindow, PEOPLE, runAs, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { bltOf, openWindow, PEOPLE, runAs, signIn, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { workbook } from './workbook.mjs';
 
-let app, browser, folder;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-count-'));
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, folder;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
+  folder = temporaryFolder('count');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 const utf16 = (text) => Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(text, 'utf16le')]);
 const BOARD = { Votes: [['Ada', 'Bob', 'Cyd'], [1, 2, 3], [2, 1, 3], [1, 3, 2]], Notes: [['Counted in the hall']] };
@@ -63,8 +59,8 @@ async function again(command) {
   return JSON.parse(await runAs(folder, '', [task, join(folder, file), ...options, '--output', 'json']));
 }
 
-describe('counting a file', () => {
-  it('excludes pooled write-ins first, and has rules for them and for repeated candidates', async () => {
+test.describe('counting a file', () => {
+  test('excludes pooled write-ins first, and has rules for them and for repeated candidates', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');
     await choose(page, put('mayor.csv', 'rank1,rank2,rank3,count\nUWI,,,10\nAda,,,4\nBob,,,3\nCyd,Cyd,Bob,2\n'));
@@ -85,7 +81,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('gives what the program gives, for every kind of file', async () => {
+  test('gives what the program gives, for every kind of file', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');
     for (const [name, [content, method]] of Object.entries(FILES)) {
@@ -102,7 +98,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('sends the file nowhere: its program cannot connect to anything', async () => {
+  test('sends the file nowhere: its program cannot connect to anything', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     const policies = [];
     context.on('response', (response) => {
@@ -123,7 +119,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('asks where a file can mean two things, and its report says how to count it again', async () => {
+  test('asks where a file can mean two things, and its report says how to count it again', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/count');
     const asks = async (name, content, question) => {
@@ -173,7 +169,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('says what is wrong, and goes on with the next file', async () => {
+  test('says what is wrong, and goes on with the next file', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');
     const told = async (name, content, words) => {
@@ -191,7 +187,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('gives advice that names its own controls', async () => {
+  test('gives advice that names its own controls', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');
     await choose(page, put('gaps.csv', 'Ada,Bob,Cyd\n1,2,3\n-,1,2\n'));
@@ -206,7 +202,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('can be stopped, and then goes on', async () => {
+  test('can be stopped, and then goes on', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/count');
     await choose(page, put('ranks.csv', FILES['ranks.csv'][0]));
@@ -224,7 +220,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('shows the result in words and the whole report, counts by other rules, and saves it', async () => {
+  test('shows the result in words and the whole report, counts by other rules, and saves it', JOURNEY, async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');
     await choose(page, put('ward.blt', FILES['ward.blt'][0]));
@@ -261,7 +257,7 @@ describe('counting a file', () => {
     await context.close();
   });
 
-  it('fits a phone with large letters, in both languages', async () => {
+  test('fits a phone with large letters, in both languages', async ({ browser }) => {
     for (const locale of ['en-GB', 'de-DE']) {
       const { context, page, faults } = await openWindow(browser, app.url, { locale, viewport: { width: 320, height: 640 } });
       await page.goto('/count');
@@ -277,7 +273,7 @@ describe('counting a file', () => {
     }
   });
 
-  it('is open to everybody, and organisers find it on every page', async () => {
+  test('is open to everybody, and organisers find it on every page', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/count');
     await page.getByRole('heading', { level: 1, name: 'Count a file of ballots' }).waitFor();

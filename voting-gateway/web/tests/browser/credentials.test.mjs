@@ -1,31 +1,26 @@
 // Voter keys generated offline, from the voter list through the mail to the vote. No server sees a key.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, castVote, openWindow, PEOPLE, runAs, startApp, startBrowser, sticksOut, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, openWindow, PEOPLE, runAs, sticksOut, tokenOf, voted } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const DAY = 86_400_000;
 
-let folder, mail, app, browser, admin;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-credentials-'));
+let folder, mail, app, admin;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
+  folder = temporaryFolder('credentials');
   mail = await startMailServer();
-  app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  mail?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
+test.afterAll(() => mail?.stop());
 
 const post = async (path, body = {}) => {
   const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
@@ -64,8 +59,8 @@ async function vote(page, choice) {
   await castVote(page);
 }
 
-describe('keys by mail', () => {
-  it('a link works for a whole meeting', async () => {
+test.describe('keys by mail', () => {
+  test('a link works for a whole meeting', async ({ browser }) => {
     const [list, keys, config] = ['meeting.csv', 'meeting', 'meeting.toml'].map((name) => join(folder, name));
     writeFileSync(list, 'Member no;Name;E-Mail\n17;Ann Lee;ann@example.org\n');
     writeFileSync(config, `public_url = "${app.url}"\n${mail.settings}`);
@@ -86,7 +81,7 @@ describe('keys by mail', () => {
     await context.close();
   });
 
-  it('a link opens the ballot on a phone, and signs it there', async () => {
+  test('a link opens the ballot on a phone, and signs it there', async ({ browser }) => {
     const { id, links } = await invited('Board', { secrecy: 'open' });
     const link = links['ann@example.org'];
     const secret = link.split('#')[1];
@@ -113,7 +108,7 @@ describe('keys by mail', () => {
     await other.context.close();
   });
 
-  it('a sealed ballot is signed with the key as well', async () => {
+  test('a sealed ballot is signed with the key as well', async ({ browser }) => {
     const { id, links } = await invited('Sealed board');
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
     page.setDefaultTimeout(60_000);
@@ -125,7 +120,7 @@ describe('keys by mail', () => {
     await context.close();
   });
 
-  it('a mistake in a link is told from a key of another election', async () => {
+  test('a mistake in a link is told from a key of another election', async ({ browser }) => {
     const { links } = await invited('First', { secrecy: 'open' });
     const second = await invited('Second', { secrecy: 'open' });
     const link = links['cem@example.org'];

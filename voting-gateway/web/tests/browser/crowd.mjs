@@ -1,16 +1,16 @@
 // Members who use the Rust client, played by its example `crowd`. `cargo test` builds that beside the program.
 //
 //   CROWD_BIN  the example (default: examples/crowd in the folder of VOTING_BIN)
-import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { VOTING } from './harness.mjs';
+import { spawnChild } from './leftovers.mjs';
 
 const CROWD = process.env.CROWD_BIN ?? join(dirname(VOTING), 'examples/crowd');
 
 /** Starts the crowd. `order` has the member with this link take an action, and resolves to the reply. */
 export async function startCrowd(url) {
-  const child = spawn(CROWD, [url], { stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawnChild(CROWD, [url], { stdio: ['pipe', 'pipe', 'inherit'] });
   await new Promise((resolve, reject) => {
     child.once('spawn', resolve);
     child.once('error', (cause) => reject(new Error(`cannot start ${CROWD}; build it with: make tested-program`, { cause })));

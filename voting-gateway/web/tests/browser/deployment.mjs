@@ -1,10 +1,10 @@
 // A multi-process network: four authorities, two gateways, one Redis server and a load balancer.
-import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
 import net from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { VOTING } from './harness.mjs';
+import { spawnChild, temporaryFolder } from './leftovers.mjs';
 
 const AUTHORITIES = 4;
 const GATEWAYS = 2;
@@ -63,11 +63,10 @@ async function startBalancer(targets) {
 
 /** Starts the network. `urls` are the gateways; `balanced` is the balancer, which starts with the first gateway. */
 export async function startDeployment() {
-  const folder = mkdtempSync(join(tmpdir(), 'voting-web-'));
+  const folder = temporaryFolder('web');
   const processes = [];
-  process.once('exit', () => processes.forEach((child) => child.kill('SIGKILL'))); // also when a test ends by an error
   const start = (program, args) => {
-    const child = spawn(program, args, { stdio: 'ignore', cwd: folder });
+    const child = spawnChild(program, args, { stdio: 'ignore', cwd: folder });
     processes.push(child);
     return child;
   };

@@ -1,22 +1,18 @@
 // Drafts that could be lost: by leaving the wizard, or to another administrator.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
 
-let app, browser, token, office;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app, token, office;
+test.beforeAll(async ({ browser, demo }) => {
+  app = demo;
   token = await tokenOf(app.url, PEOPLE.admin);
   office = await openWindow(browser, app.url);
   office.page.setDefaultTimeout(15_000);
   await signIn(office.page, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { level: 1, name, exact: true }).waitFor();
@@ -34,7 +30,7 @@ const DAY = 86_400_000;
 const definition = (title) => ({ title, secrecy: 'open', candidates: ['Ada', 'Bob'], start_date: new Date(Date.now() + DAY).toISOString(), end_date: new Date(Date.now() + 9 * DAY).toISOString() });
 const draft = async (title) => (await api('POST', '/elections', definition(title))).id;
 
-describe('leaving the wizard', () => {
+test.describe('leaving the wizard', () => {
   /** Navigates from the election list through the administration to the wizard, and enters some text. */
   async function typed(page) {
     await page.goto('/app/elections');
@@ -46,7 +42,7 @@ describe('leaving the wizard', () => {
     await page.keyboard.type('Unsaved');
   }
 
-  it('asks at the browser’s Back, stays, and then leads where it was to lead', async () => {
+  test('asks at the browser’s Back, stays, and then leads where it was to lead', async () => {
     const { page, faults } = office;
     await typed(page);
     await page.goBack();
@@ -71,7 +67,7 @@ describe('leaving the wizard', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('goes back from step to step without asking, and asks at the first', async () => {
+  test('goes back from step to step without asking, and asks at the first', async () => {
     const { page } = office;
     await typed(page);
     await page.getByRole('button', { name: 'Continue' }).click();
@@ -85,7 +81,7 @@ describe('leaving the wizard', () => {
     await heading(page, 'Administration');
   });
 
-  it('asks at links, shortcuts and signing out', async () => {
+  test('asks at links, shortcuts and signing out', async () => {
     const { page } = office;
     await typed(page);
     await page.getByRole('link', { name: 'Network', exact: true }).first().click();
@@ -103,7 +99,7 @@ describe('leaving the wizard', () => {
     await heading(page, 'Network');
   });
 
-  it('has the browser ask when the window closes, and nobody once all is saved', async () => {
+  test('has the browser ask when the window closes, and nobody once all is saved', async () => {
     const { page } = office;
     const id = await draft('To be saved');
     const window = await office.context.newPage();
@@ -121,8 +117,8 @@ describe('leaving the wizard', () => {
   });
 });
 
-describe('a draft that another program has written', () => {
-  it('keeps everything that nobody has touched when its title is corrected', async () => {
+test.describe('a draft that another program has written', () => {
+  test('keeps everything that nobody has touched when its title is corrected', async () => {
     const { page } = office;
     const contest = {
       title: 'Which of these?',
@@ -159,7 +155,7 @@ describe('a draft that another program has written', () => {
   });
 });
 
-describe('two administrators on one draft', () => {
+test.describe('two administrators on one draft', () => {
   const conflict = (page) => page.getByRole('dialog', { name: 'Somebody else has changed this draft' });
   const titleOf = async (id) => (await api('GET', `/elections/${id}`)).title;
 
@@ -177,7 +173,7 @@ describe('two administrators on one draft', () => {
     return { page, id };
   }
 
-  it('both are kept where they have changed different things', async () => {
+  test('both are kept where they have changed different things', async () => {
     const { page } = office;
     const id = await draft('Ward');
     await page.goto(`/app/admin/${id}/edit`);
@@ -191,7 +187,7 @@ describe('two administrators on one draft', () => {
     assert.deepEqual([title, description], ['Ward 2030', 'For everyone']);
   });
 
-  it('neither is lost unseen: theirs is taken, and saving goes on from it', async () => {
+  test('neither is lost unseen: theirs is taken, and saving goes on from it', async () => {
     const { page, id } = await overtaken('Budget');
     await conflict(page).getByText('Yours: Budget of mine').waitFor();
     await conflict(page).getByText('Theirs: Budget of theirs').waitFor();
@@ -211,7 +207,7 @@ describe('two administrators on one draft', () => {
     assert.equal(await titleOf(id), 'Budget of both');
   });
 
-  it('mine is kept, over theirs', async () => {
+  test('mine is kept, over theirs', async () => {
     const { page, id } = await overtaken('Board');
     await inDialog(page, 'Keep mine').click();
     await conflict(page).waitFor({ state: 'hidden' });
@@ -220,7 +216,7 @@ describe('two administrators on one draft', () => {
     assert.deepEqual(office.faults, []);
   });
 
-  it('what somebody else has changed is not published unseen', async () => {
+  test('what somebody else has changed is not published unseen', async () => {
     const { page } = office;
     const id = await draft('Statutes');
     await api('POST', `/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
@@ -242,7 +238,7 @@ describe('two administrators on one draft', () => {
     assert.deepEqual({ title, phase }, { title: 'Statutes of theirs', phase: 'scheduled' });
   });
 
-  it('what was typed stays where somebody else has published the draft', async () => {
+  test('what was typed stays where somebody else has published the draft', async () => {
     const { page, id } = await overtaken('Motion');
     await api('POST', `/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
     await api('POST', `/elections/${id}/publish`, {});

@@ -1,8 +1,8 @@
 // Setting up what statutes ask for in the editor, and starting a run-off.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { width: 360, height: 740 };
@@ -14,17 +14,15 @@ const MEMBERS = [
   ...NAMES.map((name, at) => `${at + 1},${name},${name}@example.org,${1 + (at % 2)},${at < 3 ? 'Youth' : 'Adults'}`),
 ];
 
-let app, browser, office, page, faults;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office, page, faults;
+test.beforeAll(async ({ browser }) => {
+  app = await startApp();
   office = await officeAt(app.url);
   ({ page, faults } = await openWindow(browser, app.url));
   await signIn(page, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const press = (name, within = page) => within.getByRole('button', { name, exact: true, disabled: false }).click();
 const sees = (text, within = page) => within.getByText(text).first().waitFor();
@@ -105,7 +103,7 @@ async function writeMotion(motion) {
   await sees('that is 76 votes', motion);
 }
 
-it('the editor sets up a youth seat, a motion and paper, and keeps it all attached', async () => {
+test('the editor sets up a youth seat, a motion and paper, and keeps it all attached', async () => {
   await importMembers();
   await page.goto('/app/admin/new');
   await page.getByLabel('Title').fill('General meeting');
@@ -206,7 +204,7 @@ it('the editor sets up a youth seat, a motion and paper, and keeps it all attach
   assert.deepEqual(faults, []);
 });
 
-it("a stale editor does not undo another organiser's exception", async () => {
+test("a stale editor does not undo another organiser's exception", async () => {
   const definition = (except) => ({
     title: 'Discharge',
     secrecy: 'open',
@@ -225,7 +223,7 @@ it("a stale editor does not undo another organiser's exception", async () => {
   assert.deepEqual((await rulesOf(id)).audiences[0].except, ['ben@example.org']);
 });
 
-it('one press opens a run-off between the top two', async () => {
+test('one press opens a run-off between the top two', async ({ browser }) => {
   const choices = ['Ada', 'Ada', 'Bob', 'Bob', 'Eve'];
   const contests = [
     { title: 'Chair', method: 'plurality', majority: 'simple', options: ['Ada', 'Bob', 'Eve'].map((name) => ({ name })) },

@@ -1,9 +1,9 @@
 // Personal data: a hold, the retention period, erasing an election, and one member's data.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { width: 360, height: 740 };
@@ -12,9 +12,12 @@ const VOTERS = [
   { email: 'ben@example.org', name: 'Ben Ott' },
 ];
 
-let app, browser, office, page, faults, id;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office, page, faults, id;
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
+  app = await startApp();
   office = await officeAt(app.url);
   id = await office.open(await office.draft('Committee', { secrecy: 'open' }, VOTERS));
   await office.api('POST', `/elections/${id}/close`);
@@ -22,10 +25,8 @@ before(async () => {
   ({ page, faults } = await openWindow(browser, app.url));
   await signIn(page, PEOPLE.admin, '/app/members');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const press = (name, within = page) => within.getByRole('button', { name, exact: true }).click();
 const confirm = (name) => press(name, page.getByRole('dialog'));
@@ -40,7 +41,7 @@ async function shows(text) {
   await page.setViewportSize(size);
 }
 
-it('an administrator exports and erases one member, and sets a retention period', async () => {
+test('an administrator exports and erases one member, and sets a retention period', async () => {
   await page.getByText('Export or erase one member’s data').click();
   const member = page.getByLabel('Member number or email address');
   await member.fill('nobody@example.org');
@@ -61,7 +62,7 @@ it('an administrator exports and erases one member, and sets a retention period'
   await shows('They stay a voter in “Committee”');
 });
 
-it('an election is put on hold, released and erased, and its page says so', async () => {
+test('an election is put on hold, released and erased, and its page says so', async () => {
   await page.goto(`/app/admin/${id}`);
   await shows('They will be erased automatically on');
   await press('Keep it for a dispute');

@@ -1,8 +1,8 @@
 // The explanations of ties, strongest paths and pairs, checked against the API.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { bltOf, call, importElection, openWindow, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { bltOf, call, importElection, openWindow, sticksOut } from './harness.mjs';
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan'];
 /** Ada beats Ben, Ben beats Cleo and Cleo beats Ada, by equal margins. All beat Dan. */
@@ -21,19 +21,16 @@ const KINDS = { circle: ['ranked-pairs', CIRCLE], schulze: ['schulze', CIRCLE], 
 const list = new Intl.ListFormat('en-GB');
 let app, browser;
 const results = {};
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   for (const [kind, [method, blt]] of Object.entries(KINDS)) {
     const id = await importElection(app.url, method, { blt });
     const { contests } = await call(app.url, 'GET', `/elections/${id}/results`);
     results[kind] = { path: `/app/elections/${id}/result`, contest: contests[0] };
   }
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const nameOf = (contest, place) => contest.options.find(({ id }) => id === `0-${place}`).name;
 const namesOf = (contest, places) => list.format(places.map((place) => nameOf(contest, place)));
@@ -57,8 +54,8 @@ async function matrixOf(page, title) {
 const shownOf = (cells) =>
   cells.map((row, a) => row.map((figure, b) => [a === b ? '–' : String(figure), a !== b && figure > cells[b][a]]));
 
-describe('how a result came about', () => {
-  it('says that a lot decided between the elected and the next', async () => {
+test.describe('how a result came about', () => {
+  test('says that a lot decided between the elected and the next', async () => {
     const { context, page, contest } = await openResult('level');
     const [tie] = contest.ties;
     assert.deepEqual([contest.ties.length, tie.purpose, tie.by, tie.options], [1, 'election', 'lot', [0, 1]]);
@@ -69,7 +66,7 @@ describe('how a result came about', () => {
     await context.close();
   });
 
-  it('says that an earlier step decided who was excluded', async () => {
+  test('says that an earlier step decided who was excluded', async () => {
     const { context, page, contest } = await openResult('earlier');
     const [tie] = contest.ties;
     assert.deepEqual([tie.purpose, tie.by, tie.round, tie.decided_in, tie.picked], ['exclusion', 'earlier-round', 1, 0, [2]]);
@@ -79,7 +76,7 @@ describe('how a result came about', () => {
     await context.close();
   });
 
-  it('tells ties about surpluses, exclusions and the mere order apart', async () => {
+  test('tells ties about surpluses, exclusions and the mere order apart', async () => {
     const { context, page, contest } = await openResult('surplus');
     const said = {
       exclusion: (tie) => `${namesOf(contest, tie.options)} were tied for last place. Excluded: ${namesOf(contest, tie.picked)}.`,
@@ -92,7 +89,7 @@ describe('how a result came about', () => {
     await context.close();
   });
 
-  it('shows Schulze’s strongest paths beside the pairs', async () => {
+  test('shows Schulze’s strongest paths beside the pairs', async () => {
     for (const kind of ['schulze', 'wide']) {
       const { context, page, contest } = await openResult(kind);
       assert.deepEqual(await matrixOf(page, 'Head-to-head comparisons'), shownOf(contest.pairs.preferences));
@@ -103,7 +100,7 @@ describe('how a result came about', () => {
     assert.notDeepEqual(contest.pairs.paths, contest.pairs.preferences, 'paths say more than pairs');
   });
 
-  it('lists the comparisons of ranked pairs in order, and which one closes a circle', async () => {
+  test('lists the comparisons of ranked pairs in order, and which one closes a circle', async () => {
     const { context, page, contest, faults } = await openResult('circle');
     const { locked, preferences } = contest.pairs;
     const sentence = ([a, b]) => `${nameOf(contest, a)} beats ${nameOf(contest, b)}, ${preferences[a][b]} to ${preferences[b][a]}`;
@@ -120,7 +117,7 @@ describe('how a result came about', () => {
     await context.close();
   });
 
-  it('is said in German, passes the audit, and fits a phone', async () => {
+  test('is said in German, passes the audit, and fits a phone', async () => {
     const { context, page } = await openResult('circle', { locale: 'de-DE', viewport: { width: 320, height: 568 } });
     await page.getByText('Vergleiche, vom deutlichsten zum knappsten').click();
     await page.getByText(/Mehrere Vergleiche zwischen Ada, Ben und Cleo waren gleich deutlich\./).waitFor();
@@ -135,7 +132,7 @@ describe('how a result came about', () => {
     await context.close();
   });
 
-  it('is all on paper, also what the screen folds up', async () => {
+  test('is all on paper, also what the screen folds up', async () => {
     const { context, page } = await openResult('wide');
     const caption = page.getByText('A path is a chain of wins');
     assert.equal(await caption.isVisible(), false);

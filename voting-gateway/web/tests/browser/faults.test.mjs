@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { startDeployment } from './deployment.mjs';
-import { applicationAt, call, castVote, openElection, openWindow, PEOPLE, signIn, startBrowser, tokenOf, toLastPage, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, call, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf, toLastPage, voted } from './harness.mjs';
 
-let network, front, browser, admin, url;
-before(async () => {
-  [network, browser] = await Promise.all([startDeployment(), startBrowser()]);
+let network, front, admin, url;
+test.beforeAll(async () => {
+  network = await startDeployment();
   front = await applicationAt(network.urls[1]);
   ({ url } = front);
   admin = await tokenOf(url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   front?.stop();
   await network?.stop();
 });
@@ -39,8 +39,8 @@ async function signInAgain(page, person) {
   await dialog.waitFor({ state: 'hidden' });
 }
 
-describe('faults while voting', () => {
-  it('the election closes during review: the ballot is refused, with the reason', async () => {
+test.describe('faults while voting', () => {
+  test('the election closes during review: the ballot is refused, with the reason', async ({ browser }) => {
     const id = await fresh('Closing');
     const { context, page, faults } = await openWindow(browser, url);
     await signIn(page, PEOPLE.alice);
@@ -53,7 +53,7 @@ describe('faults while voting', () => {
     await context.close();
   });
 
-  it('the session ends on another device: the step stays, and voting goes on after signing in', async () => {
+  test('the session ends on another device: the step stays, and voting goes on after signing in', async ({ browser }) => {
     const id = await fresh('Signed out elsewhere');
     const { context, page } = await openWindow(browser, url);
     await signIn(page, PEOPLE.bob);
@@ -70,7 +70,7 @@ describe('faults while voting', () => {
     await context.close();
   });
 
-  it('the session ends on another device during review: the page says so by itself, and the ballot stays', async () => {
+  test('the session ends on another device during review: the page says so by itself, and the ballot stays', async ({ browser }) => {
     const id = await fresh('Signed out during review');
     const { context, page } = await openWindow(browser, url);
     await signIn(page, PEOPLE.alice);
@@ -82,7 +82,7 @@ describe('faults while voting', () => {
     await context.close();
   });
 
-  it('the leader is killed while a ballot is on its way: it is recorded all the same', async () => {
+  test('the leader is killed while a ballot is on its way: it is recorded all the same', async ({ browser }) => {
     const id = await fresh('Without a leader');
     const { context, page, faults } = await openWindow(browser, url);
     await signIn(page, PEOPLE.carol);

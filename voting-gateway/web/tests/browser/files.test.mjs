@@ -2,27 +2,24 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, WEB } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PDF = Buffer.from('%PDF-1.4\n% minutes\n%%EOF\n');
 const HEIC = Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic');
 
-let app, browser, office, page;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office, page;
+test.beforeAll(async ({ browser, demo }) => {
+  app = demo;
   office = await officeAt(app.url);
   ({ page } = await openWindow(browser, app.url));
   await signIn(page, PEOPLE.admin);
   // Edits are abandoned on purpose.
   page.on('dialog', (dialog) => dialog.accept());
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const button = (name) => page.getByRole('button', { name });
 const field = (path) => page.locator(`[id="${path}"]`);
@@ -35,7 +32,7 @@ async function pick(name, file) {
   await chooser.setFiles(file);
 }
 
-it('a question that is too long is named with its limit, and one press leads to it', async () => {
+test('a question that is too long is named with its limit, and one press leads to it', async () => {
   await page.goto(`/app/admin/${await draft('Long')}/edit?step=questions`);
   await field('contests[0].title').fill('ä'.repeat(151));
   await page.getByRole('button', { name: 'Checklist' }).first().click();
@@ -44,7 +41,7 @@ it('a question that is too long is named with its limit, and one press leads to 
   await focused('contests[0].title');
 });
 
-it('what only the gateway refuses leads to its field too', async () => {
+test('what only the gateway refuses leads to its field too', async () => {
   await page.goto(`/app/admin/${await draft('Hidden')}/edit?step=questions`);
   await field('contests[0].options[1].name').fill('B\u202Eob');
   await button('Save and continue').click();
@@ -54,7 +51,7 @@ it('what only the gateway refuses leads to its field too', async () => {
   await focused('contests[0].options[1].name');
 });
 
-it('the gateway’s limit is stated, and its field is found from another step', async () => {
+test('the gateway’s limit is stated, and its field is found from another step', async () => {
   const id = await draft('Limited');
   await page.goto(`/app/admin/${id}/edit?step=basics`);
   await field('title').fill('Limited here');
@@ -70,7 +67,7 @@ it('the gateway’s limit is stated, and its field is found from another step', 
   await focused('contests[0].title');
 });
 
-it('voters get the uploaded files, and nothing that does not have their hash', async () => {
+test('voters get the uploaded files, and nothing that does not have their hash', async ({ browser }) => {
   const id = await draft('Board');
   await page.goto(`/app/admin/${id}/edit?step=questions`);
   await page.getByText('More: groups, photos, documents').click();

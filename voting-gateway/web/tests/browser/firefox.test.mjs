@@ -1,24 +1,21 @@
 // The way from a link to a verified receipt, in Firefox.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { startFirefox } from './firefox.mjs';
-import { startApp } from './harness.mjs';
+import { test } from './fixtures.mjs';
 import { officeAt } from './office.mjs';
 
 let app, firefox, office;
-before(async () => {
-  [app, firefox] = await Promise.all([startApp(), startFirefox()]);
+test.beforeAll(async ({ demo }) => {
+  app = demo;
+  firefox = await startFirefox();
   office = await officeAt(app.url);
 });
-after(async () => {
-  await firefox?.close();
-  await app?.stop();
-});
+test.afterAll(() => firefox?.close());
 
 const VOTERS = Array.from({ length: 6 }, (_, number) => ({ email: `member${number}@example.org` }));
 
 for (const secrecy of ['open', 'sealed']) {
-  it(`Firefox casts a ballot that is ${secrecy}`, async () => {
+  test(`Firefox casts a ballot that is ${secrecy}`, async () => {
     const id = await office.open(await office.draft('Board', { secrecy }, VOTERS));
     const page = await firefox.newPage();
     page.setDefaultTimeout(90_000);

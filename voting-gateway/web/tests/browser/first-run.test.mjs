@@ -1,11 +1,11 @@
 // A secretary's whole way from an empty server to 500 invitations for a secret ballot. `PICTURES` names a folder for screenshots.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { applicationAt, freePort, openWindow, runAs, startBrowser, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { applicationAt, freePort, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, PASSWORD, startMailServer, USER } from './mailserver.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 import { workbook } from './workbook.mjs';
@@ -20,12 +20,15 @@ const MEMBERS = Array.from({ length: 500 }, (_, at) => [
   `member${at}@example.org`,
   at % 3 ? 'Rowing' : 'Sailing',
 ]);
-const [folder, share] = ['server', 'share'].map((name) => mkdtempSync(join(tmpdir(), `voting-first-run-${name}-`)));
+const [folder, share] = ['server', 'share'].map((name) => temporaryFolder(`first-run-${name}`));
 const presses = [];
 
-let mail, server, app, browser, page, faults, welcome;
-before(async () => {
-  [mail, browser] = await Promise.all([startMailServer(), startBrowser()]);
+let mail, server, app, page, faults, welcome;
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
+  mail = await startMailServer();
   const init = ['serve', '--init', folder, '--organisation', CLUB, '--listen', `127.0.0.1:${await freePort()}`, '--output', 'json'];
   const { pathname, hash } = new URL(JSON.parse(await runAs(folder, '', init)).welcome_link);
   welcome = pathname + hash;
@@ -48,12 +51,11 @@ before(async () => {
     );
   });
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
   mail?.stop();
-  for (const made of [folder, share]) rmSync(made, { recursive: true, force: true });
 });
 
 const field = (label) => page.getByLabel(label, { exact: true });
@@ -125,7 +127,7 @@ async function setUpServer() {
   await look('ready');
 }
 
-it(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitations`, async (test) => {
+test(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitations`, JOURNEY, async () => {
   await setUpServer();
   await follow('Create an election');
   await type({ Title: 'Board 2030' });
@@ -144,7 +146,7 @@ it(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitations
   await press(page, 'Send 500 invitations');
   await shows(page, '500 invitations are on their way');
 
-  test.diagnostic(`${presses.length} presses: ${presses.join(' | ')}`);
+  console.log(`${presses.length} presses: ${presses.join(' | ')}`);
   assert.ok(presses.length <= MAX_PRESSES, presses.join('\n'));
   const id = new URL(page.url()).pathname.split('/')[3];
   const headers = { authorization: `Bearer ${await tokenOf(app.url, SECRETARY)}` };
@@ -159,7 +161,7 @@ it(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitations
   assert.equal(sent + waiting, MEMBERS.length);
 });
 
-it('reminds the administrator of a step until it is done, and lets them skip it', async () => {
+test('reminds the administrator of a step until it is done, and lets them skip it', JOURNEY, async () => {
   await page.goto('/app/admin');
   await page.getByRole('link', { name: 'Backup' }).waitFor();
   assert.equal(await page.getByRole('link', { name: 'Finish setting up' }).count(), 0);

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { startDeployment } from './deployment.mjs';
-import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
 
-let network, fronts, urls, browser;
-before(async () => {
-  [network, browser] = await Promise.all([startDeployment(), startBrowser()]);
+let network, fronts, urls;
+test.beforeAll(async () => {
+  network = await startDeployment();
   fronts = await Promise.all([network.urls[0], network.urls[1], network.balanced].map(applicationAt));
   urls = fronts.map(({ url }) => url);
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   for (const { stop } of fronts ?? []) stop();
   await network?.stop();
 });
@@ -43,8 +43,8 @@ const below = (a, b) => {
   return ah - bh || ai - bi;
 };
 
-describe('two gateways', () => {
-  it('a vote in one window moves the open result in a window at the other gateway', async () => {
+test.describe('two gateways', () => {
+  test('a vote in one window moves the open result in a window at the other gateway', JOURNEY, async ({ browser }) => {
     const id = await demoElection(urls[1], 'Evening for the weekly meeting');
     const watching = await openWindow(browser, urls[1]);
     await signIn(watching.page, PEOPLE.carol, `/app/elections/${id}/result`);
@@ -60,7 +60,7 @@ describe('two gateways', () => {
     await voting.context.close();
   });
 
-  it('the clients of a killed gateway go on at the other, without a gap or a repetition', async () => {
+  test('the clients of a killed gateway go on at the other, without a gap or a repetition', async ({ browser }) => {
     const admin = await tokenOf(urls[1], PEOPLE.admin);
     const title = 'Through a failure';
     const id = await openElection(urls[1], admin, { title, candidates: ['Ada', 'Bob'] });

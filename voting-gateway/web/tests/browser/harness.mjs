@@ -3,15 +3,14 @@
 //   VOTING_BIN  the `voting` program (default: ../../target/debug/voting)
 //   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which is lighter than /usr/bin/chromium)
 //   WEB_DIST    a built application to serve instead of the one in the program
-import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import net from 'node:net';
-import { tmpdir } from 'node:os';
 import { dirname, extname, join, normalize } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { spawnChild, temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
 export const WEB = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -44,8 +43,7 @@ export const startServing = (config) => start(['serve', '--config', config]);
 
 /** Starts a server, and reads its address from its first output. */
 async function start(args) {
-  const child = spawn(VOTING, [...args, '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
-  process.once('exit', () => child.kill('SIGKILL')); // also when a test ends by an error
+  const child = spawnChild(VOTING, [...args, '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
   const url = await new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('exit', (code) => reject(new Error(`the gateway ended with ${code}`)));
@@ -108,14 +106,16 @@ const startFront = (target) =>
 export async function startApp(...options) {
   const gateway = await startGateway(...options);
   const { url, stop } = await applicationAt(gateway.url);
-  return { url, stop: () => (stop(), gateway.stop()) };
+  return { url, gatewayUrl: gateway.url, stop: () => (stop(), gateway.stop()) };
 }
 
 /** Serves the application for a gateway: the embedded build, or the one in WEB_DIST. */
 export const applicationAt = (url) => (process.env.WEB_DIST ? startFront(url) : { url, stop: () => undefined });
 
-export const startBrowser = () =>
-  chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell', args: ['--no-sandbox'] });
+export const LAUNCH_OPTIONS = { executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell', args: ['--no-sandbox'] };
+
+/** Starts a browser for a script. Tests get theirs from the runner. */
+export const startBrowser = () => chromium.launch(LAUNCH_OPTIONS);
 
 /** Opens a window with a fresh profile. `faults` collects its errors. */
 export async function openWindow(browser, url, options = {}) {
@@ -199,7 +199,7 @@ export async function call(url, method, path, body, person) {
   return value;
 }
 
-/** Invites another administrator, and sets the password with the link from the demonstration's outbox. */
+/** Invites another administrator, and sets the password with the link from the outbox. Files that share a server need different addresses. */
 export async function addAdministrator(url, { email, password }) {
   await call(url, 'POST', '/people', { email, name: 'Chair', roles: ['admin'] }, PEOPLE.admin);
   // The mail is written shortly after the response.
@@ -209,7 +209,7 @@ export async function addAdministrator(url, { email, password }) {
   await call(url, 'POST', '/auth/password', { token: text.match(/password#(\S+)/)[1], password });
 }
 
-/** Creates an election, adds voters, opens it and returns its id. Reuses `token`, because sign-ins are rate-limited. */
+/** Creates an election, adds voters, opens it and returns its id. */
 export async function openElection(url, token, definition, voters = Object.values(PEOPLE).slice(0, 3)) {
   const post = async (path, body) => {
     const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
@@ -233,7 +233,7 @@ export const bltOf = (names, seats, ballots) =>
 
 /** Runs `voting` asynchronously, because it may call the proxy in this process. */
 function run(url, folder, args, input = '') {
-  const child = spawn(VOTING, args.map(String), {
+  const child = spawnChild(VOTING, args.map(String), {
     env: { ...process.env, VOTING_STATE_DIR: folder, ...(url && { VOTING_URL: url }) },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
@@ -252,13 +252,12 @@ function run(url, folder, args, input = '') {
 /** Runs `voting` with the profile in a folder. */
 export const runAs = (folder, url, args) => run(url, folder, args);
 
-/** The profile folder for each gateway. It is reused, because sign-ins are rate-limited. */
+/** The profile folder for each gateway. The administrator is signed in there. */
 const folders = new Map();
 async function folderOf(url) {
   const known = folders.get(url);
   if (known) return known;
-  const folder = mkdtempSync(join(tmpdir(), 'voting-import-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder('import');
   folders.set(url, folder);
   await run(url, folder, ['login', '--email', PEOPLE.admin.email], `${PEOPLE.admin.password}\n`);
   return folder;
@@ -266,7 +265,7 @@ async function folderOf(url) {
 
 /** Runs `voting` without a session. */
 export async function runVoting(url, args) {
-  const folder = mkdtempSync(join(tmpdir(), 'voting-run-'));
+  const folder = temporaryFolder('run');
   try {
     return await run(url, folder, args);
   } finally {

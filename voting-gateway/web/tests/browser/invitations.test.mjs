@@ -1,9 +1,9 @@
 // What happens to an invitation: its link is damaged, it belongs to another election, or its election has no dates.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { castVote, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, voted } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -11,15 +11,13 @@ const PHONE = { viewport: { width: 390, height: 844 } };
 const ANN = { email: 'ann@example.org', name: 'Ann Lee' };
 const POLL_MS = 100;
 
-let app, browser, office;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office;
+test.beforeAll(async () => {
+  app = await startApp();
   office = await officeAt(app.url);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 async function invite(title, rules = {}) {
   const id = await office.open(await office.draft(title, { secrecy: 'open', ...rules }, [ANN]));
@@ -28,7 +26,7 @@ async function invite(title, rules = {}) {
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
-it('a link works as mail programs pass it on', async () => {
+test('a link works as mail programs pass it on', async ({ browser }) => {
   const { link } = await invite('Damaged');
   for (const damaged of [link.replace('#', '%23'), `${link}.`, `${link.replace('#', '%23')}).`, `${link}?utm_source=mail`]) {
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
@@ -39,7 +37,7 @@ it('a link works as mail programs pass it on', async () => {
   }
 });
 
-it('a correct link works in the tab of a broken one', async () => {
+test('a correct link works in the tab of a broken one', async ({ browser }) => {
   const { link } = await invite('Same tab');
   const { context, page } = await openWindow(browser, app.url, PHONE);
   await page.goto(link.slice(0, -3));
@@ -51,7 +49,7 @@ it('a correct link works in the tab of a broken one', async () => {
   await context.close();
 });
 
-it('a member with the link of another election is told so, and gets the right one again', async () => {
+test('a member with the link of another election is told so, and gets the right one again', async ({ browser }) => {
   const [first, second] = [await invite('First'), await invite('Second')];
   const { context, page, faults } = await openWindow(browser, app.url, PHONE);
   await page.goto(first.link);
@@ -78,7 +76,7 @@ it('a member with the link of another election is told so, and gets the right on
   await context.close();
 });
 
-it('no page shows a date that binds nobody', async () => {
+test('no page shows a date that binds nobody', async ({ browser }) => {
   const planned = await invite('Planned', { start_date: '2071-01-01T08:00:00Z', end_date: '2072-01-01T08:00:00Z' });
   const undated = await invite('Undated', { start_date: undefined, end_date: undefined });
   const admin = await openWindow(browser, app.url);

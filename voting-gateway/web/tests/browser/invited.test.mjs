@@ -1,23 +1,18 @@
 // Inviting trustees by link, so that nobody has to paste a key.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { call, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
 let app, browser;
-const folder = mkdtempSync(join(tmpdir(), 'voting-invited-'));
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+const folder = temporaryFolder('invited');
+test.beforeAll(({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -52,8 +47,8 @@ async function makeKey(link, name) {
   return window;
 }
 
-describe('trustees asked by a link', () => {
-  it('make their keys on their phones, and go on from there to the ceremony', async () => {
+test.describe('trustees asked by a link', () => {
+  test('make their keys on their phones, and go on from there to the ceremony', JOURNEY, async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await signIn(page, PEOPLE.admin, '/app/admin');
@@ -104,7 +99,7 @@ describe('trustees asked by a link', () => {
     }
   });
 
-  it('are told when their link is no longer good', async () => {
+  test('are told when their link is no longer good', async () => {
     const sealing = { trustees: [{ name: 'Ann' }] };
     const definition = { title: 'Board', candidates: ['Ada', 'Grace'], start_date: '2030-01-01T08:00:00Z', end_date: '2030-01-02T08:00:00Z', sealing };
     const { id } = await call(app.url, 'POST', '/elections', definition, PEOPLE.admin);

@@ -1,8 +1,8 @@
 // Voters' pages in French and Spanish, and an election's own texts in several languages.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { linksOf, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { linksOf, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 } };
@@ -10,15 +10,13 @@ const VOTERS = ['anne', 'blas', 'cleo'].map((name) => ({ email: `${name}@example
 
 let app, browser, office;
 const faults = [];
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-  assert.deepEqual(faults.flat(), []);
-});
+test.afterAll(closeWindows);
+test.afterAll(() => assert.deepEqual(faults.flat(), []));
 
 async function newPage(options) {
   const opened = await openWindow(browser, app.url, options);
@@ -53,7 +51,7 @@ async function translatedElection(secrecy) {
 }
 
 for (const secrecy of ['open', 'secret']) {
-  it(`counts the ballots that voters saw in French and in Spanish: ${secrecy}`, async () => {
+  test(`counts the ballots that voters saw in French and in Spanish: ${secrecy}`, async () => {
     const { id, links } = await translatedElection(secrecy);
     const [anne, blas] = await Promise.all(['fr-FR', 'es-ES'].map((locale) => newPage({ ...PHONE, locale })));
 

@@ -1,7 +1,7 @@
 // Large text and long words: every main page at 200 per cent on a phone, whether the window is enlarged or only the text.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
-import { call, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf } from './harness.mjs';
 
 const WORD = 'Rindfleischetikettierungsüberwachungsaufgabe';
 /** A title of maximum length with no line-break opportunity. */
@@ -23,19 +23,16 @@ const electionOf = (title) => ({
   ],
 });
 
-let app, browser, admin, word, endless, over;
-before(async () => {
+let app, admin, word, endless, over;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
   const voters = [{ ...PEOPLE.alice, name: WORD }, { ...PEOPLE.bob, name: ENDLESS.slice(0, 100) }];
   const open = (title) => openElection(app.url, admin, electionOf(title), voters);
   [word, endless, over] = [await open(WORD), await open(ENDLESS), await open(`${WORD}!`)];
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Runs in the page. Finds elements that overflow the window, are clipped, or overlap another control. */
 function faultsOfLayout() {
@@ -77,8 +74,8 @@ async function visit(page, paths) {
   }
 }
 
-describe('text at 200 per cent, with words that are too long for a line', () => {
-  it('fits on the way to a vote, and after it', async () => {
+test.describe('text at 200 per cent, with words that are too long for a line', () => {
+  test('fits on the way to a vote, and after it', async ({ browser }) => {
     for (const id of [word, endless]) {
       const { context, page } = await openWindow(browser, app.url, { locale: 'de-DE' });
       const { links } = await call(app.url, 'GET', `/elections/${id}/links`, undefined, PEOPLE.admin);
@@ -107,13 +104,13 @@ describe('text at 200 per cent, with words that are too long for a line', () => 
     }
   });
 
-  it('fits for whoever is not signed in', async () => {
+  test('fits for whoever is not signed in', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url, { locale: 'de-DE' });
     await visit(page, ['/app/elections', '/app/login', '/vote', '/app/check', '/app/forgotten', '/app/nowhere', `/app/elections/${endless}`]);
     await context.close();
   });
 
-  it('fits in the result that is final, and its minutes', async () => {
+  test('fits in the result that is final, and its minutes', async ({ browser }) => {
     await call(app.url, 'POST', `/elections/${over}/close`, {}, PEOPLE.admin);
     const { context, page } = await openWindow(browser, app.url, { locale: 'de-DE' });
     await page.goto(`/app/elections/${over}/result`);
@@ -122,7 +119,7 @@ describe('text at 200 per cent, with words that are too long for a line', () => 
     await context.close();
   });
 
-  it('fits in the administration', async () => {
+  test('fits in the administration', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.admin);
     await visit(page, ['/app/admin', `/app/admin/${word}`, `/app/admin/${endless}`, `/app/admin/${word}/mail`, '/app/admin/new', '/app/people']);

@@ -1,27 +1,24 @@
 // Changes during voting: late voters, withdrawals and a voter who switches devices.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf, toLastPage, voted } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const CHAIR = { email: 'chair@example.org', password: 'correct horse battery staple' };
 
-let app, browser, token;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, token;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   token = await tokenOf(app.url, PEOPLE.admin);
   await addAdministrator(app.url, CHAIR);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-it('a second person agrees to add who was forgotten, and everybody sees that it happened', async () => {
+test('a second person agrees to add who was forgotten, and everybody sees that it happened', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Board 2031', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
   const { page, faults } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
@@ -55,7 +52,7 @@ it('a second person agrees to add who was forgotten, and everybody sees that it 
   assert.deepEqual(faults, []);
 });
 
-it('two people leave out who has died, voters are told on the ballot, and the result says so', async () => {
+test('two people leave out who has died, voters are told on the ballot, and the result says so', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Board 2032', candidates: ['Ada', 'Bob', 'Cyd'] });
   const { page: alice } = await openWindow(browser, app.url);
   await signIn(alice, PEOPLE.alice);
@@ -118,7 +115,7 @@ async function review(page, id, choice) {
   await toLastPage(page);
 }
 
-it('of two devices without a key, the first to cast counts', async () => {
+test('of two devices without a key, the first to cast counts', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Either device', candidates: ['Ada', 'Bob'] });
   const [phone, laptop] = [await openWindow(browser, app.url, PHONE), await openWindow(browser, app.url)];
   for (const { page } of [phone, laptop]) await signIn(page, PEOPLE.carol);
@@ -133,7 +130,7 @@ it('of two devices without a key, the first to cast counts', async () => {
   await laptop.context.close();
 });
 
-it('whoever looked at the ballot on the phone votes from the laptop', async () => {
+test('whoever looked at the ballot on the phone votes from the laptop', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Any device', candidates: ['Ada', 'Bob'] });
   // Only a voter who has a key already gets a new one at the review.
   const key = Buffer.from(generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x, 'base64url').toString('hex');
@@ -154,7 +151,7 @@ it('whoever looked at the ballot on the phone votes from the laptop', async () =
   await laptop.context.close();
 });
 
-it('where the last ballot counts, another device votes again', async () => {
+test('where the last ballot counts, another device votes again', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Changed minds', candidates: ['Ada', 'Bob'], revote: 'last-counts' });
   for (const [options, choice] of [[PHONE, 'Ada'], [{}, 'Bob']]) {
     const { page, context } = await openWindow(browser, app.url, options);
@@ -168,7 +165,7 @@ it('where the last ballot counts, another device votes again', async () => {
   assert.deepEqual([election.voted, election.ballots], [1, 2]);
 });
 
-it('voting goes on for longer, and a draft is thrown away', async () => {
+test('voting goes on for longer, and a draft is thrown away', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'A longer one', candidates: ['Ada', 'Bob'], timing: 'fixed' });
   const { page, faults } = await openWindow(browser, app.url, PHONE);
   await signIn(page, PEOPLE.admin, `/app/admin/${id}`);

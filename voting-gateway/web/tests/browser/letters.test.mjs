@@ -1,8 +1,8 @@
 // Printed letters: the organisation's letterhead, each voter's language, and their country's way to write an address.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp, startBrowser } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, openWindow, PEOPLE, signIn, startApp } from './harness.mjs';
 
 const ORGANISATION = {
   name: 'Thornbury & District <b>Amateur</b> Rowing, Sailing and Canoeing Association',
@@ -24,17 +24,14 @@ const VOTERS = [
   ['Diego', 'es', 'Calle Mayor 4\n28013 Madrid\nSpain', 'Calle Mayor 4\n28013 Madrid\nSPAIN', /Hola, Diego:.*9 de enero de 2040/s],
 ];
 
-let app, browser;
-before(async () => {
+let app;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
-it('prints one page for each voter, in their language', async () => {
+test('prints one page for each voter, in their language', async ({ browser }) => {
   const { access_token: token } = await call(app.url, 'POST', '/auth/login', PEOPLE.admin);
   const api = async (method, path, body = {}) => {
     const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };

@@ -1,21 +1,17 @@
 // Voting links: from the mail to "You have voted" on a phone, without an account.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tokenOf } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { castVote, openElection, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
-let app, browser, admin;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app, admin;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 /** Returns a voter's access code, as printed in a letter. */
 async function codeOf(election, label) {
@@ -30,8 +26,8 @@ const choose = async (page, option) => {
   await page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
 };
 
-describe('voting links', () => {
-  it('a link leads straight to the ballot, also after the browser was closed in between', async () => {
+test.describe('voting links', () => {
+  test('a link leads straight to the ballot, also after the browser was closed in between', JOURNEY, async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Board', candidates: ['Ada', 'Bob'] });
     const link = `/vote/${id}#${await codeOf(id, 'alice@example.com')}`;
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
@@ -59,7 +55,7 @@ describe('voting links', () => {
     await context.close();
   });
 
-  it('letters are printed for whoever has no mail, and their codes open the ballot', async () => {
+  test('letters are printed for whoever has no mail, and their codes open the ballot', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Printed', candidates: ['Ada', 'Bob'] });
     const corrected = await fetch(`${app.url}/elections/${id}/voters/${encodeURIComponent(PEOPLE.bob.email)}`, {
       method: 'PUT',
@@ -92,7 +88,7 @@ describe('voting links', () => {
     await voter.context.close();
   });
 
-  it('a code is typed from a letter, and a mistake is told apart', async () => {
+  test('a code is typed from a letter, and a mistake is told apart', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Typed', candidates: ['Ada', 'Bob'] });
     const code = await codeOf(id, 'carol@example.com');
     const { context, page } = await openWindow(browser, app.url, PHONE);

@@ -1,20 +1,17 @@
 // A club's ordinary workbook becomes the right roll, without leaving the page.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tabTo } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, sticksOut, tabTo } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
-let app, browser, office;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   office = await officeAt(app.url);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const HEADINGS = ['Mem. No.', 'First name', 'Surname', 'Email', 'Section', 'Status'];
 const MISTYPED = 1_007;
@@ -54,7 +51,7 @@ const entitled = (members) =>
     .map(([number, , , email]) => `${number} ${email}`)
     .sort();
 
-it("a club's workbook becomes the right roll, and the next one needs no choices", async () => {
+test("a club's workbook becomes the right roll, and the next one needs no choices", async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.admin);
   const id = await openDraft(page, 'Annual meeting');
@@ -95,7 +92,7 @@ it("a club's workbook becomes the right roll, and the next one needs no choices"
   assert.deepEqual(faults, []);
 });
 
-it('rows are filtered on a phone, by keyboard', async () => {
+test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
   await signIn(page, PEOPLE.admin);
   await openDraft(page, 'Judo section');
@@ -119,7 +116,7 @@ it('rows are filtered on a phone, by keyboard', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('a clean list shows nothing to decide, and a long one shows its problem first', async () => {
+test('a clean list shows nothing to decide, and a long one shows its problem first', async ({ browser }) => {
   const { page } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.admin);
   await openDraft(page, 'Union');

@@ -1,18 +1,14 @@
 // Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
-import { castVote, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
 
-let app, browser, admin;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app, admin;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 async function vote(page, id, choice) {
   await page.goto(`/app/elections/${id}/vote`);
@@ -21,8 +17,8 @@ async function vote(page, id, choice) {
   await page.waitForURL('**/receipt');
 }
 
-describe('live', () => {
-  it('bob’s vote moves alice’s result and everyone’s list; carol sees no figures before she votes', async () => {
+test.describe('live', () => {
+  test('bob’s vote moves alice’s result and everyone’s list; carol sees no figures before she votes', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Moving', candidates: ['Ada', 'Bob'] });
     const [alice, bob, carol] = [await openWindow(browser, app.url), await openWindow(browser, app.url), await openWindow(browser, app.url)];
     const frames = [];
@@ -53,7 +49,7 @@ describe('live', () => {
     for (const window of [alice, bob, carol]) await window.context.close();
   });
 
-  it('checks a ballot by its code', async () => {
+  test('checks a ballot by its code', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'By code', candidates: ['Ada', 'Bob'] });
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.carol);
@@ -72,7 +68,7 @@ describe('live', () => {
     await context.close();
   });
 
-  it('three tabs refresh at once and stay signed in; signing out in one signs out all', async () => {
+  test('three tabs refresh at once and stay signed in; signing out in one signs out all', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.alice);
     const others = [await context.newPage(), await context.newPage()];

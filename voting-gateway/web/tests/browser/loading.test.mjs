@@ -1,7 +1,7 @@
 // Lazy loading: a page loads only its own code and texts.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
-import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { inTurn } from './sweep.mjs';
 
 /** The limit for a good cumulative layout shift (web.dev/cls). */
@@ -12,16 +12,13 @@ const ANSWER_MS = 250;
 /** Delays lazily loaded scripts until after the API responses. */
 const SCRIPT_MS = 400;
 
-let app, browser, admin;
-before(async () => {
+let app, admin;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Records the names of the scripts that a page requests, without their content hashes. */
 function scriptsOf(page) {
@@ -63,8 +60,8 @@ async function shiftsOf(page, path) {
   return page.evaluate(() => window.shifts);
 }
 
-describe('loading', () => {
-  it('brings words of administration and network with their pages, and not before', async () => {
+test.describe('loading', () => {
+  test('brings words of administration and network with their pages, and not before', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const scripts = scriptsOf(page);
     await signIn(page, PEOPLE.admin);
@@ -87,7 +84,7 @@ describe('loading', () => {
     await context.close();
   });
 
-  it('has asked for what the first page shows before the application is there', async () => {
+  test('has asked for what the first page shows before the application is there', async ({ browser }) => {
     const title = 'Asked ahead';
     const id = await openElection(app.url, admin, { title, candidates: ['Ada', 'Bob'] });
     const [{ code }] = await linksOf(app.url, admin, id);
@@ -115,7 +112,7 @@ describe('loading', () => {
     }
   });
 
-  it('comes by itself when the network is back that kept the application away', async () => {
+  test('comes by itself when the network is back that kept the application away', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.addInitScript(() => {
       const listen = window.addEventListener;
@@ -135,7 +132,7 @@ describe('loading', () => {
     await context.close();
   });
 
-  it('brings the curve only when it is to verify what the authorities have certified, where the browser signs by itself', async () => {
+  test('brings the curve only when it is to verify what the authorities have certified, where the browser signs by itself', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Curve', candidates: ['Ada', 'Bob'] });
     const { context, page } = await openWindow(browser, app.url);
     const scripts = scriptsOf(page);
@@ -150,7 +147,7 @@ describe('loading', () => {
     await context.close();
   });
 
-  it('brings the curve to sign with, where the browser cannot', async () => {
+  test('brings the curve to sign with, where the browser cannot', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Without', candidates: ['Ada', 'Bob'] });
     const { context, page } = await openWindow(browser, app.url);
     await page.addInitScript(() => {
@@ -169,7 +166,7 @@ describe('loading', () => {
     await context.close();
   });
 
-  it('moves nothing that has been seen, also where fonts and answers come late', async (t) => {
+  test('moves nothing that has been seen, also where fonts and answers come late', async ({ browser }) => {
     const [demo, open] = [await demoElection(app.url, 'Board election'), await demoElection(app.url, 'Evening for the weekly meeting')];
     const closed = await importElection(app.url, 'scottish-stv');
     const shed = await demoElection(app.url, 'Bicycle shed (sealed)');
@@ -199,6 +196,6 @@ describe('loading', () => {
       await context.close();
     }
     assert.deepEqual([...cameLate].sort(), ['Part', 'VerifyEverything'], 'parts came late');
-    t.diagnostic(`largest cumulative layout shift: ${worst.toFixed(4)}`);
+    console.log(`largest cumulative layout shift: ${worst.toFixed(4)}`);
   });
 });

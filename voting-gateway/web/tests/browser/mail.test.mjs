@@ -1,26 +1,23 @@
 // Mail to voters, from writing it to opening its link. A demonstration stores mails in an outbox.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, tabTo, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openElection, openWindow, PEOPLE, signIn, startApp, sticksOut, tabTo, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
-let app, browser, token;
-before(async () => {
+let app, token;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
   token = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
-describe('mail', () => {
-  it('leads from the words of an organiser to a ballot on a phone', async () => {
+test.describe('mail', () => {
+  test('leads from the words of an organiser to a ballot on a phone', async ({ browser }) => {
     const id = await openElection(app.url, token, { title: 'Board & <friends>', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url);
     page.setDefaultTimeout(15_000);
@@ -62,7 +59,7 @@ describe('mail', () => {
     await phone.context.close();
   });
 
-  it('fits a phone, and speaks German', async () => {
+  test('fits a phone, and speaks German', async ({ browser }) => {
     const id = await openElection(app.url, token, { title: 'Vorstand', timing: 'fixed', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
     page.setDefaultTimeout(15_000);

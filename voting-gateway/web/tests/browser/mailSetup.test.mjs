@@ -1,29 +1,18 @@
 // An administrator sets up mail on a server that has none, tests it, and sees a mailing pause at the provider's limit.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import {
-  applicationAt,
-  freePort,
-  openElection,
-  openWindow,
-  runAs,
-  startBrowser,
-  startServing,
-  sticksOut,
-  tokenOf,
-} from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, freePort, openElection, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { ACCESS_TOKEN, PASSWORD, startMailServer, USER } from './mailserver.mjs';
 
 const ADMIN = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const CLIENT_SECRET = 'a secret of the application';
 
-let folder, mail, provider, server, app, browser, page, faults;
+let folder, mail, provider, server, app, page, faults;
 let isAtLimit = false;
 let consents = false;
 
@@ -45,8 +34,10 @@ async function startProvider() {
   return { url: `http://127.0.0.1:${http.address().port}`, stop: () => http.close() };
 }
 
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-mail-setup-'));
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
+  folder = temporaryFolder('mail-setup');
   mail = await startMailServer((address) =>
     isAtLimit && address !== ADMIN.email ? [550, '5.4.5 Daily user sending limit exceeded.'] : undefined,
   );
@@ -55,7 +46,6 @@ before(async () => {
   await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Thornbury', '--listen', `127.0.0.1:${await freePort()}`]);
   server = await startServing(config);
   app = await applicationAt(server.url);
-  browser = await startBrowser();
   const { link } = JSON.parse(
     await runAs(folder, '', ['people', 'add', ADMIN.email, '--role', 'admin', '--config', config, '--output', 'json']),
   );
@@ -65,13 +55,12 @@ before(async () => {
   await page.getByLabel('New password', { exact: true }).fill(ADMIN.password);
   await press('Set password and sign in');
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
   mail?.stop();
   provider?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const press = (name) => page.getByRole('button', { name, exact: true }).click();
@@ -89,8 +78,8 @@ async function saveAndTest(outcome) {
   await page.getByRole('alert').getByText(outcome).waitFor();
 }
 
-describe('the mail server', () => {
-  it('is set up and tested with a password, which never comes back', async () => {
+test.describe('the mail server', () => {
+  test('is set up and tested with a password, which never comes back', async () => {
     await page.getByRole('link', { name: 'Mail server' }).click();
     await page.getByText('Mail is not set up yet.').waitFor();
     await field('Sender').fill('Chess Club <votes@example.org>');
@@ -114,7 +103,7 @@ describe('the mail server', () => {
     assert.equal(await field('Password').inputValue(), '');
   });
 
-  it('is connected to a provider, which may refuse', async () => {
+  test('is connected to a provider, which may refuse', async () => {
     await field('Provider').selectOption('microsoft-365');
     assert.equal(await field('Maximum emails per day').inputValue(), '10000');
     await field('Directory (tenant) ID').fill('club');
@@ -138,7 +127,7 @@ describe('the mail server', () => {
     assert.equal(mail.taken.at(-1).method, 'XOAUTH2');
   });
 
-  it('shows why a mailing is paused, and blames no voter', async () => {
+  test('shows why a mailing is paused, and blames no voter', async () => {
     const voters = ['ann', 'ben', 'cy'].map((name) => ({ email: `${name}@example.org` }));
     const id = await openElection(app.url, await tokenOf(app.url, ADMIN), { title: 'Board', candidates: ['Ada', 'Bob'] }, voters);
     isAtLimit = true;

@@ -1,7 +1,7 @@
 // The manual's tutorial works, and the application's pages lead to the guides that the gateway carries.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
 import { followTutorial } from './tutorial.mjs';
 
 const GUIDES = [
@@ -12,20 +12,17 @@ const GUIDES = [
   ['/app/elections', 'How to vote', 'How to vote'],
 ];
 
-let app, browser;
-before(async () => {
+let app;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
-describe('the manual', () => {
-  it('leads through a first election', () => followTutorial(browser, app.url));
+test.describe('the manual', () => {
+  test('leads through a first election', JOURNEY, ({ browser }) => followTutorial(browser, app.url));
 
-  it('has a guide for each reader, one tap away and readable on a phone', async () => {
+  test('has a guide for each reader, one tap away and readable on a phone', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } });
     await signIn(page, PEOPLE.admin);
     for (const [path, link, title] of GUIDES) {

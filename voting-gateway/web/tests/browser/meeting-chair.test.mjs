@@ -1,9 +1,9 @@
 // A meeting in the organisers' pages, from its creation to its close; and proxies in an ordinary election.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { addAdministrator, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { addAdministrator, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
 import { button, confirm, PHONE, press, recordProxy, region } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
@@ -15,18 +15,19 @@ const LIST = ['name,email', ...VOTERS.map(({ name, email }) => `${name},${email}
 
 let app, browser, office, chair;
 const faults = [];
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
   await addAdministrator(app.url, DEPUTY);
   chair = await newPage();
   await signIn(chair, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  assert.deepEqual(faults.flat(), []);
-});
+test.afterAll(closeWindows);
+test.afterAll(() => assert.deepEqual(faults.flat(), []));
 
 async function newPage(options) {
   const opened = await openWindow(browser, app.url, options);
@@ -47,7 +48,7 @@ async function cast(phone, choice) {
 
 const meetingId = () => new URL(chair.url()).pathname.split('/').at(-1);
 
-it('opens a meeting without announcing it, and cancels a motion from the floor', async () => {
+test('opens a meeting without announcing it, and cancels a motion from the floor', async () => {
   await chair.getByRole('link', { name: 'Plan a meeting' }).click();
   await chair.getByLabel('Title', { exact: true }).fill('Committee');
   await press(chair, 'Create the meeting');
@@ -73,10 +74,10 @@ it('opens a meeting without announcing it, and cancels a motion from the floor',
   await phone.context().close();
 });
 
-describe('an annual meeting', () => {
+test.describe('an annual meeting', () => {
   let id, links, door, phones;
 
-  it('is prepared with a quorum, proxies and an agenda', async () => {
+  test('is prepared with a quorum, proxies and an agenda', async () => {
     await chair.goto('/app/admin');
     await chair.getByRole('link', { name: 'Committee' }).waitFor();
     await chair.getByRole('link', { name: 'Plan a meeting' }).click();
@@ -129,7 +130,7 @@ describe('an annual meeting', () => {
     links = await office.links(id);
   });
 
-  it('checks members in and out at the door, and records proxies there', async () => {
+  test('checks members in and out at the door, and records proxies there', async () => {
     door = await newPage(PHONE);
     await door.addInitScript((rawValue) => {
       window.BarcodeDetector = class {
@@ -177,7 +178,7 @@ describe('an annual meeting', () => {
     await chair.getByText('There is a quorum.').waitFor();
   });
 
-  it('shows turnout, the result and the names, and offers a run-off', async () => {
+  test('shows turnout, the result and the names, and offers a run-off', async () => {
     await press(chair, 'Put to the vote: Treasurer');
     const vote = region(chair, 'Treasurer');
     await vote.getByText('0 of 3 have voted').waitFor();
@@ -201,7 +202,7 @@ describe('an annual meeting', () => {
     await chair.getByText('Ada is elected.').waitFor();
   });
 
-  it('goes on from another computer', async () => {
+  test('goes on from another computer', async () => {
     await chair.getByLabel('Wording of the motion').fill('Raise the fee');
     await chair.getByLabel('Majority needed').selectOption('Three quarters of the members present');
     await chair.getByLabel('By name').check();
@@ -224,7 +225,7 @@ describe('an annual meeting', () => {
     await confirm(door, 'Cancel the vote');
   });
 
-  it('counts a secret vote, and takes paper ballots', async () => {
+  test('counts a secret vote, and takes paper ballots', async () => {
     await chair.goto(`/app/admin/${id}`);
     await chair.getByLabel('Wording of the motion').fill('Buy new clocks');
     await press(chair, 'Open the vote');
@@ -255,7 +256,7 @@ describe('an annual meeting', () => {
     await confirm(chair, 'Cancel the vote');
   });
 
-  it('closes, and hands out the attendance list', async () => {
+  test('closes, and hands out the attendance list', async () => {
     await press(chair, 'Close the meeting');
     await confirm(chair, 'Close the meeting');
     await chair.getByText('The meeting is over, and its minutes are ready.').waitFor();
@@ -264,7 +265,7 @@ describe('an annual meeting', () => {
   });
 });
 
-it('lets trustees make the key of a meeting', async () => {
+test('lets trustees make the key of a meeting', async () => {
   await chair.goto('/app/admin/meetings/new');
   await chair.getByLabel('Title', { exact: true }).fill('Special meeting');
   await chair.getByText('Trustees for secret votes').click();
@@ -292,7 +293,7 @@ it('lets trustees make the key of a meeting', async () => {
   await trustee.context().close();
 });
 
-it('allows proxies in an ordinary election', async () => {
+test('allows proxies in an ordinary election', async () => {
   const id = await office.draft('Postal ballot', { secrecy: 'open' }, VOTERS);
   await chair.goto(`/app/admin/${id}/edit?step=rules`);
   await chair.getByText('Proxies', { exact: true }).click();

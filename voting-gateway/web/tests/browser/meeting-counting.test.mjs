@@ -1,19 +1,18 @@
 // Votes of a meeting whose result waits for people: for two trustees who shuffle and decrypt, and for two tellers who count paper.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
-import { addAdministrator, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { addAdministrator, openWindow, PEOPLE, runVoting, signIn } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { confirm, PHONE, press, region, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 import { loadPackage } from './package.mjs';
 
 /** Shuffling and its proofs take a while on a busy machine. */
 const PATIENCE_MS = 120_000;
-const TELLER = { email: 'teller@example.org', password: 'correct horse battery staple' };
+const TELLER = { email: 'meeting-teller@example.org', password: 'correct horse battery staple' };
 const ROLL = [1, 2, 3, 4, 5].map((number) => ({ email: `member${number}@example.org`, name: `Member ${number}` }));
-const folder = mkdtempSync(join(tmpdir(), 'voting-meeting-counting-'));
+const folder = temporaryFolder('meeting-counting');
 const keyOf = (name) => join(folder, `${name}.key`);
 
 let app, browser, office, sdk, id, members, chair, phone;
@@ -26,9 +25,13 @@ async function newPage(options) {
   return opened.page;
 }
 
+test.describe.configure({ mode: 'serial' });
+
 // Everybody is present. Member 1 has a phone, and the others use the package.
-before(async () => {
-  [app, browser, sdk] = await Promise.all([startApp(), startBrowser(), loadPackage(folder)]);
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
+  sdk = await loadPackage(folder);
   office = await officeAt(app.url);
   await addAdministrator(app.url, TELLER);
   const trustee = (...args) => runVoting(app.url, ['trustee', ...args]);
@@ -50,12 +53,8 @@ before(async () => {
   [chair, phone] = await Promise.all([newPage(), newPage(PHONE)]);
   await Promise.all([signIn(chair, PEOPLE.admin, `/app/admin/meetings/${id}`), phone.goto(links[ROLL[0].email])]);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-  assert.deepEqual(faults.flat(), []);
-});
+test.afterAll(closeWindows);
+test.afterAll(() => assert.deepEqual(faults.flat(), []));
 
 async function castAll(choices) {
   const { current } = await office.api('GET', `/meetings/${id}`);
@@ -70,7 +69,7 @@ async function trusteeArrives(name) {
   return page;
 }
 
-it('two trustees shuffle and decrypt a secret ranking', async () => {
+test('two trustees shuffle and decrypt a secret ranking', async () => {
   const options = ['Ada', 'Grace', 'Joan'].map((name) => ({ name }));
   await office.api('POST', `/meetings/${id}/votes`, { contests: [{ title: 'President', method: 'instant-runoff', options }] });
   // Ada and Grace are level at first, and this member's second choice decides.
@@ -90,7 +89,7 @@ it('two trustees shuffle and decrypt a secret ranking', async () => {
 });
 
 for (const way of ['Secret ballot', 'By name']) {
-  it(`two tellers add the paper ballots to a motion (${way})`, async () => {
+  test(`two tellers add the paper ballots to a motion (${way})`, async () => {
     const title = `Buy a boat (${way})`;
     await chair.getByLabel('Wording of the motion').fill(title);
     await chair.getByRole('radio', { name: way }).check();

@@ -4,24 +4,12 @@
 //   VOTING_MEETING_MEMBERS  the size of the crowd, a multiple of 10 from 20 up (default: 20; `make soak` has 300)
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { promisify } from 'node:util';
 import { startCrowd } from './crowd.mjs';
-import {
-  addAdministrator,
-  applicationAt,
-  freePort,
-  openWindow,
-  PEOPLE,
-  runVoting,
-  signIn,
-  startBrowser,
-  startOn,
-  WEB,
-} from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { addAdministrator, applicationAt, freePort, openWindow, PEOPLE, runVoting, signIn, startOn, WEB } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { barsIn, button, confirm, PHONE, press, recordProxy, region, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 import { Register } from './register.mjs';
@@ -53,7 +41,7 @@ const register = new Register([...CROWD, ...ON_PHONES, WALTER]);
 const held = [];
 const phones = new Map();
 const faults = [];
-const folder = mkdtempSync(join(tmpdir(), 'voting-evening-'));
+const folder = temporaryFolder('evening');
 const data = join(folder, 'data');
 let port, gateway, app, browser, crowd, office, id, links, chair, door, screen;
 
@@ -65,9 +53,12 @@ async function newPage(options) {
   return opened.page;
 }
 
-before(async () => {
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
   port = await freePort();
-  [gateway, browser] = await Promise.all([startOn(data, port), startBrowser()]);
+  gateway = await startOn(data, port);
   [app, crowd, office] = await Promise.all([applicationAt(gateway.url), startCrowd(gateway.url), officeAt(gateway.url)]);
   await addAdministrator(gateway.url, HELPER);
   ({ id } = await office.api('POST', '/meetings', {
@@ -91,12 +82,11 @@ before(async () => {
     ...ON_PHONES.map((member) => phones.get(member).goto(links[member.email])),
   ]);
 });
-after(async () => {
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   crowd?.stop();
-  await browser?.close();
   app?.stop();
   await gateway?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const order = (member, action) => crowd.order(gateway.url + links[member.email], action);
@@ -240,17 +230,7 @@ const election = (title, opener, answers) =>
       winner ? `${winner} is elected.` : 'No option reached the required majority, so nobody is elected.',
   });
 
-/** A step of the evening. Each builds on the one before, so none runs after a failure. */
-let hasFailed = false;
-const step = (name, work) =>
-  it(name, async (t) => {
-    if (hasFailed) return t.skip('an earlier step failed');
-    hasFailed = true;
-    await work(t);
-    hasFailed = false;
-  });
-
-step('members grant proxies and arrive, until there is a quorum', async () => {
+test('members grant proxies and arrive, until there is a quorum', async () => {
   await Promise.all([grant(6, 0), grant(7, 1), grant(8, 2)]);
   const quinn = phones.get(QUINN);
   await quinn.getByText('Ask another member to vote for you').click();
@@ -269,7 +249,7 @@ step('members grant proxies and arrive, until there is a quorum', async () => {
   await shows(screen, 'Quorum met');
 });
 
-step('they vote in secret and by name, and the chair sees who voted how', async () => {
+test('they vote in secret and by name, and the chair sees who voted how', async () => {
   await motion({ isSecret: true });
   await motion();
   await currentVote().getByText('Who voted how').click();
@@ -284,7 +264,7 @@ step('they vote in secret and by name, and the chair sees who voted how', async 
   await motion({ majority: TWO_THIRDS });
 });
 
-step('latecomers take part from the next vote', async () => {
+test('latecomers take part from the next vote', async () => {
   await motion({
     majority: OF_PRESENT,
     course: allAtOnce(async (casting) => {
@@ -296,7 +276,7 @@ step('latecomers take part from the next vote', async () => {
   await motion();
 });
 
-step('proxies are revoked and granted, and members who turn up vote in person', async () => {
+test('proxies are revoked and granted, and members who turn up vote in person', async () => {
   await revoke(6);
   await press(door, 'Revoke the proxy of Walter');
   await button(door, 'Revoke the proxy of Walter').waitFor({ state: 'detached' });
@@ -308,7 +288,7 @@ step('proxies are revoked and granted, and members who turn up vote in person', 
   await motion();
 });
 
-step('no vote opens while the quorum is lost', async () => {
+test('no vote opens while the quorum is lost', async () => {
   await leave(...groups(0, 1, 3), ROSA);
   await Promise.all([shows(chair, 'There is no quorum.'), shows(door, 'There is no quorum.'), shows(screen, 'No quorum')]);
   assert.equal(await button(chair, 'Open the vote').getAttribute('aria-disabled'), 'true');
@@ -324,7 +304,7 @@ step('no vote opens while the quorum is lost', async () => {
   await motion({ majority: OF_PRESENT });
 });
 
-step('the server is killed during a secret vote, and every page carries on by itself', async (t) => {
+test('the server is killed during a secret vote, and every page carries on by itself', async () => {
   await motion({
     isSecret: true,
     // A third of the crowd votes before the kill, a third is voting when it comes, and a third begins while the server is down.
@@ -351,7 +331,7 @@ step('the server is killed during a secret vote, and every page carries on by it
         castingInOutage.fill().then(castingInOutage.cast),
       ]);
       await shows(castingInOutage.card, 'Your vote has not been sent yet');
-      t.diagnostic(`killed when ${receipts} of the crowd's ${voters.length} had their receipts, and ${third.length} had not begun`);
+      console.log(`killed when ${receipts} of the crowd's ${voters.length} had their receipts, and ${third.length} had not begun`);
       assert.ok(receipts > first.length && receipts <= voters.length - third.length, 'some ballots are outstanding');
 
       gateway = await startOn(data, port);
@@ -362,7 +342,7 @@ step('the server is killed during a secret vote, and every page carries on by it
   });
 });
 
-step('a member revokes on the phone, and others who have left grant proxies', async () => {
+test('a member revokes on the phone, and others who have left grant proxies', async () => {
   await revoke(7);
   await motion();
   await grant(0, 4);
@@ -373,14 +353,14 @@ step('a member revokes on the phone, and others who have left grant proxies', as
   await motion({ majority: TWO_THIRDS });
 });
 
-step('an election without a majority goes to a run-off', async () => {
+test('an election without a majority goes to a run-off', async () => {
   await election('Treasurer', 'Put to the vote: Treasurer', ['Ada', 'Bob', 'Cyd', 'Ada', 'Bob', 'Ada', 'Bob']);
   assert.equal(held.at(-1).winner, undefined);
   await election('Treasurer (round 2)', 'Run-off: Ada and Bob', ['Ada', 'Bob', 'Bob']);
   assert.equal(held.at(-1).winner, 'Bob');
 });
 
-step('holders take over from those who leave early, and the chair closes the meeting', async (t) => {
+test('holders take over from those who leave early, and the chair closes the meeting', async () => {
   await motion();
   await leave(...groups(8));
   await motion();
@@ -393,7 +373,7 @@ step('holders take over from those who leave early, and the chair closes the mee
     ...[...phones.values()].map((phone) => shows(phone, 'The meeting has ended')),
   ]);
   assert.equal(await order(CROWD[1], { do: 'answer', own_name: CROWD[1].name, answers: {} }), null);
-  t.diagnostic(`${register.roll.length} members cast ${held.flatMap(({ ballots }) => ballots).length} ballots`);
+  console.log(`${register.roll.length} members cast ${held.flatMap(({ ballots }) => ballots).length} ballots`);
 });
 
 async function verifyInRust(bundle) {
@@ -435,14 +415,14 @@ async function verifyInBrowser() {
   }
 }
 
-step('all three verifiers accept the record, and agree with the register', async (t) => {
+test('all three verifiers accept the record, and agree with the register', async () => {
   const [download] = await Promise.all([chair.waitForEvent('download'), press(chair, 'Verification bundle')]);
   const bundle = join(folder, 'meeting.bundle');
   await download.saveAs(bundle);
   const since = Date.now();
   const timed = async (verify) => {
     await verify(bundle);
-    t.diagnostic(`${verify.name}: ${Math.round((Date.now() - since) / 1000)} s`);
+    console.log(`${verify.name}: ${Math.round((Date.now() - since) / 1000)} s`);
   };
   await Promise.all([verifyInRust, verifyInPython, verifyInBrowser].map(timed));
   assert.deepEqual(faults.flat(), []);

@@ -1,21 +1,22 @@
 // A secretary's way from a server that has just been set up to a secret vote on a motion from the floor.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
-import { applicationAt, freePort, openWindow, runAs, startBrowser, startServing } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { applicationAt, freePort, openWindow, runAs, startServing } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 import { confirm, PHONE, press, region, shows } from './meeting.mjs';
 
 const NAMES = ['Ada', 'Bob', 'Cem'];
 const LIST = ['name,email', ...NAMES.map((name) => `${name},${name.toLowerCase()}@example.org`)].join('\n');
-const folder = mkdtempSync(join(tmpdir(), 'voting-first-meeting-'));
+const folder = temporaryFolder('first-meeting');
 const config = join(folder, 'voting.toml');
 
 let mail, server, app, browser;
-before(async () => {
-  [mail, browser] = await Promise.all([startMailServer(), startBrowser()]);
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  mail = await startMailServer();
   mkdirSync(mail.bounces);
   await runAs(folder, '', [
     'serve',
@@ -30,12 +31,11 @@ before(async () => {
   server = await startServing(config);
   app = await applicationAt(server.url);
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
   mail?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 /** Opens a link in a new window. `presses` collects the text of whatever is clicked in it. */
@@ -56,7 +56,7 @@ async function follow(link, options) {
   return { page, presses, faults };
 }
 
-it('takes the secretary eleven presses, and a member three', async () => {
+test('takes the secretary eleven presses, and a member three', JOURNEY, async () => {
   const added = await runAs(folder, '', [
     'people',
     'add',

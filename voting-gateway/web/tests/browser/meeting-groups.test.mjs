@@ -1,8 +1,8 @@
 // Votes of a meeting that are limited to a group or leave somebody out, and editing the agenda.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -11,8 +11,12 @@ const MEMBERS = 'Member no;Name;Section\n1;Ann;Youth\n2;Ben;Youth\n3;Cem;Adults\
 
 let app, browser, office, chair, id, ann, cem;
 const faults = [];
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  app = await startApp();
   office = await officeAt(app.url);
   chair = await newPage();
   await signIn(chair, PEOPLE.admin, '/app/members');
@@ -26,8 +30,8 @@ before(async () => {
   ({ id } = await office.api('POST', '/meetings', { title: 'Annual meeting', proxies: { most_held: 2 } }));
   await office.api('POST', `/elections/${id}/roll/fill`, { members: [] });
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   await app?.stop();
   assert.deepEqual(faults.flat(), []);
 });
@@ -53,7 +57,7 @@ async function leaveOut(name, number) {
   await press(chair, `Leave out ${name} (${number})`);
 }
 
-it('prepares a vote that leaves a member out, and a group for motions from the floor', async () => {
+test('prepares a vote that leaves a member out, and a group for motions from the floor', async () => {
   await chair.goto(`/app/admin/meetings/${id}`);
   await chair.getByText('Groups for limited votes').click();
   await press(chair, 'Add a group');
@@ -73,7 +77,7 @@ it('prepares a vote that leaves a member out, and a group for motions from the f
   await chair.getByText('3 voters may answer.').waitFor();
 });
 
-it('edits a vote in its place', async () => {
+test('edits a vote in its place', async () => {
   await post('/votes', { contests: [{ title: 'Adjourn', motion: true }], when: 'later' });
   await press(chair, 'Edit: Discharge');
   await title().fill('Discharge the treasurer');
@@ -102,7 +106,7 @@ it('edits a vote in its place', async () => {
   );
 });
 
-it('gives the holder no ballot for the member who is left out', async () => {
+test('gives the holder no ballot for the member who is left out', async () => {
   await post('/open');
   await office.api('POST', `/elections/${id}/proxies`, { member: '4', holder: '3' });
   const links = await office.links(id);
@@ -124,7 +128,7 @@ it('gives the holder no ballot for the member who is left out', async () => {
   await chair.getByRole('button', { name: 'Repeat the vote' }).waitFor();
 });
 
-it('limits a secret motion from the floor to a group, and tells the others', async () => {
+test('limits a secret motion from the floor to a group, and tells the others', async () => {
   await chair.getByLabel('Wording of the motion').fill('Youth camp');
   await chair.getByLabel('Who may vote').selectOption('Youth (2 members)');
   await press(chair, 'Open the vote');

@@ -1,20 +1,18 @@
 // A member's side of a meeting: the phone, the shared tablet, and proxies there and in an ordinary election.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
-import { castVote, openDetails, openWindow, startApp, startBrowser, sticksOut, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openDetails, openWindow, sticksOut, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 let app, browser, office;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const POLL_MS = 100;
 const NAMES = ['Ada', 'Bob', 'Cem', 'Dee', 'Eva'];
@@ -48,9 +46,9 @@ async function countOf(vote) {
 }
 
 /** Opens a phone that notes in `window.said` what screen readers are told. */
-async function phoneAt(t, path) {
+async function phoneAt(defer, path) {
   const phone = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
-  t.after(() => phone.context.close());
+  defer(() => phone.context.close());
   await phone.context.addInitScript(() => {
     window.said = new Set();
     const note = () => window.said.add(document.querySelector('.frame > [role=status].visually-hidden')?.textContent);
@@ -73,14 +71,14 @@ async function grant(page, name) {
   await press(page, `Give my proxy to ${name}`);
 }
 
-it('a member votes ahead, checks in, casts in two taps, catches up, and keeps the receipts', async (t) => {
+test('a member votes ahead, checks in, casts in two taps, catches up, and keeps the receipts', async ({ defer }) => {
   const meeting = await announce('Annual meeting');
   const early = await meeting.ask(
     'Chair',
     { when: 'ahead', secret: false },
     { method: 'instant-runoff', options: [{ name: 'North' }, { name: 'South' }] },
   );
-  const { page, context, faults } = await phoneAt(t, meeting.linkOf('Ada'));
+  const { page, context, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
   await sees(page, 'The meeting has not started yet');
   assert.equal(new URL(page.url()).pathname, `/app/meetings/${meeting.id}`);
   await sees(page, 'This vote is by name');
@@ -160,11 +158,11 @@ it('a member votes ahead, checks in, casts in two taps, catches up, and keeps th
   assert.deepEqual(faults, []);
 });
 
-it('a phone that is used while the server is out of reach catches up by itself', async (t) => {
+test('a phone that is used while the server is out of reach catches up by itself', async ({ defer }) => {
   const meeting = await announce('Stormy night');
   await meeting.post('/open');
   for (const name of NAMES) await meeting.checkIn(name);
-  const { page, faults } = await phoneAt(t, meeting.linkOf('Ada'));
+  const { page, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
   await sees(page, 'Waiting for the next vote');
   // Unlike a phone that goes offline, this one gets no event when the outage ends.
   let isDown = false;
@@ -207,19 +205,19 @@ it('a phone that is used while the server is out of reach catches up by itself',
   assert.deepEqual(faults, []);
 });
 
-it('a holder casts one ballot for each member, the same or not, until a proxy is revoked', async (t) => {
+test('a holder casts one ballot for each member, the same or not, until a proxy is revoked', async ({ defer }) => {
   const meeting = await announce('Owners’ meeting');
-  const { page: bob } = await phoneAt(t, meeting.linkOf('Bob'));
+  const { page: bob } = await phoneAt(defer, meeting.linkOf('Bob'));
   await grant(bob, 'Ada');
   await bob.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
   await office.api('POST', `/elections/${meeting.id}/proxies`, { member: labelOf('Cem'), holder: labelOf('Ada') });
-  const { page: dee } = await phoneAt(t, meeting.linkOf('Dee'));
+  const { page: dee } = await phoneAt(defer, meeting.linkOf('Dee'));
   await grant(dee, 'Ada');
   await sees(dee, 'This member cannot hold any more proxies. Choose someone else.');
 
   await meeting.post('/open');
   await meeting.checkIn('Ada');
-  const { page: ada, faults } = await phoneAt(t, meeting.linkOf('Ada'));
+  const { page: ada, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
   const roof = await meeting.ask('Mend the roof', { secret: true });
   await tick(ada, 'For');
   await press(ada, 'Cast 3 ballots');
@@ -250,10 +248,10 @@ it('a holder casts one ballot for each member, the same or not, until a proxy is
   assert.deepEqual(faults, []);
 });
 
-it('a shared tablet forgets each voter, who can go on voting on their phone', async (t) => {
+test('a shared tablet forgets each voter, who can go on voting on their phone', async ({ defer }) => {
   const meeting = await announce('Club night');
   await meeting.post('/open');
-  const { page: phone } = await phoneAt(t, `/app/meetings/${meeting.id}`);
+  const { page: phone } = await phoneAt(defer, `/app/meetings/${meeting.id}`);
   await phone.getByLabel('Access code').fill(meeting.codeOf('Ada'));
   await phone.keyboard.press('Enter');
   await press(phone, 'Check in');
@@ -261,7 +259,7 @@ it('a shared tablet forgets each voter, who can go on voting on their phone', as
   await meeting.checkIn('Bob');
   const boat = await meeting.ask('Buy a boat', { secret: false });
 
-  const { page: tablet, context, faults } = await phoneAt(t, `/app/meetings/${meeting.id}/tablet`);
+  const { page: tablet, context, faults } = await phoneAt(defer, `/app/meetings/${meeting.id}/tablet`);
   await tablet.clock.install();
   const field = tablet.getByLabel('Access code');
   const vote = async (name, answer) => {
@@ -301,18 +299,18 @@ it('a shared tablet forgets each voter, who can go on voting on their phone', as
   assert.deepEqual(faults, []);
 });
 
-it('in an ordinary election, a holder votes for a member, whose own ballot replaces that one', async (t) => {
+test('in an ordinary election, a holder votes for a member, whose own ballot replaces that one', async ({ defer }) => {
   const id = await office.open(
     await office.draft('Treasurer', { secrecy: 'open', revote: 'first-counts', proxies: { most_held: 1 } }, VOTERS),
   );
   const links = await office.links(id);
-  const { page: cem } = await phoneAt(t, links[labelOf('Cem')]);
+  const { page: cem } = await phoneAt(defer, links[labelOf('Cem')]);
   await cem.getByRole('link', { name: 'Ask another member to vote for you' }).click();
   await cem.getByRole('heading', { name: 'Proxies' }).waitFor();
   await grant(cem, 'Dee');
   await cem.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
 
-  const { page: dee, faults } = await phoneAt(t, links[labelOf('Dee')]);
+  const { page: dee, faults } = await phoneAt(defer, links[labelOf('Dee')]);
   await dee.getByRole('link', { name: 'Cast the ballot for the member you represent' }).click();
   await sees(dee, 'You are voting on behalf of Cem.');
   await tick(dee, 'Ada');

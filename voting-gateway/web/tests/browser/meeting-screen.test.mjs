@@ -2,12 +2,12 @@
 //
 //   SHOTS  a folder for a picture of each page
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { applicationAt, freePort, openWindow, PEOPLE, signIn, startBrowser, startOn, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, freePort, openWindow, PEOPLE, signIn, startOn, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 import { loadPackage } from './package.mjs';
@@ -25,9 +25,9 @@ const FEE = 'Raise the annual fee to 60 euros';
 const CHAIR = 'Who is to chair the board?';
 const UNUSED = 'Sell the boathouse';
 
-const folder = mkdtempSync(join(tmpdir(), 'voting-screen-'));
+const folder = temporaryFolder('screen');
 const data = join(folder, 'data');
-let port, gateway, app, browser, office, sdk, id, links, screen, faults, fee;
+let port, gateway, app, office, sdk, id, links, screen, faults, fee;
 
 const chair = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
 const motion = (title, rest) => ({ title, method: 'plurality', motion: true, ...rest });
@@ -76,9 +76,12 @@ async function fits(name) {
   await picture(screen, name);
 }
 
-before(async () => {
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
   port = await freePort();
-  [gateway, browser, sdk] = await Promise.all([startOn(data, port), startBrowser(), loadPackage(folder)]);
+  gateway = await startOn(data, port);
+  sdk = await loadPackage(folder);
   app = await applicationAt(gateway.url);
   office = await officeAt(app.url);
   ({ id } = await office.api('POST', '/meetings', {
@@ -94,14 +97,13 @@ before(async () => {
   links = await office.links(id);
   ({ page: screen, faults } = await openWindow(browser, app.url, PROJECTOR));
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await gateway?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
-it('says how to join, without an account or navigation', async () => {
+test('says how to join, without an account or navigation', async () => {
   await screen.goto(`/app/meetings/${id}/screen`);
   await screen.getByRole('img', { name: 'QR code for joining the meeting' }).waitFor();
   await shows(screen, `${new URL(app.url).host}/vote`);
@@ -110,7 +112,7 @@ it('says how to join, without an account or navigation', async () => {
   await fits('welcome');
 });
 
-it('follows the attendance up to the quorum', async () => {
+test('follows the attendance up to the quorum', async () => {
   await office.api('POST', `/elections/${id}/proxies`, { member: labelOf(ABSENT), holder: labelOf(HOLDER) });
   await chair('/open');
   await door('check-in', 1, 2, 3, 4, 5);
@@ -120,7 +122,7 @@ it('follows the attendance up to the quorum', async () => {
   assert.deepEqual(await factsIn(screen), { Present: '7', 'By proxy': '1', Members: '12' });
 });
 
-it('shows the question and its turnout, and catches up after the server is killed', async () => {
+test('shows the question and its turnout, and catches up after the server is killed', async () => {
   const { Choice } = sdk;
   await chair(`/votes/${fee.id}/open`);
   await asks(FEE);
@@ -154,7 +156,7 @@ it('shows the question and its turnout, and catches up after the server is kille
   await audit(screen, 'a result on the projector');
 });
 
-it('shows that the quorum is lost when the holder of a proxy leaves', async () => {
+test('shows that the quorum is lost when the holder of a proxy leaves', async () => {
   await door('check-out', HOLDER);
   await shows(screen, 'No quorum 6 of the 7 members needed');
   await assert.rejects(chair('/votes', { contests: [motion('Adjourn')] }), /inquorate/);
@@ -163,7 +165,7 @@ it('shows that the quorum is lost when the holder of a proxy leaves', async () =
   await shows(screen, 'Quorum met');
 });
 
-it('shows a secret election without a majority, and its run-off', async () => {
+test('shows a secret election without a majority, and its run-off', async () => {
   const contest = { title: CHAIR, method: 'plurality', options: named('Ada', 'Ben', 'Cleo'), majority: 'simple' };
   const first = await chair('/votes', { contests: [contest] });
   await asks(CHAIR);
@@ -183,7 +185,7 @@ it('shows a secret election without a majority, and its run-off', async () => {
   await fits('elected');
 });
 
-it('shrinks a long question until it fits, and says why it was cancelled', async () => {
+test('shrinks a long question until it fits, and says why it was cancelled', async () => {
   const title = `Which of these <b>boats</b> ${'shall the club buy before the next season begins, and '.repeat(4)}keep?`;
   const options = named(...Array.from({ length: 24 }, (_, at) => `Boat number ${at + 1}`));
   const vote = await chair('/votes', { contests: [{ title, method: 'plurality', options }] });
@@ -194,7 +196,7 @@ it('shrinks a long question until it fits, and says why it was cancelled', async
   await shows(screen, 'Reason: The mover withdrew it.');
 });
 
-it('leads to the minutes once the meeting is closed', async () => {
+test('leads to the minutes once the meeting is closed', async () => {
   await chair('/close');
   await asks('The meeting is closed');
   await screen.getByRole('img', { name: 'QR code for the minutes' }).waitFor();
@@ -202,7 +204,7 @@ it('leads to the minutes once the meeting is closed', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('has public minutes with each vote in the order of its call, and no names', async () => {
+test('has public minutes with each vote in the order of its call, and no names', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url, PHONE);
   await page.goto(`/app/meetings/${id}/minutes`);
   const text = await readMinutes(page, `Not put to the vote ${UNUSED}`, `/app/elections/${id}/board`);
@@ -221,7 +223,7 @@ it('has public minutes with each vote in the order of its call, and no names', a
   await context.close();
 });
 
-it('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async () => {
+test('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url);
   await signIn(page, PEOPLE.admin, `/app/meetings/${id}/minutes`);
   await page.getByLabel('Include how each member voted').waitFor();

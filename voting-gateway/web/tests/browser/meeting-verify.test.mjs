@@ -3,28 +3,31 @@
 //   SHOTS  a folder for a picture of each page
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { promisify } from 'node:util';
 import { audit } from './audit.mjs';
-import { openDetails, openWindow, runVoting, startApp, startBrowser, sticksOut, WEB } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { openDetails, openWindow, runVoting, sticksOut, WEB } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 import { loadPackage } from './package.mjs';
 
 const PYTHON_VERIFIER = join(WEB, '../../voting-core/tests/peer/verify_bundle.py');
 const SLOW = { timeout: 60_000 };
 const labelOf = (member) => `member${member}@example.org`;
-const folder = mkdtempSync(join(tmpdir(), 'voting-meeting-verify-'));
+const folder = temporaryFolder('meeting-verify');
 const key = join(folder, 'trustee.key');
 
-let app, browser, office, sdk, id, members, fee;
+let app, office, sdk, id, members, fee;
 const chair = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
 
+test.describe.configure({ mode: 'serial' });
+
 // Members 1 to 3 are present, and member 1 holds the proxy of member 4.
-before(async () => {
-  [app, browser, sdk] = await Promise.all([startApp(), startBrowser(), loadPackage(folder)]);
+test.beforeAll(async ({ demo }) => {
+  app = demo;
+  sdk = await loadPackage(folder);
   office = await officeAt(app.url);
   const voting = (...args) => runVoting(app.url, args);
   const trustee = { name: 'Ann', key: JSON.parse(await voting('trustee', 'keygen', key, '--output', 'json')).public_key };
@@ -46,11 +49,7 @@ before(async () => {
   for (const member of [1, 2, 3]) members.push(await new sdk.Client(app.url).asMember(app.url + links[labelOf(member)]));
   for (const member of members) await member.checkIn();
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 /** Calls a vote. The members cast the first choice, and the holder casts the second by proxy. */
 async function vote(contest, secret, [own, byProxy]) {
@@ -76,7 +75,7 @@ async function verify(page, outcome) {
   return page.getByRole('region', { name: 'Verify everything' }).innerText();
 }
 
-it('a trustee’s page decrypts each secret vote as it closes', async () => {
+test('a trustee’s page decrypts each secret vote as it closes', JOURNEY, async ({ browser }) => {
   const { Choice } = sdk;
   const { page, faults } = await openWindow(browser, app.url);
   await page.goto(`/app/trustee/${id}`);
@@ -93,7 +92,7 @@ it('a trustee’s page decrypts each secret vote as it closes', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('a vote by name keeps the record back until it is counted', async () => {
+test('a vote by name keeps the record back until it is counted', JOURNEY, async ({ browser }) => {
   const adjourn = await vote({ title: 'Adjourn', motion: true }, false, [sdk.Choice.against, sdk.Choice.for]);
   const { page } = await openWindow(browser, app.url);
   await page.goto(`/app/elections/${id}/board`);
@@ -103,7 +102,7 @@ it('a vote by name keeps the record back until it is counted', async () => {
   await office.until(id, ({ phase }) => phase === 'published');
 });
 
-it('“Verify everything” lists the votes with attendance, quorum and result', async () => {
+test('“Verify everything” lists the votes with attendance, quorum and result', JOURNEY, async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url);
   await page.goto(`/app/meetings/${id}/minutes`);
   await page.getByRole('link', { name: 'Verify the votes in this browser' }).click();
@@ -123,7 +122,7 @@ it('“Verify everything” lists the votes with attendance, quorum and result',
   assert.deepEqual(faults, []);
 });
 
-it('the Python verifier accepts the bundle that a vote’s address gives', async () => {
+test('the Python verifier accepts the bundle that a vote’s address gives', JOURNEY, async () => {
   const bundle = join(folder, 'meeting.bundle');
   writeFileSync(bundle, await (await fetch(`${app.url}/elections/${fee}/bundle`)).arrayBuffer().then(Buffer.from));
   const { stdout } = await promisify(execFile)('python3', ['-B', PYTHON_VERIFIER, bundle]);

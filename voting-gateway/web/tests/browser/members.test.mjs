@@ -1,8 +1,8 @@
 // The standing list of members: importing it twice, and filling rolls from it.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -19,17 +19,18 @@ const CLUB_LATER = [
   [5, 'Eve Poe', 'eve@example.org', 'Rowing', 40],
 ];
 
-let app, browser, office, page, faults;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office, page, faults;
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
+  app = await startApp();
   office = await officeAt(app.url);
   ({ page, faults } = await openWindow(browser, app.url));
   await signIn(page, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const press = (name) => page.getByRole('button', { name, exact: true, disabled: false }).click();
 const upload = (rows) =>
@@ -54,7 +55,7 @@ async function newDraft(title) {
   return id;
 }
 
-it('a club without a member list sees only an offer', async () => {
+test('a club without a member list sees only an offer', async () => {
   await newDraft('Plain');
   await page.getByText('Take voters from an earlier election').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Put them on the roll' }).count(), 0);
@@ -63,7 +64,7 @@ it('a club without a member list sees only an offer', async () => {
   await page.getByRole('heading', { level: 1, name: 'Members' }).waitFor();
 });
 
-it('the list is imported with groups, and again with who joined, changed and left', async () => {
+test('the list is imported with groups, and again with who joined, changed and left', async () => {
   await upload(CLUB);
   await page.getByRole('group', { name: 'Make groups from these columns' }).getByLabel('Section').check();
   await page.getByText('Section: Chess (2), Rowing (1), Tennis (1)').waitFor();
@@ -87,7 +88,7 @@ it('the list is imported with groups, and again with who joined, changed and lef
   assert.equal((await office.api('GET', '/members?search=cleo')).found, 0);
 });
 
-it('an election takes two groups, and the next takes its roll without some voters', async () => {
+test('an election takes two groups, and the next takes its roll without some voters', async () => {
   const first = await newDraft('Boat committee');
   await page.getByLabel('Rowing (2)').check();
   await page.getByLabel('Tennis (1)').check();
@@ -113,7 +114,7 @@ it('an election takes two groups, and the next takes its roll without some voter
   assert.deepEqual([await labels(first), await labels(second)], [['1', '2', '5'], ['2']]);
 });
 
-it('a page follows a request that becomes a job', async () => {
+test('a page follows a request that becomes a job', async () => {
   // With no time to wait, the gateway makes a job of any list.
   await page.route('**/roll/fill', (route) =>
     route.continue({ headers: { ...route.request().headers(), prefer: 'respond-async, wait=0' } }),
@@ -125,7 +126,7 @@ it('a page follows a request that becomes a job', async () => {
   await page.getByText('The roll now has 4 voters.').first().waitFor();
 });
 
-it('the list can be deleted', async () => {
+test('the list can be deleted', async () => {
   await page.goto('/app/members');
   await press('Delete the list');
   await press('Delete');

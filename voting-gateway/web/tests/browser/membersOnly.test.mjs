@@ -1,26 +1,23 @@
 // What is made in the browser is for members only: visitors are asked for a code, and members and the projector get in.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
-import { call, castVote, openDetails, openWindow, PEOPLE, signIn, startApp, startBrowser, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, openDetails, openWindow, PEOPLE, signIn, voted } from './harness.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 
 const TITLE = 'Expel the treasurer';
 
-let app, browser, office;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office;
+test.beforeAll(async ({ browser, demo }) => {
+  app = demo;
   office = await openWindow(browser, app.url);
   await signIn(office.page, PEOPLE.admin, '/app/admin');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const asAdmin = (method, path, body) => call(app.url, method, path, body, PEOPLE.admin);
 const enrol = (id) => asAdmin('POST', `/elections/${id}/voters`, { voters: [{ email: 'ann@example.org' }] });
 
-it('hides an election from visitors, and lets a member vote and verify', async () => {
+test('hides an election from visitors, and lets a member vote and verify', async ({ browser }) => {
   const { id } = await asAdmin('POST', '/elections', {
     title: TITLE,
     candidates: ['Yes', 'No'],
@@ -55,7 +52,7 @@ it('hides an election from visitors, and lets a member vote and verify', async (
   assert.deepEqual([...faults, ...office.faults], []);
 });
 
-it('starts elections and meetings as members-only, and gives the projector a link', async () => {
+test('starts elections and meetings as members-only, and gives the projector a link', async ({ browser }) => {
   await office.page.goto('/app/admin/new?step=rules');
   assert.equal(await office.page.getByLabel('Members only').isChecked(), true);
 

@@ -1,11 +1,11 @@
 // Trustees who come one at a time: keys on their devices, the short ceremony, and mixing in WebAssembly.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openDetails, openWindow, runVoting, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openDetails, openWindow, runVoting, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 
 const NAMES = ['Ann', 'Ben', 'Cyd'];
@@ -19,23 +19,22 @@ const COUNTED = 'The votes have been counted. There is nothing left to do.';
 const DECRYPTED = new RegExp(`^(Your part of the decryption is recorded|${COUNTED})$`);
 
 let app, browser, office, credentials;
-const folder = mkdtempSync(join(tmpdir(), 'voting-mixing-'));
+const folder = temporaryFolder('mixing');
 const keys = join(folder, 'voters');
 const devices = {};
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
   await runVoting(app.url, ['voters', 'credentials', '--count', RANKINGS.length, '-o', keys]);
   const listed = JSON.parse(readFileSync(join(keys, 'public.json'), 'utf8'));
   credentials = listed.credentials ?? listed;
   for (const name of NAMES) devices[name] = await newDevice();
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const shows = (page, text) => page.getByText(text).first().waitFor();
@@ -118,10 +117,10 @@ async function makeKey(page, name) {
   await shows(page, `Thank you, ${name}.`);
 }
 
-describe('three trustees who are never online together', () => {
+test.describe('three trustees who are never online together', () => {
   let id, links, second;
 
-  it('make the key in at most three visits each, with at most one press per visit', async () => {
+  test('make the key in at most three visits each, with at most one press per visit', async () => {
     const sealing = { threshold: 3, min_ballots: 3, trustees: NAMES.map((name) => ({ name })) };
     id = await draft('Board', sealing, { short_ceremony: true });
     links = await invitationsOf(id);
@@ -155,7 +154,7 @@ describe('three trustees who are never online together', () => {
     for (const name of NAMES) assert.equal(devices[name].mixerRequests, 0, 'the ceremony needs no WebAssembly');
   });
 
-  it('mix and decrypt without a press, and are told when to come back', async () => {
+  test('mix and decrypt without a press, and are told when to come back', async () => {
     await hold(id);
     for (const name of NAMES) devices[name].presses = [];
     await visit(devices.Ann, links.Ann, async (page) => {
@@ -174,7 +173,7 @@ describe('three trustees who are never online together', () => {
     assert.deepEqual(await winnersOf(id), ['Grace']);
   });
 
-  it('are the only ones who fetch the mixer, and only when it is their turn', async () => {
+  test('are the only ones who fetch the mixer, and only when it is their turn', async () => {
     const reader = await newDevice();
     for (const path of ['', '/result', '/minutes']) {
       await visit(reader, `/app/elections/${id}${path}`, (page) => page.locator('main').getByText('Board').first().waitFor());
@@ -192,7 +191,7 @@ describe('three trustees who are never online together', () => {
     assert.equal(devices.Ann.mixerRequests, 0);
   });
 
-  it('serve a later vote with the keys on their devices, but not from a bundle that was changed', async () => {
+  test('serve a later vote with the keys on their devices, but not from a bundle that was changed', async () => {
     const secondId = await draft('Treasurer', { min_ballots: 3, trustees: [{ name: 'Ann' }] }, { key_of: id });
     second = { id: secondId, link: `/app/trustee/${secondId}` };
     await hold(second.id);
@@ -211,7 +210,7 @@ describe('three trustees who are never online together', () => {
     assert.deepEqual((await secrecyOf(second.id)).mixes[0].mixers, []);
   });
 
-  it('wait for each other, and resume a mix after a lost connection and a reload', async () => {
+  test('wait for each other, and resume a mix after a lost connection and a reload', async () => {
     let isBusy = true;
     let isConnected = true;
     const recorded = [];
@@ -239,7 +238,7 @@ describe('three trustees who are never online together', () => {
     assert.deepEqual(recorded, [201, 201], 'the mix is not begun again');
   });
 
-  it('show how far they are, and go on by themselves while their pages are open', async () => {
+  test('show how far they are, and go on by themselves while their pages are open', async () => {
     const annHasLeft = visit(devices.Ann, second.link, (page) => shows(page, DECRYPTED));
     let release;
     const released = new Promise((resolve) => {
@@ -268,7 +267,7 @@ describe('three trustees who are never online together', () => {
     await annHasLeft;
   });
 
-  it('stop and ask before they decrypt a second set of ballots', async () => {
+  test('stop and ask before they decrypt a second set of ballots', async () => {
     const name = `voting.trustee.decrypted.${second.id}`;
     const remembered = (page) => page.evaluate((name) => JSON.parse(localStorage.getItem(name)), name);
     await visit(devices.Ann, '/app/trustee', async (page) => assert.equal((await remembered(page))[0].ballots, 5));
@@ -288,7 +287,7 @@ describe('three trustees who are never online together', () => {
     assert.deepEqual(await winnersOf(second.id), ['Grace']);
   });
 
-  it('can remove their keys from their devices', async () => {
+  test('can remove their keys from their devices', async () => {
     const secret = readFileSync(fileOf('Ann'), 'utf8').trim();
     const isKept = (page) => page.evaluate((secret) => JSON.stringify({ ...localStorage }).includes(secret), secret);
     await visit(devices.Ann, '/app/trustee', async (page) => {
@@ -305,8 +304,8 @@ describe('three trustees who are never online together', () => {
   });
 });
 
-describe('the server among the trustees', () => {
-  it('is shown as what it is', async () => {
+test.describe('the server among the trustees', () => {
+  test('is shown as what it is', async () => {
     const sealing = { threshold: 2, min_ballots: 3, trustees: [{ name: 'Dee' }, { name: 'The voting server' }] };
     const id = await draft('Secretary', sealing, { short_ceremony: true });
     await visit(await newDevice(), (await invitationsOf(id)).Dee, async (page) => {

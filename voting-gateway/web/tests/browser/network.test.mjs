@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
 import { startDeployment } from './deployment.mjs';
-import { applicationAt, castVote, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
 
 let app, browser;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 async function openNetwork(url, options) {
   const window = await openWindow(browser, url, options);
@@ -36,8 +33,8 @@ async function vote(url, person, id) {
   await context.close();
 }
 
-describe('the network page', () => {
-  it('shows that all answer, and the block that a vote makes', async () => {
+test.describe('the network page', () => {
+  test('shows that all answer, and the block that a vote makes', async () => {
     const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Seen on the network', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openNetwork(app.url);
     await verdict(page, 'All 4 authorities agree. 1 may fail.');
@@ -54,7 +51,7 @@ describe('the network page', () => {
     await context.close();
   });
 
-  it('holds the log while it is paused, and goes on', async () => {
+  test('holds the log while it is paused, and goes on', async () => {
     const { context, page } = await openNetwork(app.url);
     const log = page.getByRole('log');
     await page.getByRole('button', { name: 'Pause' }).click();
@@ -68,7 +65,7 @@ describe('the network page', () => {
     await context.close();
   });
 
-  it('says calmly since when nothing has been decided, and whom to tell', async () => {
+  test('says calmly since when nothing has been decided, and whom to tell', async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.routeWebSocket('**/ws', (socket) => socket.close());
     await page.route('**/network/status', async (route) => {
@@ -88,7 +85,7 @@ describe('the network page', () => {
     await context.close();
   });
 
-  it('says of when its figures are once the live connection is gone, and asks', async () => {
+  test('says of when its figures are once the live connection is gone, and asks', async () => {
     const { context, page } = await openWindow(browser, app.url);
     await page.routeWebSocket('**/ws', (socket) => socket.close());
     await page.clock.install();
@@ -103,7 +100,7 @@ describe('the network page', () => {
     await context.close();
   });
 
-  it('names who contradicted itself, with the proof, and whose clock follows nobody', async () => {
+  test('names who contradicted itself, with the proof, and whose clock follows nobody', async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const accused = { name: 'authority-2', epoch: 0, view: 17, height: 42, entry: 'ab'.repeat(32) };
     const clockOf = (one) => (one.name === 'authority-1' ? { ...one, clock_ahead_ms: 60_000, clock: { ...one.clock, state: 'holdover' } } : one);
@@ -132,7 +129,7 @@ describe('the network page', () => {
     await context.close();
   });
 
-  it('is accessible', async () => {
+  test('is accessible', async () => {
     const { context, page, faults } = await openNetwork(app.url);
     await audit(page, 'table', 'best-practice');
     await page.setViewportSize({ width: 390, height: 844 });
@@ -142,7 +139,7 @@ describe('the network page', () => {
   });
 
   for (const locale of ['en-GB', 'de-DE']) {
-    it(`fits 320 × 568 without scrolling sideways, and needs no motion: ${locale}`, async () => {
+    test(`fits 320 × 568 without scrolling sideways, and needs no motion: ${locale}`, async () => {
       const { context, page } = await openWindow(browser, app.url, { locale, viewport: { width: 320, height: 568 }, reducedMotion: 'reduce' });
       await page.goto('/app/network');
       await page.locator('tr[data-authority]').first().waitFor();
@@ -159,18 +156,18 @@ describe('the network page', () => {
   }
 });
 
-describe('the network page of a network that loses authorities', () => {
+test.describe('the network page of a network that loses authorities', () => {
   let network, front;
-  before(async () => {
+  test.beforeAll(async () => {
     network = await startDeployment();
     front = await applicationAt(network.urls[0]);
   });
-  after(async () => {
+  test.afterAll(async () => {
     front?.stop();
     await network?.stop();
   });
 
-  it('says who is gone, and when nothing can be recorded any more', async () => {
+  test('says who is gone, and when nothing can be recorded any more', async () => {
     const { context, page, faults } = await openNetwork(front.url);
     await verdict(page, 'All 4 authorities agree. 1 may fail.');
     await page.getByRole('heading', { name: 'Redis' }).waitFor();

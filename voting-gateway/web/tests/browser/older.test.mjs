@@ -1,8 +1,8 @@
 // Voting in a browser that lacks something: an old one, one in Lockdown Mode, or one inside an app.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openWindow, PEOPLE, signIn, sticksOut, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { IS_FULL_SWEEP } from './sweep.mjs';
 
@@ -52,8 +52,9 @@ const OF_2020 = Object.values(OLD).join('\n');
 const EVERYTHING = OF_2020 + LOCKED.WebAssembly + LOCKED.IndexedDB + LOCKED['web storage'];
 
 let app, browser, office, sealed, open;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
   const voters = [PEOPLE.alice.email, ...Array.from({ length: 20 }, (_, number) => `member${number}@example.org`)];
   const prepare = async (secrecy) => {
@@ -64,10 +65,7 @@ before(async () => {
   };
   [sealed, open] = [await prepare('sealed'), await prepare('open')];
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 /** Opens a phone whose pages and workers run `script` first. */
 async function phoneWith(script) {
@@ -90,7 +88,7 @@ async function vote({ page, faults }) {
 
 // The next test removes all features at once. A full sweep also removes each of the newer ones alone.
 for (const [feature, script] of Object.entries(IS_FULL_SWEEP ? { ...OLD, ...LOCKED } : LOCKED)) {
-  it(`a sealed ballot is cast without ${feature}`, async () => {
+  test(`a sealed ballot is cast without ${feature}`, async () => {
     const phone = await phoneWith(script);
     await phone.page.goto(sealed.links.pop());
     await vote(phone);
@@ -98,7 +96,7 @@ for (const [feature, script] of Object.entries(IS_FULL_SWEEP ? { ...OLD, ...LOCK
   });
 }
 
-it('a browser that lacks everything at once votes, and says that it keeps nothing', async () => {
+test('a browser that lacks everything at once votes, and says that it keeps nothing', async () => {
   for (const { links } of [open, sealed]) {
     const phone = await phoneWith(EVERYTHING);
     const { page } = phone;
@@ -117,7 +115,7 @@ it('a browser that lacks everything at once votes, and says that it keeps nothin
   }
 });
 
-it('an account votes without cookies', async () => {
+test('an account votes without cookies', async () => {
   const phone = await phoneWith(LOCKED.cookies);
   await phone.context.route('**/auth/**', async (route) => {
     await route.fulfill({ response: await route.fetch() });
@@ -130,7 +128,7 @@ it('an account votes without cookies', async () => {
   await phone.context.close();
 });
 
-it('a browser of 2020 keeps options apart, shows dialogs, and warns of nothing', async () => {
+test('a browser of 2020 keeps options apart, shows dialogs, and warns of nothing', async () => {
   const { context, page, faults } = await phoneWith(OF_2020);
   await page.goto(open.links.pop());
   await page.waitForFunction(() => {
@@ -146,7 +144,7 @@ it('a browser of 2020 keeps options apart, shows dialogs, and warns of nothing',
   await context.close();
 });
 
-it('only a failure of the network says to check the connection', async () => {
+test('only a failure of the network says to check the connection', async () => {
   const broken = await phoneWith(`Request.prototype.clone = undefined;`);
   await broken.page.goto('/app/elections');
   await broken.page.getByText('Something went wrong in this browser.').waitFor();

@@ -1,12 +1,11 @@
 // A club of 500 members holds an election on a server of its own: first administrator, membership list, links by mail, votes on phones,
 // a wrong address, a reminder, the result, and its verification.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
-import { applicationAt, castVote, freePort, openWindow, runAs, startBrowser, startServing, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, castVote, freePort, openWindow, runAs, startServing, tokenOf, voted } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
 const MEMBERS = 500;
@@ -27,8 +26,9 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 const inDialog = (page, name) => button(page.getByRole('dialog'), name);
 
 let folder, mail, server, app, browser;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-club-'));
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  folder = temporaryFolder('club');
   // Member 7's address no longer exists. Member 8's provider accepts only the second attempt.
   mail = await startMailServer((address, attempt) => {
     if (address === addressOf(7)) return 550;
@@ -40,14 +40,12 @@ before(async () => {
   appendFileSync(join(folder, 'voting.toml'), `\n${mail.settings}`);
   server = await startServing(join(folder, 'voting.toml'));
   app = await applicationAt(server.url);
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
   mail?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 /** Removes the origin from a link, because the application may be served from another one. */
@@ -108,8 +106,8 @@ function bounceOf(letter) {
   ].join('\r\n');
 }
 
-describe('a club', () => {
-  it('holds an election from the first administrator to the verified result', async () => {
+test.describe('a club', () => {
+  test('holds an election from the first administrator to the verified result', async () => {
     const invited = JSON.parse(
       await runAs(folder, '', ['people', 'add', 'secretary@example.org', '--role', 'admin', '--config', join(folder, 'voting.toml'), '--output', 'json']),
     );

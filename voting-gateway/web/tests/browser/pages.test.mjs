@@ -1,15 +1,14 @@
 // Every page: accessibility, narrow screens, reduced motion and hostile text.
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { HOSTILE, MIXED, RANKED, SHARED } from './samples.mjs';
 
 let app, browser, admin, ids;
-before(async () => {
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
   app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
   ids = {
     demo: await demoElection(app.url, 'Board election'),
@@ -23,14 +22,12 @@ before(async () => {
   await castOne(ids.demo, (page) => page.getByLabel(/^Grace Hopper/).check());
   await fetch(`${app.url}/elections/${ids.closed}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 let bob = null;
 
-/** Opens a page in Bob's browser. The browser is reused, because it stores his keys and sign-ins are rate-limited. */
+/** Opens a page in Bob's browser. The browser is reused, because it stores his keys. */
 async function bobsPage() {
   if (!bob) {
     bob = await openWindow(browser, app.url);
@@ -70,8 +67,8 @@ async function settled(page) {
   await page.waitForTimeout(350);
 }
 
-describe('pages', () => {
-  it('are accessible', async () => {
+test.describe('pages', () => {
+  test('are accessible', async () => {
     const { page, faults } = await bobsPage();
     for (const path of pagesOfBob()) {
       await page.goto(path);
@@ -94,7 +91,7 @@ describe('pages', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('are accessible while a vote is under way', async () => {
+  test('are accessible while a vote is under way', async () => {
     const id = await openElection(app.url, admin, { title: 'Under way', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.carol);
@@ -122,7 +119,7 @@ describe('pages', () => {
     await context.close();
   });
 
-  it('are accessible to everyone', async () => {
+  test('are accessible to everyone', async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     for (const path of PUBLIC) {
       await page.goto(path);
@@ -133,7 +130,7 @@ describe('pages', () => {
     await context.close();
   });
 
-  it('fit 320 × 568 without scrolling sideways, and need no motion', async () => {
+  test('fit 320 × 568 without scrolling sideways, and need no motion', async () => {
     const { page } = await bobsPage();
     await page.setViewportSize({ width: 320, height: 568 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -152,7 +149,7 @@ describe('pages', () => {
     await page.emulateMedia({ reducedMotion: null });
   });
 
-  it('show hostile words as words', async () => {
+  test('show hostile words as words', async () => {
     const { page, faults } = await bobsPage();
     let alerts = 0;
     page.on('dialog', (dialog) => (alerts++, dialog.dismiss()));
@@ -169,7 +166,7 @@ describe('pages', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('send whoever may not see a page to where they may', async () => {
+  test('send whoever may not see a page to where they may', async () => {
     const { context, page } = await openWindow(browser, app.url);
     for (const path of [`/app/elections/${ids.mixed}/vote`, '/app/results']) {
       await page.goto(path);
@@ -180,7 +177,7 @@ describe('pages', () => {
     await context.close();
   });
 
-  it('ask to sign in again over the page, which keeps its step', async () => {
+  test('ask to sign in again over the page, which keeps its step', async () => {
     const { page } = await bobsPage();
     await page.goto(`/app/elections/${ids.mixed}/vote`);
     await page.getByLabel('Yes').check();

@@ -1,22 +1,19 @@
 // Paper ballots in the office's pages: printing, marking, settling and the tellers' count.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { addAdministrator, castVote, openWindow, PEOPLE, signIn, startApp, startBrowser, voted } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { addAdministrator, castVote, openWindow, PEOPLE, signIn, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
-const CHAIR = { email: 'chair@example.org', password: 'correct horse battery staple' };
+const CHAIR = { email: 'second-teller@example.org', password: 'correct horse battery staple' };
 
-let app, browser;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   await addAdministrator(app.url, CHAIR);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const address = (number) => `member${number}@example.org`;
 const options = (...names) => names.map((name) => ({ name }));
@@ -40,7 +37,7 @@ async function submit(page, question) {
   await page.getByRole('button', { name: 'Submit the figures' }).click();
 }
 
-it('the office prints, scans and settles, and two tellers agree', async () => {
+test('the office prints, scans and settles, and two tellers agree', JOURNEY, async ({ browser }) => {
   const office = await officeAt(app.url);
   const contests = [
     { title: 'Chair', method: 'instant-runoff', options: options('Ada', 'Bob & Co') },

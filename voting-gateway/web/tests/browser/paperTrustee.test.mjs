@@ -1,31 +1,24 @@
 // A secret election with an audience and paper: the trustee waits for the tellers, and a visitor learns what rests on their word.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import {
-  addAdministrator,
-  call,
-  openDetails,
-  openWindow,
-  PEOPLE,
-  runVoting,
-  startApp,
-  startBrowser,
-  sticksOut,
-} from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { addAdministrator, call, openDetails, openWindow, PEOPLE, runVoting, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { officeAt } from './office.mjs';
 
 const TELLER = { email: 'teller@example.org', password: 'correct horse battery staple' };
 const DAY = 86_400_000;
-const folder = mkdtempSync(join(tmpdir(), 'voting-paper-'));
+const folder = temporaryFolder('paper');
 const key = join(folder, 'trustee.key');
 
-let app, browser, office, id, labels;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app, office, id, labels;
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   office = await officeAt(app.url);
   await addAdministrator(app.url, TELLER);
   const voting = (...args) => runVoting(app.url, args);
@@ -51,11 +44,7 @@ before(async () => {
     await voting('vote', id, '--choice', 'Ada', '--credential', join(folder, `voters/000${voter}.key`), '--yes');
   }
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 async function inOrder(page, what) {
   for (const width of [390, 1280]) {
@@ -66,7 +55,7 @@ async function inOrder(page, what) {
   await audit(page, what);
 }
 
-it('a trustee decrypts only once the tellers agree', async () => {
+test('a trustee decrypts only once the tellers agree', async ({ browser }) => {
   await office.api('POST', `/elections/${id}/paper/mark`, { labels: labels.slice(3, 5) });
   await office.api('POST', `/elections/${id}/close`);
   const { page, faults } = await openWindow(browser, app.url);
@@ -84,7 +73,7 @@ it('a trustee decrypts only once the tellers agree', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('“Verify everything” names the tellers', async () => {
+test('“Verify everything” names the tellers', async ({ browser }) => {
   await office.api('POST', `/elections/${id}/publish-result`);
   const { page, faults } = await openWindow(browser, app.url);
   await page.goto(`/app/elections/${id}/board`);

@@ -1,10 +1,9 @@
 // Gateways below a path, behind proxies that keep or strip the prefix. Uses the embedded build.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
-import { castVote, linksOf, openElection, openDetails, openWindow, PEOPLE, runAs, startBrowser, startGateway, startServing, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, linksOf, openElection, openDetails, openWindow, PEOPLE, runAs, startServing, tokenOf, voted } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { startProxy } from './proxy.mjs';
 
 const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
@@ -12,25 +11,28 @@ const MEMBERS = [{ email: 'ada@example.org' }, { email: 'bob@example.org' }];
 /** Voting links also contain `/vote`, which must not cause a conflict. */
 const PATH = '/vote';
 
-let folder, club, other, browser;
+let folder, club, browser;
 /** Two proxies for the same two gateways: one forwards the path prefix, and the other strips it. */
 const hosts = {};
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-path-'));
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  folder = temporaryFolder('path');
   const places = { kept: [], stripped: [] };
   for (const way of ['kept', 'stripped']) hosts[way] = await startProxy(places[way]);
   const init = ['serve', '--init', folder, '--organisation', 'Chess Club', '--listen', '127.0.0.1:0'];
   await runAs(folder, '', [...init, '--public-url', hosts.kept.url + PATH]);
-  [club, other, browser] = await Promise.all([startServing(join(folder, 'voting.toml')), startGateway(), startBrowser()]);
+  club = await startServing(join(folder, 'voting.toml'));
   for (const way of ['kept', 'stripped']) {
-    places[way].push({ path: PATH, target: club.url, stripped: way === 'stripped' }, { target: other.url });
+    places[way].push({ path: PATH, target: club.url, stripped: way === 'stripped' }, { target: demo.gatewayUrl });
   }
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   for (const { stop } of Object.values(hosts)) stop();
-  await Promise.all([club?.stop(), other?.stop()]);
-  rmSync(folder, { recursive: true, force: true });
+  await club?.stop();
 });
 
 /** Opens a window at a gateway. `wrong` collects requests that fail or go elsewhere. */
@@ -57,8 +59,8 @@ async function signIn(page, home, { email, password }) {
   await page.waitForURL(`${home}/app/elections`);
 }
 
-describe('below a path of a host', () => {
-  it('sends the first administrator a link that leads there', async () => {
+test.describe('below a path of a host', () => {
+  test('sends the first administrator a link that leads there', async () => {
     const server = ['--config', join(folder, 'voting.toml'), '--set', `listen=127.0.0.1:${new URL(club.url).port}`];
     const { link } = JSON.parse(await runAs(folder, '', ['people', 'add', SECRETARY.email, '--role', 'admin', ...server, '--output', 'json']));
     const home = hosts.kept.url + PATH;
@@ -71,7 +73,7 @@ describe('below a path of a host', () => {
   });
 
   for (const way of ['kept', 'stripped']) {
-    it(`holds an election where the path is ${way}`, async () => {
+    test(`holds an election where the path is ${way}`, async () => {
       const home = hosts[way].url + PATH;
       const token = await tokenOf(home, SECRETARY);
       const id = await openElection(home, token, { title: `The path is ${way}`, candidates: ['Ada', 'Grace'] }, MEMBERS);
@@ -112,7 +114,7 @@ describe('below a path of a host', () => {
     });
   }
 
-  it('goes on there when the gateway is asked without its proxy', async () => {
+  test('goes on there when the gateway is asked without its proxy', async () => {
     const { page, close } = await openAt(club.url);
     await page.goto(`${club.url}/app/check`);
     await page.getByRole('heading', { level: 1, name: 'Check a ballot' }).waitFor();
@@ -120,7 +122,7 @@ describe('below a path of a host', () => {
     await close();
   });
 
-  it('leaves the gateway at the root of the host alone', async () => {
+  test('leaves the gateway at the root of the host alone', async () => {
     const [home, root] = [hosts.stripped.url + PATH, hosts.stripped.url];
     const { context, page } = await openWindow(browser, home);
     const beside = await context.newPage();

@@ -1,21 +1,18 @@
 // Organisers' accounts: invitation, setup link, own elections and removal.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp, startBrowser, tabTo } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, openWindow, PEOPLE, signIn, startApp, tabTo } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
 
-let app, browser;
-before(async () => {
+let app;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Returns the link in the newest mail to `to`, from the demonstration's outbox. */
 async function mailedLink(to) {
@@ -28,7 +25,7 @@ async function mailedLink(to) {
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-it('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async () => {
+test('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async ({ browser }) => {
   const { page: admin, faults } = await openWindow(browser, app.url);
   await signIn(admin, PEOPLE.admin, '/app/admin');
   await admin.getByRole('link', { name: 'People' }).click();
@@ -86,7 +83,7 @@ it('an organiser is invited, sets a password on a phone, and runs elections unti
   assert.deepEqual(faults, []);
 });
 
-it('an election has helpers, by the keyboard alone and in German', async () => {
+test('an election has helpers, by the keyboard alone and in German', async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url, { locale: 'de-DE', ...PHONE });
   await page.goto('/app/login');
   await page.getByLabel('E-Mail-Adresse').fill(PEOPLE.admin.email);
@@ -122,7 +119,7 @@ it('an election has helpers, by the keyboard alone and in German', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('whoever has forgotten a password is told what to do', async () => {
+test('whoever has forgotten a password is told what to do', async ({ browser }) => {
   const { page } = await openWindow(browser, app.url, PHONE);
   await page.goto('/app/login');
   await page.getByRole('link', { name: 'Forgotten your password?' }).click();

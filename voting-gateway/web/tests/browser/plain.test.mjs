@@ -1,7 +1,7 @@
 // Voter pages have one main button and keep jargon under "Technical details", in both languages.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
-import { call, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf } from './harness.mjs';
 
 const JARGON = {
   en: /\b(blocks?|quorum|genesis|gateways?|seal(s|ed|ing)?|views?|keys?|hash(es)?|ledgers?|certified|authorit(y|ies))\b/i,
@@ -9,15 +9,12 @@ const JARGON = {
 };
 const LANGUAGES = Object.keys(JARGON);
 
-let app, browser;
-before(async () => {
+let app;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Checks a page's text and main button in both languages, with everything but the technical details expanded. */
 async function read(page, what) {
@@ -35,7 +32,7 @@ async function read(page, what) {
   assert.ok((await page.locator('.button-primary:visible').count()) <= 1, `${what} has one main button at most`);
 }
 
-it('no page of a voter speaks of what the service is made of, or asks for two things at once', async () => {
+test('no page of a voter speaks of what the service is made of, or asks for two things at once', async ({ browser }) => {
   const admin = await tokenOf(app.url, PEOPLE.admin);
   const contests = [{ title: 'Who keeps the books?', method: 'plurality', quorum_percent: 60, majority: 'absolute', options: [{ name: 'Ada' }, { name: 'Bob' }] }];
   const [open, missed] = [await openElection(app.url, admin, { title: 'Treasurer', contests }), await openElection(app.url, admin, { title: 'Auditor', contests })];

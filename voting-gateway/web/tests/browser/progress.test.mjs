@@ -1,19 +1,16 @@
 // The progress display between casting a ballot and its receipt.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, tokenOf } from './harness.mjs';
 
 let app, browser, admin;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const AUTHORITIES = ['authority-0', 'authority-1', 'authority-2', 'authority-3'];
 
@@ -75,8 +72,8 @@ async function until(holds) {
   for (const start = Date.now(); !holds(); await new Promise((resolve) => setTimeout(resolve, 20))) assert.ok(Date.now() < start + 10_000, String(holds));
 }
 
-describe('a ballot on its way', () => {
-  it('fills the ring as authorities agree, never back, and is recorded by the receipt alone', async () => {
+test.describe('a ballot on its way', () => {
+  test('fills the ring as authorities agree, never back, and is recorded by the receipt alone', async () => {
     const id = await fresh('Filling');
     const { context, page, faults } = await openQuick();
     let ch;
@@ -118,7 +115,7 @@ describe('a ballot on its way', () => {
     await context.close();
   });
 
-  it('is followed from the sending to the outcome, and no longer', async () => {
+  test('is followed from the sending to the outcome, and no longer', async () => {
     const id = await fresh('Following');
     const { context, page } = await openQuick();
     const heard = await between(page);
@@ -143,7 +140,7 @@ describe('a ballot on its way', () => {
     await context.close();
   });
 
-  it('is shown without greys and squeezed marks: in the contrast theme on a phone', async () => {
+  test('is shown without greys and squeezed marks: in the contrast theme on a phone', async () => {
     const id = await fresh('Contrast');
     const { context, page } = await openWindow(browser, app.url, { theme: 'contrast', viewport: { width: 320, height: 568 } });
     page.setDefaultTimeout(10_000);
@@ -163,7 +160,7 @@ describe('a ballot on its way', () => {
     await context.close();
   });
 
-  it('is cast all the same by a gateway that does not tell', async () => {
+  test('is cast all the same by a gateway that does not tell', async () => {
     const id = await fresh('Silent');
     const { context, page } = await openQuick();
     let refusals = 0;

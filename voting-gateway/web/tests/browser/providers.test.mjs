@@ -1,10 +1,11 @@
 // An organisation's server with real OpenID Connect providers, and the provider of `voting dev`.
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, afterEach, before, describe, it } from 'node:test';
-import { call, castVote, freePort, openWindow, runAs, startBrowser, startOn, startServing, voted } from './harness.mjs';
+import { expect } from '@playwright/test';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, freePort, openWindow, runAs, startOn, startServing, voted } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { startProvider } from './provider.mjs';
 
 const SECRET = 'a secret: with + and %';
@@ -23,7 +24,7 @@ const people = {
   mallory: { ...verified('ada'), email_verified: false },
 };
 
-const folder = mkdtempSync(join(tmpdir(), 'voting-providers-'));
+const folder = temporaryFolder('providers');
 const config = join(folder, 'voting.toml');
 const windows = [];
 let url, university, alumni, google, entra, server, browser, election;
@@ -76,7 +77,8 @@ async function openWithRoll() {
   return `/app/elections/${id}`;
 }
 
-before(async () => {
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
   const port = await freePort();
   // The providers are at 127.0.0.1, so the browser really leaves the site.
   url = `http://localhost:${port}`;
@@ -90,19 +92,18 @@ before(async () => {
   appendFileSync(config, settings());
   server = await startServing(config);
   alumni.isDown = false;
-  [browser, election] = await Promise.all([startBrowser(), openWithRoll()]);
+  election = await openWithRoll();
 });
-afterEach(async () => {
+test.afterEach(async () => {
   for (const { context, faults } of windows.splice(0)) {
     await context.close();
     assert.deepEqual(faults, []);
   }
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   await server?.stop();
   for (const provider of [university, alumni, google, entra]) provider?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
@@ -145,8 +146,8 @@ function mistyped(right, wrong) {
   return file;
 }
 
-describe('real providers', () => {
-  it('take a voter with a member number straight to the ballot', async () => {
+test.describe('real providers', () => {
+  test('take a voter with a member number straight to the ballot', async () => {
     const page = await pageOf('max');
     await arrival(page, `${election}/vote`);
     await page.getByLabel('Grace', { exact: true }).check();
@@ -155,7 +156,7 @@ describe('real providers', () => {
     assert.doesNotMatch(await page.content(), /\.invalid/);
   });
 
-  it('find a voter by an address, if it is verified', async () => {
+  test('find a voter by an address, if it is verified', async () => {
     await arrival(await pageOf('ada'), `${election}/vote`);
     const refused = await pageOf('mallory');
     await refused.getByText('did not send us a verified email address or a member number').waitFor();
@@ -163,21 +164,21 @@ describe('real providers', () => {
     await refused.getByText('Authentik does that for everyone by default').waitFor();
   });
 
-  it('tell someone who is not on the roll why, and whom to ask', async () => {
+  test('tell someone who is not on the roll why, and whom to ask', async () => {
     for (const back of [election, undefined]) {
       const main = (await pageOf('erin', back)).locator('main');
       for (const text of [/not on .* list of voters/, '4711', 'erin@example.org', 'Election office, room 12']) await main.getByText(text).first().waitFor();
     }
   });
 
-  it('give roles by group, and take them away', async () => {
+  test('give roles by group, and take them away', async () => {
     assert.deepEqual((await userOf(await pageOf('ida'))).roles, ['voter', 'admin']);
     assert.deepEqual((await userOf(await pageOf('olga'))).roles, ['voter', 'organiser']);
     people.olga.groups = ['staff'];
     assert.deepEqual((await userOf(await pageOf('olga'))).roles, ['voter']);
   });
 
-  it('explain a refusal', async () => {
+  test('explain a refusal', async () => {
     const page = await newPage();
     await choose(page, 'University');
     await press(page, 'Refuse');
@@ -185,7 +186,7 @@ describe('real providers', () => {
     assert.equal(new URL(page.url()).search, '');
   });
 
-  it('explain an outage, and work again after it', { timeout: 90_000 }, async ({ signal }) => {
+  test('explain an outage, and work again after it', async () => {
     const page = await newPage();
     alumni.isDown = true;
     await choose(page, 'Alumni');
@@ -193,19 +194,19 @@ describe('real providers', () => {
     assert.ok(await userOf(await pageOf('erin')), 'the other provider works');
     alumni.isDown = false;
     // The gateway pauses for a moment after a failure.
-    while (!(await call(url, 'POST', '/auth/providers/alumni/start', {}).catch(() => null))) signal.throwIfAborted();
+    await expect(() => call(url, 'POST', '/auth/providers/alumni/start', {})).toPass({ intervals: [200], timeout: 60_000 });
     await press(page, 'Use my Alumni account');
     await enter(page, 'ben');
     await arrival(page, `${election}/vote`);
   });
 
-  it('may replace their key at any time', async () => {
+  test('may replace their key at any time', async () => {
     const user = await userOf(await pageOf('erin'));
     university.rotateKey();
     assert.deepEqual(await userOf(await pageOf('erin')), user);
   });
 
-  it('keep two tabs apart', async () => {
+  test('keep two tabs apart', async () => {
     const first = await newPage();
     const tabs = [[first, `${election}/vote`], [await first.context().newPage(), '/app/account']];
     for (const [tab, back] of tabs) {
@@ -218,14 +219,14 @@ describe('real providers', () => {
     }
   });
 
-  it('ask again for a confirmation', async () => {
+  test('ask again for a confirmation', async () => {
     const page = await pageOf('erin', '/app/account');
     await page.getByRole('button', { name: /^Set up/ }).click();
     const [aside] = await Promise.all([page.context().waitForEvent('page'), press(page, 'Confirm with University')]);
     await Promise.all([page.waitForResponse((response) => response.url().endsWith('/authenticator-setup') && response.ok()), enter(aside, 'erin')]);
   });
 
-  it('confirm without asking again, if they are Google', async () => {
+  test('confirm without asking again, if they are Google', async () => {
     const page = await newPage();
     await choose(page, 'Google', '/app/account');
     await enter(page, 'gina');
@@ -233,7 +234,7 @@ describe('real providers', () => {
     await Promise.all([page.waitForResponse((response) => response.url().endsWith('/authenticator-setup') && response.ok()), press(page, 'Confirm with Google')]);
   });
 
-  it('have it explained when they leave out the groups', async () => {
+  test('have it explained when they leave out the groups', async () => {
     const page = await newPage();
     await choose(page, 'Microsoft');
     await enter(page, 'otto');
@@ -242,7 +243,7 @@ describe('real providers', () => {
     await arrival(page, '/app/elections');
   });
 
-  it('end their session when the person signs out here', async () => {
+  test('end their session when the person signs out here', async () => {
     const page = await pageOf('erin');
     await arrival(page, '/app/elections');
     await page.locator('.menu > summary').click();
@@ -253,7 +254,7 @@ describe('real providers', () => {
     await page.getByLabel('User', { exact: true }).waitFor();
   });
 
-  it('end the session here when the person signs out there', async () => {
+  test('end the session here when the person signs out there', async () => {
     const [page, otherDevice] = [await pageOf('erin'), await pageOf('erin')];
     for (const device of [page, otherDevice]) assert.ok(await userOf(device));
     await page.goto(`${university.issuer}/session/end`);
@@ -264,7 +265,7 @@ describe('real providers', () => {
     assert.ok(await userOf(otherDevice));
   });
 
-  it('have their mistyped settings named', async () => {
+  test('have their mistyped settings named', async () => {
     await assert.rejects(runAs(folder, '', ['serve', '--config', mistyped('member_claim', 'member_clam')]), /member_clam/);
     await assert.rejects(runAs(folder, '', ['serve', '--config', mistyped('client.secret', 'lost.secret')]), /providers\.uni: client_secret_file/);
     const report = join(folder, 'report.json');
@@ -276,8 +277,8 @@ describe('real providers', () => {
   });
 });
 
-describe('the provider of the demonstration', () => {
-  it('leads to the same account after a restart', async () => {
+test.describe('the provider of the demonstration', () => {
+  test('leads to the same account after a restart', async () => {
     const users = [];
     while (users.length < 2) {
       const demo = await startOn(join(folder, 'demo'));

@@ -1,8 +1,8 @@
 // Questions that differ in who may answer them and in what a vote weighs, and what a plain election is spared.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openWindow, startApp, startBrowser, sticksOut, toLastPage, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openWindow, sticksOut, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const [ANN, BEN, CEM, DEE] = ['ann', 'ben', 'cem', 'dee'].map((name) => `${name}@example.org`);
@@ -10,14 +10,12 @@ const SHAREHOLDERS = [ANN, BEN, CEM, DEE].map((email, at) => ({ email, weight: [
 const PHONE = { viewport: { width: 360, height: 740 } };
 
 let app, browser, office;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const motion = (title, rest) => ({ title, method: 'plurality', motion: true, ...rest });
 const allBut = (name, ...except) => ({ audience: { name, groups: [], except } });
@@ -50,7 +48,7 @@ async function finish(id) {
   await office.until(id, ({ phase }) => phase !== 'closed');
 }
 
-it('tells shareholders their weight in each question, and one of them that there is no question for them', async () => {
+test('tells shareholders their weight in each question, and one of them that there is no question for them', async () => {
   const contests = [
     motion('Discharge Ben', allBut('All but the board', BEN, DEE)),
     motion('Move the office', { ...allBut('Founders', DEE), by_head: true }),
@@ -95,7 +93,7 @@ it('tells shareholders their weight in each question, and one of them that there
   });
 });
 
-it('warns that a question with too few answers is not counted, and says why it was not', async () => {
+test('warns that a question with too few answers is not counted, and says why it was not', async () => {
   const contests = [motion('Budget'), motion('Youth trip', allBut('Youth', ANN))];
   const voters = [ANN, BEN, CEM].map((email) => ({ email }));
   const sealing = { min_ballots: 2, threshold: 1, trustees: [{ name: 'The voting server' }] };
@@ -122,7 +120,7 @@ it('warns that a question with too few answers is not counted, and says why it w
   });
 });
 
-it('makes links of addresses, outside the tick box', async () => {
+test('makes links of addresses, outside the tick box', async () => {
   const options = [{ name: 'Ada', description: '<i>More</i> at www.ada.example.' }, { name: 'Ben' }];
   const rules = { description: 'Ask office@club.example', contests: [{ title: 'Chair', method: 'instant-runoff', options }] };
   const { links } = await open({ secrecy: 'open', ...rules }, SHAREHOLDERS);
@@ -135,7 +133,7 @@ it('makes links of addresses, outside the tick box', async () => {
   });
 });
 
-it('loads none of this for a plain election', async () => {
+test('loads none of this for a plain election', async () => {
   const { links } = await open({ secrecy: 'open', candidates: ['Ada', 'Ben'] }, [{ email: ANN }]);
   await visit(links[ANN], async (page, requests) => {
     await shows(page, 'Most votes win.');

@@ -1,16 +1,16 @@
 // Compatibility with the browser and server data of the first release: tests/released/1/README.md.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
-import { applicationAt, call, castVote, demoElection, openDetails, openWindow, PEOPLE, revealBallots, signIn, startBrowser, startGateway, startOn, voted, WEB } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { applicationAt, call, castVote, demoElection, openDetails, openWindow, PEOPLE, revealBallots, signIn, startOn, voted, WEB } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
 const RELEASED = join(WEB, '../../tests/released/1');
 const stored = JSON.parse(readFileSync(join(RELEASED, 'browser.json'), 'utf8'));
 const keptFor = (store, election) => stored.database.stores[store].find(({ key }) => key[1] === election).value;
-const folder = mkdtempSync(join(tmpdir(), 'voting-released-'));
+const folder = temporaryFolder('released');
 
 /** Runs in the page. */
 async function putBack({ localStorage: texts, database: { name, version, stores } }) {
@@ -35,9 +35,9 @@ async function putBack({ localStorage: texts, database: { name, version, stores 
 }
 
 /** Opens Carol's saved browser profile at a gateway. Its cookie has long expired. */
-async function carolAt(gateway) {
-  const front = await applicationAt(gateway.url);
-  stops.push(front.stop, gateway.stop);
+async function carolAt(address) {
+  const front = await applicationAt(address);
+  stops.push(front.stop);
   const window = await openWindow(browser, front.url);
   await revealBallots(window.page);
   await window.page.goto('/version'); // same origin, but does not load the application
@@ -48,18 +48,19 @@ async function carolAt(gateway) {
 
 const stops = [];
 let browser, page, faults, url;
-before(async () => {
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
   execFileSync('python3', ['-m', 'tarfile', '-e', join(RELEASED, 'server.tar.xz'), folder]);
-  browser = await startBrowser();
-  ({ page, faults, url } = await carolAt(await startOn(join(folder, 'data'))));
+  const gateway = await startOn(join(folder, 'data'));
+  stops.push(gateway.stop);
+  ({ page, faults, url } = await carolAt(gateway.url));
 });
-after(async () => {
-  await browser?.close();
-  for (const stop of stops) await stop();
-  rmSync(folder, { recursive: true, force: true });
+test.afterAll(closeWindows);
+test.afterAll(async () => {
+  for (const stop of stops.reverse()) await stop();
 });
 
-it('a receipt of the first version is shown, and holds', async () => {
+test('a receipt of the first version is shown, and holds', async () => {
   const id = await demoElection(url, 'Board election');
   const { code } = JSON.parse(Object.entries(stored.localStorage).find(([name]) => name.endsWith(id))[1]);
   await page.route('**/ballots/*/receipt', (route) => route.abort()); // force the use of the stored receipt
@@ -72,7 +73,7 @@ it('a receipt of the first version is shown, and holds', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('a sealed ballot that the first version could not send is cast', async () => {
+test('a sealed ballot that the first version could not send is cast', async () => {
   const id = await demoElection(url, 'Bicycle shed (sealed)');
   const [sent] = await Promise.all([page.waitForRequest('**/votes/*'), page.goto(`/app/elections/${id}/vote`)]);
   await voted(page);
@@ -81,7 +82,7 @@ it('a sealed ballot that the first version could not send is cast', async () => 
   assert.deepEqual(faults, []);
 });
 
-it('a key of the first version signs a ballot', async () => {
+test('a key of the first version signs a ballot', async () => {
   const id = await demoElection(url, 'Evening for the weekly meeting');
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel('Tuesday').check();
@@ -91,8 +92,8 @@ it('a key of the first version signs a ballot', async () => {
   assert.deepEqual(faults, []);
 });
 
-it('the network that the first version pinned stays the only one', async () => {
-  const other = await carolAt(await startGateway());
+test('the network that the first version pinned stays the only one', async ({ demo }) => {
+  const other = await carolAt(demo.gatewayUrl);
   await other.page.goto(`/app/elections/${await demoElection(other.url, 'Bicycle shed (sealed)')}/vote`);
   await other.page.getByLabel(/^Yes/).check();
   await other.page.getByRole('button', { name: 'Continue' }).click();

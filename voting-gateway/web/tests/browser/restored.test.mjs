@@ -1,10 +1,9 @@
 // A server that is restored from a backup: what voters, the organiser, a trustee and the public see.
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
+import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
   castVote,
@@ -15,19 +14,19 @@ import {
   revealBallots,
   runVoting,
   signIn,
-  startBrowser,
   startOn,
   voted,
 } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
-const folder = mkdtempSync(join(tmpdir(), 'voting-restored-'));
+const folder = temporaryFolder('restored');
 const [data, backup, trusteeKey] = ['data', 'server.backup', 'trustee.key'].map((name) => join(folder, name));
 const ROLL = [{ email: PEOPLE.alice.email }, { email: 'link@example.org' }, { email: 'early@example.org' }];
 const LINK = 'link@example.org';
 
-let port, gateway, app, browser, office, alice, byLink, ids, links;
+let port, gateway, app, office, alice, byLink, ids, links;
 
 async function vote(page, path, choice) {
   await page.goto(path);
@@ -54,9 +53,11 @@ async function verifyBoard(page, id) {
 
 const shows = (page, text) => page.getByText(text).first().waitFor();
 
-before(async () => {
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser }) => {
   port = await freePort();
-  [gateway, browser] = await Promise.all([startOn(data, port), startBrowser()]);
+  gateway = await startOn(data, port);
   app = await applicationAt(gateway.url);
   office = await officeAt(app.url);
   const { public_key: key } = JSON.parse(await runVoting(app.url, ['trustee', 'keygen', trusteeKey, '--output', 'json']));
@@ -93,15 +94,14 @@ before(async () => {
   await alice.context().clearCookies();
   await signIn(alice, PEOPLE.alice);
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await gateway?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
-describe('after a restore', () => {
-  it('the organiser is led to a mail for everybody who is not recorded', async () => {
+test.describe('after a restore', () => {
+  test('the organiser is led to a mail for everybody who is not recorded', async ({ browser }) => {
     const { page, faults } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.admin, `/app/admin/${ids.first}`);
     await page.getByRole('link', { name: 'Write to everybody whose vote is not recorded' }).click();
@@ -121,7 +121,7 @@ describe('after a restore', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('a voter is told, votes again, and still has the old receipt', async () => {
+  test('a voter is told, votes again, and still has the old receipt', async () => {
     const path = `/app/elections/${ids.first}`;
     await alice.goto(path);
     await shows(alice, 'Please vote again.');
@@ -140,14 +140,14 @@ describe('after a restore', () => {
     await shows(alice, 'Your vote was lost');
   });
 
-  it('a voter whose earlier ballot survived is told that the later one is lost', async () => {
+  test('a voter whose earlier ballot survived is told that the later one is lost', async () => {
     await alice.goto(`/app/elections/${ids.last}/receipt`);
     await shows(alice, 'that one counts for now');
     await vote(alice, `/app/elections/${ids.last}/vote`, 'Ada');
     await shows(alice, 'You have voted again since');
   });
 
-  it('voters are told that a whole election is gone', async () => {
+  test('voters are told that a whole election is gone', async () => {
     for (const [page, path] of [
       [alice, '/app/elections'],
       [alice, `/app/elections/${ids.gone}`],
@@ -159,7 +159,7 @@ describe('after a restore', () => {
     }
   });
 
-  it('a sealed ballot is cast again, and the trustee confirms before decrypting', async () => {
+  test('a sealed ballot is cast again, and the trustee confirms before decrypting', async ({ browser }) => {
     await byLink.goto(links.sealed[LINK]);
     await shows(byLink, 'Your vote was lost');
     await vote(byLink, links.sealed[LINK], 'Ada');
@@ -178,7 +178,7 @@ describe('after a restore', () => {
     await office.until(ids.sealed, ({ phase }) => phase === 'tallied');
   });
 
-  it('the result and the minutes mention it', async () => {
+  test('the result and the minutes mention it', async ({ browser }) => {
     await office.api('POST', `/elections/${ids.first}/close`);
     await alice.goto(`/app/elections/${ids.first}/result`);
     await shows(alice, 'counts only if it was cast again');
@@ -194,7 +194,7 @@ describe('after a restore', () => {
     assert.equal(await page.getByText('may have been lost').count(), 0);
   });
 
-  it('a ballot that goes missing without a restore is an alarm', async () => {
+  test('a ballot that goes missing without a restore is an alarm', async () => {
     await restart(() => {
       rmSync(data, { recursive: true });
       renameSync(`${data}.restored`, data);
@@ -205,7 +205,7 @@ describe('after a restore', () => {
   });
 });
 
-it('a ballot that the gateway holds is called pending until it is recorded', async () => {
+test('a ballot that the gateway holds is called pending until it is recorded', async ({ browser }) => {
   const id = await office.open(await office.draft('Slow', { secrecy: 'open' }, ROLL));
   const { page } = await openWindow(browser, app.url);
   await page.clock.install();

@@ -1,26 +1,22 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { after, before, describe, it } from 'node:test';
-import { call, castVote, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, castVote, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf, toLastPage } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const METHODS = ['scottish-stv', 'schulze', 'plurality'];
-let app, browser;
+let app;
 const ids = new Map();
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   for (const method of METHODS) ids.set(method, await importElection(app.url, method, method === 'schulze' ? { seats: 1 } : {}));
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const pathOf = (method) => `/app/elections/${ids.get(method)}/result`;
 
-describe('results', () => {
-  it('say what the authorities have certified, to everyone', async () => {
+test.describe('results', () => {
+  test('say what the authorities have certified, to everyone', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     for (const method of METHODS) {
       const result = await call(app.url, 'GET', `/elections/${ids.get(method)}/results`);
@@ -58,7 +54,7 @@ describe('results', () => {
   }
   const motion = (rules) => ({ title: 'Motion', contests: [{ title: 'Shall we build?', method: 'plurality', options: [{ name: 'Yes' }, { name: 'No' }], ...rules }] });
 
-  it('say that the quorum was missed, and not that nobody has the majority', async () => {
+  test('say that the quorum was missed, and not that nobody has the majority', async ({ browser }) => {
     const admin = await tokenOf(app.url, PEOPLE.admin);
     const id = await openElection(app.url, admin, motion({ majority: 'two-thirds', quorum_percent: 50 }));
     const { context, page } = await openWindow(browser, app.url);
@@ -69,7 +65,7 @@ describe('results', () => {
     await context.close();
   });
 
-  it('go by what votes weigh, and so do the shares; voters are told what theirs weighs', async () => {
+  test('go by what votes weigh, and so do the shares; voters are told what theirs weighs', async ({ browser }) => {
     const admin = await tokenOf(app.url, PEOPLE.admin);
     const shares = [70, 20, 10].map((weight, place) => ({ ...[PEOPLE.alice, PEOPLE.bob, PEOPLE.carol][place], weight }));
     const id = await openElection(app.url, admin, motion({ majority: 'absolute', quorum_percent: 60, quorum_of: 'weight' }), shares);
@@ -98,7 +94,7 @@ describe('results', () => {
     await context.close();
   });
 
-  it('say that a tied motion has failed, and speak of no lot', async () => {
+  test('say that a tied motion has failed, and speak of no lot', async ({ browser }) => {
     const admin = await tokenOf(app.url, PEOPLE.admin);
     const id = await openElection(app.url, admin, motion({}));
     for (const [person, choice] of [[PEOPLE.bob, 'Yes'], [PEOPLE.carol, 'No']]) {
@@ -114,7 +110,7 @@ describe('results', () => {
     await context.close();
   });
 
-  it('of a cancelled election do not exist, and no page promises them', async () => {
+  test('of a cancelled election do not exist, and no page promises them', async ({ browser }) => {
     const admin = await tokenOf(app.url, PEOPLE.admin);
     const id = await openElection(app.url, admin, { title: 'Called off', candidates: ['Ada', 'Bob'], results: 'public' });
     const { context, page, faults } = await openWindow(browser, app.url);
@@ -143,7 +139,7 @@ describe('results', () => {
   });
 
   for (const locale of ['en-GB', 'de-DE']) {
-    it(`fit a phone, and a window enlarged to 200 and 400 per cent: ${locale}`, async () => {
+    test(`fit a phone, and a window enlarged to 200 and 400 per cent: ${locale}`, async ({ browser }) => {
       const { context, page } = await openWindow(browser, app.url, { locale });
       for (const path of [...METHODS.map(pathOf), `/app/elections/${ids.get('schulze')}/board`, '/app/elections', '/app/check', '/app/network']) {
         await page.goto(path);
@@ -158,7 +154,7 @@ describe('results', () => {
     });
   }
 
-  it('print without what only a screen needs', async () => {
+  test('print without what only a screen needs', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto(pathOf('scottish-stv'));
     await page.locator('.result-grid table').waitFor();
@@ -170,7 +166,7 @@ describe('results', () => {
   });
 });
 
-it('a result begins with a sentence, and a secretary files it', async () => {
+test('a result begins with a sentence, and a secretary files it', async ({ browser }) => {
   const token = await tokenOf(app.url, PEOPLE.admin);
   const contests = [
     { title: 'Treasurer', method: 'plurality', options: [{ name: 'Mina Park' }, { name: '=Ann' }] },

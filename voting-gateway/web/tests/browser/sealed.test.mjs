@@ -1,25 +1,24 @@
 // Sealed elections: voting, challenges, dishonest gateways, trustees, results and browser storage.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, sticksOut, tokenOf, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
-let app, browser, admin, shed;
-const folder = mkdtempSync(join(tmpdir(), 'voting-sealed-'));
-before(async () => {
+let app, admin, shed;
+const folder = temporaryFolder('sealed');
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
   shed = await demoElection(app.url, 'Bicycle shed (sealed)');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const inDialog = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true });
@@ -66,7 +65,7 @@ async function toReview(page, id, choice) {
 }
 const ready = (page) => page.getByRole('button', { name: 'Cast my vote', disabled: false }).waitFor();
 /** Challenges the prepared ballot instead of casting it. */
-async function test(page) {
+async function challenge(page) {
   await ready(page);
   await openDetails(page);
   await button(page, 'Check that this device is honest').click();
@@ -92,8 +91,8 @@ const kept = (page) =>
     return { pending, local: Object.values({ ...localStorage }).join(' '), session: Object.values({ ...sessionStorage }).join(' ') };
   });
 
-describe('voting', () => {
-  it('alice reads who decrypts, tests the seal of a ballot, and votes with another', async () => {
+test.describe('voting', () => {
+  test('alice reads who decrypts, tests the seal of a ballot, and votes with another', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await noteSignatures(page);
     const sent = async (which) => (await page.evaluate(() => window.sent)).filter(which).map(({ body }) => JSON.parse(body));
@@ -171,7 +170,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('a gateway that shows another key, another trustee, or proves nothing gets no ballot', async () => {
+  test('a gateway that shows another key, another trustee, or proves nothing gets no ballot', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.bob);
     let sent = 0;
@@ -215,7 +214,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('an opened ballot whose answer is lost is sent again, and what is not what was chosen is called so', async () => {
+  test('an opened ballot whose answer is lost is sent again, and what is not what was chosen is called so', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.carol);
     await toReview(page, shed, /^No/);
@@ -223,7 +222,7 @@ describe('voting', () => {
       await route.fetch();
       await route.abort();
     });
-    await test(page);
+    await challenge(page);
     await page.getByRole('alert').waitFor();
     await page.unroute('**/challenges');
     await button(page, 'Try again').click();
@@ -237,7 +236,7 @@ describe('voting', () => {
       };
     });
     await button(page, 'Vote now').click();
-    await test(page);
+    await challenge(page);
     await page.getByText('The ballot did not say what you chose').waitFor();
     await page.getByRole('region', { name: 'It contained:' }).getByText('Yes').waitFor();
     assert.equal(await button(page, 'Vote now').count(), 0);
@@ -246,8 +245,8 @@ describe('voting', () => {
   });
 });
 
-describe('results', () => {
-  it('nobody sees how it stands before the close, and the list says that ballots are sealed', async () => {
+test.describe('results', () => {
+  test('nobody sees how it stands before the close, and the list says that ballots are sealed', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.alice);
     let asked = 0;
@@ -267,7 +266,7 @@ describe('results', () => {
     await context.close();
   });
 
-  it('an administrator closes, trustees decrypt, and the result appears and is published', async () => {
+  test('an administrator closes, trustees decrypt, and the result appears and is published', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     const office = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.alice);
@@ -306,9 +305,9 @@ describe('results', () => {
   });
 });
 
-describe('administration', () => {
+test.describe('administration', () => {
   const keys = [];
-  it('an election is set up with trustees, who make its key; one stays away and is left out; it is announced', async () => {
+  test('an election is set up with trustees, who make its key; one stays away and is left out; it is announced', async ({ browser }) => {
     for (const name of ['ann', 'ben', 'cyd']) {
       const file = join(folder, `${name}.key`);
       const { public_key: key, fingerprint } = JSON.parse(await runVoting(app.url, ['trustee', 'keygen', file, '--output', 'json']));
@@ -421,7 +420,7 @@ describe('administration', () => {
     await trustee.context.close();
   });
 
-  it('a draft takes the key of an earlier election, and is published without a ceremony', async () => {
+  test('a draft takes the key of an earlier election, and is published without a ceremony', async ({ browser }) => {
     const { id } = (await api('POST', '/elections', { title: 'Second motion', secrecy: 'secret', candidates: ['Yes', 'No'] })).body;
     await api('POST', `/elections/${id}/voters`, { voters: Object.values(PEOPLE).map(({ email }) => ({ email })) });
     const isShared = async () => (await api('GET', `/elections/${id}/secrecy`)).body.shared_key;

@@ -1,8 +1,8 @@
 // A secret ballot with a summed and a mixed question: tested, cast, and verified by somebody else.
 import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openDetails, openWindow, startApp, startBrowser, sticksOut, toLastPage, voted } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { castVote, openDetails, openWindow, sticksOut, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const named = (...names) => names.map((name) => ({ name }));
@@ -12,8 +12,12 @@ const contests = [
 ];
 
 let app, browser, office, id, links;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
   office = await officeAt(app.url);
   const voters = ['ann', 'ben', 'dee'].map((name) => ({ email: `${name}@example.org` }));
   id = await office.open(
@@ -21,10 +25,7 @@ before(async () => {
   );
   links = Object.values(await office.links(id));
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const button = (page, name) => page.getByRole('button', { name });
 
@@ -43,8 +44,8 @@ async function choose(page, answer, ranking) {
   for (const name of ranking) await page.locator('.options').getByRole('button', { name }).click();
 }
 
-describe('a secret ranking', () => {
-  it('is opened by a test of the seal, on this device and on another', async () => {
+test.describe('a secret ranking', () => {
+  test('is opened by a test of the seal, on this device and on another', JOURNEY, async () => {
     await visit(links[0], async (page) => {
       await choose(page, 'No', ['Bob', 'Ada']);
       await toLastPage(page);
@@ -63,7 +64,7 @@ describe('a secret ranking', () => {
     });
   });
 
-  it('is verified, and a key that the server holds is not credited to trustees', async () => {
+  test('is verified, and a key that the server holds is not credited to trustees', JOURNEY, async () => {
     for (const link of links.slice(1)) {
       await visit(link, async (page) => {
         await choose(page, 'Yes', ['Cem']);

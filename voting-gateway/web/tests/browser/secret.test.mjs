@@ -1,10 +1,9 @@
 // A club's own server, with nothing configured: a secret ranked vote needs no trustee, and nothing makes a vote open without asking.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
+import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
   castVote,
@@ -12,13 +11,13 @@ import {
   linksOf,
   openWindow,
   runAs,
-  startBrowser,
   startServing,
   sticksOut,
   tokenOf,
   toLastPage,
   voted,
 } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
@@ -28,12 +27,16 @@ const OPERATOR = 'Whoever operates the server could decrypt';
 const RANKINGS = [...Array(5).fill(['Ada']), ...Array(4).fill(['Grace', 'Ada']), ...Array(2).fill(['Mary', 'Grace'])];
 
 let folder, server, app, browser, office, token;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-secret-'));
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  folder = temporaryFolder('secret');
   const config = join(folder, 'voting.toml');
   await runAs(folder, '', ['serve', '--init', folder, '--organisation', 'Chess Club', '--listen', `127.0.0.1:${await freePort()}`]);
   server = await startServing(config);
-  [app, browser] = await Promise.all([applicationAt(server.url), startBrowser()]);
+  app = await applicationAt(server.url);
   const added = await runAs(folder, '', [
     'people',
     'add',
@@ -53,11 +56,10 @@ before(async () => {
   await office.page.getByRole('link', { name: 'New election' }).waitFor();
   token = await tokenOf(server.url, SECRETARY);
 });
-after(async () => {
-  await browser?.close();
+test.afterAll(closeWindows);
+test.afterAll(async () => {
   app?.stop();
   await server?.stop();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -119,7 +121,7 @@ async function rankOnPhone(path, ranking) {
   await context.close();
 }
 
-it('takes a club from an empty server to a secret ranked result, with no step for secrecy', async () => {
+test('takes a club from an empty server to a secret ranked result, with no step for secrecy', async () => {
   const { page, faults } = office;
   const id = await rankedDraft(page, 'Chair 2030', ['E-mail', ...RANKINGS.map((_, place) => `member-${place}@example.org`)]);
   await button(page, 'Save and continue').click();
@@ -169,7 +171,7 @@ it('takes a club from an empty server to a secret ranked result, with no step fo
   assert.deepEqual(faults, []);
 });
 
-it('says what cannot be secret where it arises, and makes the vote open only when asked', async () => {
+test('says what cannot be secret where it arises, and makes the vote open only when asked', async () => {
   const { page, faults } = office;
   const id = await rankedDraft(page, 'Shareholders', [
     'E-mail,Votes',
@@ -199,7 +201,7 @@ it('says what cannot be secret where it arises, and makes the vote open only whe
   assert.deepEqual(faults, []);
 });
 
-it('lets the server be one of the trustees, but never decrypt alone under their name', async () => {
+test('lets the server be one of the trustees, but never decrypt alone under their name', async () => {
   const { page, faults } = office;
   const id = await rankedDraft(page, 'Council', ['E-mail', 'ann@example.org', 'ben@example.org', 'cem@example.org']);
   await step(page, 'Rules');

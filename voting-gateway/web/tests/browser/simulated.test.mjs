@@ -1,27 +1,23 @@
 // The page of a simulated run: one file, opened from the disk.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { audit } from './audit.mjs';
-import { openWindow, runVoting, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, runVoting, sticksOut } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
-const folder = mkdtempSync(join(tmpdir(), 'voting-simulated-'));
+const folder = temporaryFolder('simulated');
 const file = join(folder, 'run.html');
 /** A placeholder address: the simulator contacts no gateway. */
 const NOBODY = 'http://localhost:9';
 
 let browser;
-before(async () => {
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
   await runVoting(NOBODY, ['simulate', '--seed', 49, '--page', file]);
-  browser = await startBrowser();
 });
-after(async () => {
-  await browser?.close();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 async function openRun(options) {
   const window = await openWindow(browser, undefined, options);
@@ -43,8 +39,8 @@ const inked = (page) =>
     return data.filter((value, at) => at % 4 === 3 && value > 0).length;
   });
 
-describe('a simulated run', () => {
-  it('plays to a final block, with nothing from elsewhere', async () => {
+test.describe('a simulated run', () => {
+  test('plays to a final block, with nothing from elsewhere', async () => {
     const { context, page, faults, asked } = await openRun();
     assert.match(await finals(page).textContent(), /^0 of \d+$/);
     const before = await inked(page);
@@ -58,7 +54,7 @@ describe('a simulated run', () => {
     await context.close();
   });
 
-  it('goes event by event, block by block and fault by fault, by keyboard too', async () => {
+  test('goes event by event, block by block and fault by fault, by keyboard too', async () => {
     const { context, page } = await openRun();
     const story = await lines(page).locator('span').allTextContents();
     assert.equal(await said(page), story[0]);
@@ -79,7 +75,7 @@ describe('a simulated run', () => {
     await context.close();
   });
 
-  it('goes from event to event for those who want less motion', async () => {
+  test('goes from event to event for those who want less motion', async () => {
     const { context, page } = await openRun({ reducedMotion: 'reduce' });
     await page.getByLabel('Speed').selectOption('8');
     const moments = await page.evaluate(async () => {
@@ -96,7 +92,7 @@ describe('a simulated run', () => {
     await context.close();
   });
 
-  it('passes the audit in both themes, and fits a phone', async () => {
+  test('passes the audit in both themes, and fits a phone', async () => {
     for (const colorScheme of ['light', 'dark']) {
       const { context, page } = await openRun({ colorScheme, viewport: { width: 390, height: 844 } });
       await page.keyboard.press('Shift+ArrowRight');

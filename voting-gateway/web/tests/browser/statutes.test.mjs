@@ -3,13 +3,12 @@
 //   TURNOUT  how many of the 500 members vote online, at most 488. Each takes a fifth of a second to cast and verify.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, it } from 'node:test';
 import { promisify } from 'node:util';
 import { audit } from './audit.mjs';
 import { ballotOf, count, isYouth, MEMBERS, QUESTIONS, REOPEN, SPOILT, sumsOf } from './club.mjs';
+import { closeWindows, test } from './fixtures.mjs';
 import {
   call,
   castVote,
@@ -18,7 +17,6 @@ import {
   PEOPLE,
   runAs,
   startApp,
-  startBrowser,
   sticksOut,
   tabTo,
   tokenOf,
@@ -26,6 +24,7 @@ import {
   voted,
   WEB,
 } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 import { loadPackage } from './package.mjs';
@@ -44,18 +43,19 @@ const paperOf = (member) => (member === 499 ? ballotOf(member).with(2, SPOILT) :
 const EXPECTED = count([...ONLINE.map(ballotOf), ...ON_PAPER.map(paperOf)]);
 
 let folder, app, browser, office, id, links, bothWays;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'voting-statutes-'));
-  [app, browser] = await Promise.all([startApp('--authorities', '1'), startBrowser()]);
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ browser: chromium }) => {
+  browser = chromium;
+  folder = temporaryFolder('statutes');
+  app = await startApp('--authorities', '1');
   office = await officeAt(app.url);
   id = await setUp(await tokenOf(app.url, PEOPLE.admin));
   links = await office.links(id);
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Draws a picture in the browser, and returns it as a PNG. */
 async function portrait(page, name, hue) {
@@ -148,7 +148,7 @@ async function fillIn(page, ballot, onEach = {}) {
 
 const titlesIn = (page) => page.locator('.paper').getByRole('heading').allInnerTexts();
 
-it('shows an adult the rules, the candidates and the motion, but not the youth seat', async () => {
+test('shows an adult the rules, the candidates and the motion, but not the youth seat', async () => {
   const vote = async (page) => {
     const board = async () => {
       await shows(page, 'Most votes win, 3 seats.');
@@ -196,7 +196,7 @@ it('shows an adult the rules, the candidates and the motion, but not the youth s
   await visit(links[ADULT], vote, PHONE);
 });
 
-it('lets a youth member answer the youth seat too', async () => {
+test('lets a youth member answer the youth seat too', async () => {
   await visit(links[YOUTH], async (page) => {
     await fillIn(page, ballotOf(YOUTH), { 'Youth seat': () => shows(page, 'This question is only for “Youth” (125 voters).') });
     await castVote(page);
@@ -204,7 +204,7 @@ it('lets a youth member answer the youth seat too', async () => {
   });
 });
 
-it('takes the other online ballots', async () => {
+test('takes the other online ballots', async () => {
   const { Choice, Client } = await loadPackage(folder);
   const choiceOf = (answer, at) => {
     if (answer === null) return [];
@@ -222,7 +222,7 @@ it('takes the other online ballots', async () => {
   assert.equal((await office.api('GET', `/elections/${id}`)).voted, ONLINE.length);
 });
 
-it('tells those who voted on paper, and the one who voted both ways', async () => {
+test('tells those who voted on paper, and the one who voted both ways', async () => {
   bothWays = await openWindow(browser, app.url);
   const { page } = bothWays;
   await page.goto(links[BOTH_WAYS]);
@@ -265,7 +265,7 @@ function assertIsExpected(contests) {
   assert.deepEqual([youth, motion.includes('For'), chair], [[EXPECTED.youth], EXPECTED.isCarried, [EXPECTED.chair]]);
 }
 
-it('counts once two tellers agree, and gets what the test counted', async () => {
+test('counts once two tellers agree, and gets what the test counted', async () => {
   const { id: carol } = await call(app.url, 'GET', '/auth/me', undefined, PEOPLE.carol);
   await office.api('PUT', `/people/${carol}`, { roles: ['admin'] });
   await office.api('POST', `/elections/${id}/close`);
@@ -278,7 +278,7 @@ it('counts once two tellers agree, and gets what the test counted', async () => 
   assertIsExpected((await call(app.url, 'GET', `/elections/${id}/results`)).contests);
 });
 
-it('says so in the result, the spreadsheet and the minutes', async () => {
+test('says so in the result, the spreadsheet and the minutes', async () => {
   const [, youth, motion] = EXPECTED.sums;
   const verdict = `${EXPECTED.isCarried ? 'Carried' : 'Rejected'}: ${motion.votes[0]} for, ${motion.votes[1]} against, ${motion.blank} abstentions.`;
   const rule = 'Needs at least three quarters of the votes cast';
@@ -316,7 +316,7 @@ it('says so in the result, the spreadsheet and the minutes', async () => {
   await visit(`/app/elections/${id}/result`, read, PHONE);
 });
 
-it('marks the online ballot that paper has replaced', async () => {
+test('marks the online ballot that paper has replaced', async () => {
   const { context, page, faults } = bothWays;
   await page.reload();
   await shows(page, 'Your paper ballot replaces your online ballot');
@@ -326,7 +326,7 @@ it('marks the online ballot that paper has replaced', async () => {
   await context.close();
 });
 
-it('is confirmed by all three verifiers', async () => {
+test('is confirmed by all three verifiers', async () => {
   const bundle = join(folder, 'ballot.bundle');
   writeFileSync(bundle, Buffer.from(await (await fetch(`${app.url}/elections/${id}/bundle?short=true`)).arrayBuffer()));
   const inBrowser = visit(`/app/elections/${id}/board`, async (page) => {

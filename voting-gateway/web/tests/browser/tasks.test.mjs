@@ -1,26 +1,21 @@
 // The task list guides an organiser from the draft to the announced result.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, runAs, signIn, startApp, startBrowser, sticksOut, tokenOf } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, runAs, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
 const DAY = 86_400_000;
 
-let app, browser, token, folder;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app, token, folder;
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   token = await tokenOf(app.url, PEOPLE.admin);
-  folder = mkdtempSync(join(tmpdir(), 'voting-tasks-'));
+  folder = temporaryFolder('tasks');
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 async function api(method, path, body) {
   const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
@@ -39,8 +34,8 @@ async function vote(id, { code }, choice) {
   await runAs(own, app.url, ['vote', id, '--choice', choice, '--yes']);
 }
 
-describe('an election', () => {
-  it('is led through by what comes next', async () => {
+test.describe('an election', () => {
+  test('is led through by what comes next', async ({ browser }) => {
     const times = { start_date: new Date(Date.now() + DAY).toISOString(), end_date: new Date(Date.now() + 9 * DAY).toISOString() };
     const { id } = await api('POST', '/elections', { title: 'Board', secrecy: 'open', timing: 'officer', candidates: ['Ada', 'Ben'], ...times });
     const { context, page, faults } = await openWindow(browser, app.url);

@@ -1,18 +1,14 @@
 // After an erasure, a trustee's page removes the key from the browser, unless another election needs it.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, openWindow, PEOPLE, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, openWindow, PEOPLE, sticksOut } from './harness.mjs';
 
-let app, browser;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+let app;
+test.beforeAll(({ demo }) => {
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 const post = (path, body = {}) => call(app.url, 'POST', path, body, PEOPLE.admin);
 
@@ -31,7 +27,7 @@ async function erase(id) {
   await post(`/elections/${id}/erasure`);
 }
 
-it('removes a key with the last election that uses it', async () => {
+test('removes a key with the last election that uses it', async ({ browser }) => {
   const { context, page } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } });
   const isKept = (key) => page.evaluate((wanted) => Object.keys(localStorage).some((name) => name.endsWith(wanted)), key);
   await page.goto('/app/trustee');

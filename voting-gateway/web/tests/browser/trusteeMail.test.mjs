@@ -1,18 +1,15 @@
 // An organiser enters the trustees' addresses, and sees what was mailed.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
 
 let app, browser;
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+test.beforeAll(({ browser: chromium, demo }) => {
+  browser = chromium;
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
 
 /** Creates a draft with invited trustees, and opens its overview. */
 async function overview(options) {
@@ -30,7 +27,7 @@ async function overview(options) {
   return { ...window, card: window.page.getByRole('region', { name: 'Mail to trustees' }) };
 }
 
-it('mails a trustee whose address is saved, in their language', async () => {
+test('mails a trustee whose address is saved, in their language', async () => {
   const { context, page, card } = await overview({ viewport: { width: 390, height: 844 } });
   const ann = card.getByRole('group', { name: 'Ann <b>Lee</b>' });
   const save = card.getByRole('button', { name: 'Save addresses' });
@@ -51,7 +48,7 @@ it('mails a trustee whose address is saved, in their language', async () => {
   await context.close();
 });
 
-it('says so if there is no mail server, and offers the links', async () => {
+test('says so if there is no mail server, and offers the links', async () => {
   const { context, page, card } = await overview();
   // A demonstration always has its outbox.
   await page.route('**/trustees/mail', async (route) => {

@@ -1,26 +1,24 @@
 // Trustees and full verification in the browser, also against dishonest gateways.
 import assert from 'node:assert/strict';
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { call, demoElection, openDetails, openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { call, demoElection, openDetails, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { temporaryFolder } from './leftovers.mjs';
 
-let app, browser, admin;
-const folder = mkdtempSync(join(tmpdir(), 'voting-trustees-'));
+let app, admin;
+const folder = temporaryFolder('trustees');
 const fileOf = (name) => join(folder, `${name}.key`);
 const secretOf = (name) => readFileSync(fileOf(name), 'utf8').trim();
-before(async () => {
-  app = await startApp();
-  browser = await startBrowser();
+
+test.describe.configure({ mode: 'serial' });
+
+test.beforeAll(async ({ demo }) => {
+  app = demo;
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(closeWindows);
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const post = async (path, body = {}) => {
@@ -78,8 +76,8 @@ const loadKey = async (page, name) => {
   await load(page, 'Your key file', fileOf(name));
 };
 
-describe('a trustee’s key', () => {
-  it('is made, saved, proved by loading the copy, and handed over', async () => {
+test.describe('a trustee’s key', () => {
+  test('is made, saved, proved by loading the copy, and handed over', async ({ browser }) => {
     writeFileSync(join(folder, 'letter.txt'), 'Dear trustee\n');
     await runVoting(app.url, ['trustee', 'keygen', fileOf('other'), '--output', 'json']);
     for (const name of ['ann', 'ben']) {
@@ -115,12 +113,12 @@ describe('a trustee’s key', () => {
   });
 });
 
-describe('an election with trustees in the browser', () => {
+test.describe('an election with trustees in the browser', () => {
   const windows = {};
   let id;
   const publicKeyOf = async (name) => JSON.parse(await runVoting(app.url, ['keys', 'show', fileOf(name), '--output', 'json'])).public_key;
 
-  it('has its key made by two in the browser and one who began with the program', async () => {
+  test('has its key made by two in the browser and one who began with the program', async ({ browser }) => {
     await runVoting(app.url, ['trustee', 'keygen', fileOf('cyd')]);
     const trustees = [];
     for (const name of ['ann', 'ben', 'cyd']) trustees.push({ name, key: await publicKeyOf(name) });
@@ -178,7 +176,7 @@ describe('an election with trustees in the browser', () => {
     await inOrder(ann.page, 'a ceremony that is done');
   });
 
-  it('has backups proved: by the program one that the browser made, and here', async () => {
+  test('has backups proved: by the program one that the browser made, and here', async () => {
     const { page } = windows.ben;
     const backup = page.getByRole('region', { name: 'Check a backup' });
     await load(backup, 'The backup of your key file', fileOf('ben'));
@@ -199,7 +197,7 @@ describe('an election with trustees in the browser', () => {
     await page.locator('.outcome').waitFor({ timeout: 60_000 });
   };
 
-  it('is verified by anyone while it is open, and nobody sees how it stands', async () => {
+  test('is verified by anyone while it is open, and nobody sees how it stands', async ({ browser }) => {
     await post(`/elections/${id}/publish`);
     await post(`/elections/${id}/open`);
     reader = await openWindow(browser, app.url);
@@ -243,7 +241,7 @@ describe('an election with trustees in the browser', () => {
       await route.fulfill({ response: answer, body: Buffer.concat(change(entriesIn(await answer.body()))) });
     });
 
-  it('is caught lying, with the code of the ballot that is changed, left out or hidden', async () => {
+  test('is caught lying, with the code of the ballot that is changed, left out or hidden', async () => {
     const { page } = reader;
     const named = async (said, code) => {
       await verify(page);
@@ -271,7 +269,7 @@ describe('an election with trustees in the browser', () => {
     await page.getByText('All checks passed so far').waitFor();
   });
 
-  it('is decrypted by two of three, who decrypt nothing that a lying gateway shows them', async () => {
+  test('is decrypted by two of three, who decrypt nothing that a lying gateway shows them', async () => {
     // Open pages decrypt by themselves, so Ann and Cyd leave first.
     for (const name of ['ann', 'cyd']) await windows[name].page.goto('/app/elections');
     const { page } = windows.ben;
@@ -309,7 +307,7 @@ describe('an election with trustees in the browser', () => {
     for (const { faults } of Object.values(windows)) assert.deepEqual(faults, []);
   });
 
-  it('has a result that everyone recomputes, and no other that a gateway shows', async () => {
+  test('has a result that everyone recomputes, and no other that a gateway shows', async () => {
     await post(`/elections/${id}/publish-result`);
     const { page, faults } = reader;
     await page.goto(`/app/elections/${id}/board`);
@@ -331,7 +329,7 @@ describe('an election with trustees in the browser', () => {
     assert.deepEqual(faults, []);
   });
 
-  it('is verified, and served to trustees, in German as well', async () => {
+  test('is verified, and served to trustees, in German as well', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url, { locale: 'de-DE' });
     await page.goto(`/app/elections/${id}/board`);
     await page.locator('main').getByText('Technische Einzelheiten').click();
@@ -348,7 +346,7 @@ describe('an election with trustees in the browser', () => {
     await context.close();
   });
 
-  it('an open election is verified with the same button, as far as one may see', async () => {
+  test('an open election is verified with the same button, as far as one may see', async ({ browser }) => {
     const board = await demoElection(app.url, 'Board election');
     const { context, page } = await openWindow(browser, app.url);
     await page.goto(`/app/elections/${board}/board`);
@@ -359,8 +357,8 @@ describe('an election with trustees in the browser', () => {
   });
 });
 
-describe('a test of the seal', () => {
-  it('is recomputed on a second device, which shows what the ballot held', async () => {
+test.describe('a test of the seal', () => {
+  test('is recomputed on a second device, which shows what the ballot held', async ({ browser }) => {
     const shed = await demoElection(app.url, 'Bicycle shed (sealed)');
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.alice);

@@ -1,20 +1,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, startBrowser, sticksOut, tabTo, tokenOf, toLastPage, voted } from './harness.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, sticksOut, tabTo, tokenOf, toLastPage, voted } from './harness.mjs';
 import { MIXED } from './samples.mjs';
 
-let app, browser, admin;
-before(async () => {
+let app, admin;
+test.beforeAll(async () => {
   app = await startApp();
-  browser = await startBrowser();
   admin = await tokenOf(app.url, PEOPLE.admin);
 });
-after(async () => {
-  await browser?.close();
-  app?.stop();
-});
+test.afterAll(closeWindows);
+test.afterAll(() => app?.stop());
 
 /** Records every ballot that a page sends. */
 function countPuts(page) {
@@ -39,8 +36,8 @@ const JARGON = /\b(blocks?|quorum|genesis|gateway|seal(s|ed)?|view|keys?|hash|le
 /** The maximum number of words from the ballot page to the confirmation. */
 const WORDS_MAX = 220;
 
-describe('voting', () => {
-  it('takes three taps from the list to the last page, one more to cast, and few words', async (t) => {
+test.describe('voting', () => {
+  test('takes three taps from the list to the last page, one more to cast, and few words', JOURNEY, async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
     const puts = countPuts(page);
     await page.addInitScript(() => (navigator.share = async (shared) => void (window.shared = shared)));
@@ -67,7 +64,7 @@ describe('voting', () => {
     await page.getByText('This browser has checked the proof').waitFor();
     await page.getByText('anyone with the code can see how you voted').waitFor();
     await read('the receipt');
-    t.diagnostic(`${words} words from the question to the end`);
+    console.log(`${words} words from the question to the end`);
     assert.ok(words <= WORDS_MAX, `${words} words`);
     assert.equal(puts.length, 1);
 
@@ -97,7 +94,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('casts nothing by accident: double clicks and a held Enter end before the last button', async () => {
+  test('casts nothing by accident: double clicks and a held Enter end before the last button', async ({ browser }) => {
     const id = await fresh('By accident');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     const puts = countPuts(page);
@@ -130,7 +127,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('continues after a choice that is made as soon as the question appears', async () => {
+  test('continues after a choice that is made as soon as the question appears', async ({ browser }) => {
     const id = await fresh('Now');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.bob);
@@ -152,7 +149,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('leaves no message of one election over the ballot of the next', async () => {
+  test('leaves no message of one election over the ballot of the next', async ({ browser }) => {
     const [first, second] = [await fresh('First of two'), await fresh('Second of two')];
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.carol);
@@ -168,7 +165,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('signs nothing but what it shows: a gateway that exchanges two names gets no ballot', async () => {
+  test('signs nothing but what it shows: a gateway that exchanges two names gets no ballot', async ({ browser }) => {
     const id = await fresh('Exchanged');
     const { context, page } = await openWindow(browser, app.url);
     const puts = countPuts(page);
@@ -188,7 +185,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('works with the keyboard alone', async () => {
+  test('works with the keyboard alone', async ({ browser }) => {
     const id = await fresh('By keyboard');
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/app/login');
@@ -216,7 +213,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('ranks sixty names that stay where they are, and keeps the choice through a reload, until one signs out', async () => {
+  test('ranks sixty names that stay where they are, and keeps the choice through a reload, until one signs out', async ({ browser }) => {
     const names = [...Array(60).keys()].map((number) => `Candidate ${number + 1}`);
     names[41] = 'Zoë Müller';
     const contests = [{ title: 'Who should sit on the council?', method: 'scottish-stv', seats: 9, options: names.map((name) => ({ name })) }];
@@ -259,7 +256,7 @@ describe('voting', () => {
     await context.close();
   });
 
-  it('shows each voter the names in an order drawn for them, which stays, and counts who is chosen', async () => {
+  test('shows each voter the names in an order drawn for them, which stays, and counts who is chosen', async ({ browser }) => {
     const names = ['علی\u200cرضا', 'ශ්\u200dරී', '👩\u200d🔬', 'Dan', 'Eva', 'Finn', 'Gerd', 'Hana', 'Ida', 'Jan'];
     const contest = { title: 'Who leads?', method: 'approval', order: 'drawn', options: names.map((name) => ({ name })) };
     const id = await openElection(app.url, admin, { title: 'Drawn', results: 'public', contests: [contest, { ...contest, title: 'Who follows?', order: 'listed' }] });
@@ -298,7 +295,7 @@ describe('voting', () => {
     assert.deepEqual(marked.map(({ name, votes }) => [name, votes]), [['Ida', 2], [names[0], 1], ['Dan', 1]]);
   });
 
-  it('asks one question a page, warns of an empty answer, and leads back to each', async () => {
+  test('asks one question a page, warns of an empty answer, and leads back to each', async ({ browser }) => {
     const id = await openElection(app.url, admin, MIXED);
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.bob);
@@ -332,8 +329,8 @@ describe('voting', () => {
   });
 });
 
-describe('lost connections', () => {
-  it('offline before, during and after: unknown, then recorded, and one ballot', async () => {
+test.describe('lost connections', () => {
+  test('offline before, during and after: unknown, then recorded, and one ballot', async ({ browser }) => {
     const id = await fresh('Lost answer');
     const { context, page } = await openWindow(browser, app.url);
     const puts = countPuts(page);
@@ -361,7 +358,7 @@ describe('lost connections', () => {
     await context.close();
   });
 
-  it('two windows with different choices: the second is refused', async () => {
+  test('two windows with different choices: the second is refused', async ({ browser }) => {
     const id = await fresh('Two windows');
     const { context, page } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.bob);
@@ -377,7 +374,7 @@ describe('lost connections', () => {
     await context.close();
   });
 
-  it('pages and parts of them that did not load come by themselves when the network is back', async () => {
+  test('pages and parts of them that did not load come by themselves when the network is back', async ({ browser }) => {
     const id = await fresh('Tunnel');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.carol);
@@ -399,7 +396,7 @@ describe('lost connections', () => {
     await context.close();
   });
 
-  it('the ballot is prepared by itself even if the first request after going online still fails', async () => {
+  test('the ballot is prepared by itself even if the first request after going online still fails', async ({ browser }) => {
     const id = await fresh('Not quite back');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.bob);
@@ -416,7 +413,7 @@ describe('lost connections', () => {
     await context.close();
   });
 
-  it('whoever loads the ballot in a tunnel is still signed in behind it, with their choice', async () => {
+  test('whoever loads the ballot in a tunnel is still signed in behind it, with their choice', async ({ browser }) => {
     const id = await fresh('Behind the tunnel');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await signIn(page, PEOPLE.alice);
@@ -432,7 +429,7 @@ describe('lost connections', () => {
     await context.close();
   });
 
-  it('a list that could not be had is asked for again', async () => {
+  test('a list that could not be had is asked for again', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url, PHONE);
     const list = ({ pathname }) => pathname === '/elections';
     await page.route(list, (route) => route.abort());
@@ -446,8 +443,8 @@ describe('lost connections', () => {
   });
 });
 
-describe('the times of an election', () => {
-  it('whoever waits for the opening sees it, and hears of it', async () => {
+test.describe('the times of an election', () => {
+  test('whoever waits for the opening sees it, and hears of it', async ({ browser }) => {
     const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' };
     const post = async (path, body = {}) => {
       const answer = await fetch(app.url + path, { method: 'POST', headers, body: JSON.stringify(body) });
@@ -471,7 +468,7 @@ describe('the times of an election', () => {
     await context.close();
   });
 
-  it('a ballot that comes too late is told so, with the time', async () => {
+  test('a ballot that comes too late is told so, with the time', async ({ browser }) => {
     const end = Date.now() + 10_000;
     const id = await openElection(app.url, admin, { title: 'Too late', candidates: ['Ada', 'Bob'], end_date: new Date(end).toISOString() });
     const { context, page } = await openWindow(browser, app.url, PHONE);

@@ -1,22 +1,19 @@
 // A sealed election whose weights give votes away: the organiser's warning, the voter's, and the result that waits.
 import assert from 'node:assert/strict';
-import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';
-import { openWindow, PEOPLE, runVoting, signIn, startApp, startBrowser, toLastPage, voted } from './harness.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { openWindow, PEOPLE, runVoting, signIn, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
-let app, browser;
-before(async () => {
-  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+let app;
+test.beforeAll(({ demo }) => {
+  app = demo;
 });
-after(async () => {
-  await browser?.close();
-  await app?.stop();
-});
+test.afterAll(closeWindows);
 
 const SHARES = [48211, 20533, 9107, 7750, 3318, 1502, 977, 405, 230, 96, 41, 12];
 
-it('everybody is warned of revealing weights, and the result waits', async () => {
+test('everybody is warned of revealing weights, and the result waits', async ({ browser }) => {
   const office = await officeAt(app.url);
   const id = await office.draft(
     'Merger',
@@ -55,7 +52,7 @@ it('everybody is warned of revealing weights, and the result waits', async () =>
   assert.deepEqual(faults, []);
 });
 
-it('closing again after a lost answer does not skip the warning', async () => {
+test('closing again after a lost answer does not skip the warning', async ({ browser }) => {
   const office = await officeAt(app.url);
   const holders = SHARES.map((weight, number) => ({ email: `holder${number}@example.org`, weight }));
   const id = await office.draft('Dividend', { secrecy: 'secret' }, holders);

@@ -1,0 +1,27 @@
+// The browser tests. `tests/browser/harness.mjs` lists the variables that name the programs.
+import { availableParallelism } from 'node:os';
+import { defineConfig } from '@playwright/test';
+
+const MINUTE = 60_000;
+const JOURNEY = /@journey/;
+const isSoak = ['VOTING_SWEEP', 'VOTING_MEETING_MEMBERS', 'TURNOUT'].some((name) => process.env[name]);
+
+export default defineConfig({
+  testDir: 'tests/browser',
+  outputDir: '../../target/browser-tests',
+  projects: [
+    { name: 'journeys', grep: JOURNEY },
+    { name: 'details', grepInvert: JOURNEY },
+  ],
+  // A test often waits for a page's timers, so one worker for each processor would leave them idle.
+  workers: Math.min(availableParallelism() + 1, 8),
+  timeout: (isSoak ? 20 : 5) * MINUTE,
+  // The second attempt only records a trace, which is too costly for every run. The run fails even if that attempt passes.
+  retries: 1,
+  failOnFlakyTests: true,
+  forbidOnly: Boolean(process.env.CI),
+  reporter: 'list',
+  // The tests are plain JavaScript, and need no compiler.
+  build: { external: ['**/*.mjs', '**/*.js'] },
+  use: { actionTimeout: 30_000, navigationTimeout: 30_000, trace: 'on-first-retry' },
+});
