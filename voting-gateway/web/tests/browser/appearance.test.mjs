@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { call, castVote, openWindow, PEOPLE, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 import { button, PHONE, shows } from './meeting.mjs';
 
 const NAME = 'The <b>Thornbury</b> & "District" Amateur Rowing, Sculling and Canoeing Association of 1887';
@@ -79,7 +79,7 @@ test('without a profile, the home page asks for a code and leaves the tools to o
 
 test('an administrator sets a long name, a wide logo and a glaring colour', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin, '/app/admin');
+  await startSession(page, PEOPLE.admin, '/app/admin');
   await page.getByRole('link', { name: 'Name and logo' }).click();
   await page.getByLabel('Name of your organisation').fill(NAME);
   const upload = (svg) =>

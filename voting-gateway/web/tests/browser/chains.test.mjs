@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { call, castVote, demoElection, openDetails, openElection, openWindow, PEOPLE, signIn, startSession, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
 
 let app, admin;
 /** The demonstration's sealed election, and a new open one on each chain, by number. */
@@ -112,7 +112,7 @@ test.describe('a network with three chains', () => {
   test('takes a sealed ballot on an added chain, where the audit and the trustee’s page hold', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const queries = noteEpochQueries(page);
-    await signIn(page, PEOPLE.bob, `/app/elections/${sealed}/vote`);
+    await startSession(page, PEOPLE.bob, `/app/elections/${sealed}/vote`);
     await vote(page, /^Later/);
     await verifyEverything(page, sealed);
     await page.getByText('All checks passed so far').waitFor({ timeout: 60_000 });
@@ -129,7 +129,7 @@ test.describe('a network with three chains', () => {
     for (const number of [0, 1, 2]) ids.push(await openElection(app.url, admin, { title: `Moving ${number}`, candidates: ['Ada', 'Bob'], results: 'public' }));
     assert.deepEqual(ids.map(chainOf), [0, 1, 2]);
     const { context, page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     const list = await context.newPage();
     await list.goto('/app/elections');
     const item = (number) => list.getByRole('listitem').filter({ hasText: `Moving ${number}` });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app;
 test.beforeAll(({ demo }) => {
@@ -15,7 +15,7 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, async ({ browser }) => {
   const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Treasurer', candidates: ['Ina', 'Bob'] });
   const { context, page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.alice);
+  await startSession(page, PEOPLE.alice);
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel('Ina', { exact: true }).check();
   await castVote(page);

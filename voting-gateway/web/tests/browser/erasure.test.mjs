@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { width: 360, height: 740 };
@@ -23,7 +23,7 @@ test.beforeAll(async ({ browser }) => {
   await office.api('POST', `/elections/${id}/close`);
   await office.api('POST', '/members', { voters: VOTERS });
   ({ page, faults } = await openWindow(browser, app.url));
-  await signIn(page, PEOPLE.admin, '/app/members');
+  await startSession(page, PEOPLE.admin, '/app/members');
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, call, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf, toLastPage, voted } from './harness.mjs';
+import { applicationAt, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
 
 let network, front, admin, url;
 test.beforeAll(async () => {
@@ -43,7 +43,7 @@ test.describe('faults while voting', () => {
   test('the election closes during review: the ballot is refused, with the reason', async ({ browser }) => {
     const id = await fresh('Closing');
     const { context, page, faults } = await openWindow(browser, url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
     assert.ok((await asAdmin(`/elections/${id}/close`)).ok);
     await castVote(page);
@@ -56,7 +56,7 @@ test.describe('faults while voting', () => {
   test('the session ends on another device: the step stays, and voting goes on after signing in', async ({ browser }) => {
     const id = await fresh('Signed out elsewhere');
     const { context, page } = await openWindow(browser, url);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Bob', { exact: true }).check();
     await signOutElsewhere(PEOPLE.bob);
@@ -73,7 +73,7 @@ test.describe('faults while voting', () => {
   test('the session ends on another device during review: the page says so by itself, and the ballot stays', async ({ browser }) => {
     const id = await fresh('Signed out during review');
     const { context, page } = await openWindow(browser, url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
     await signOutElsewhere(PEOPLE.alice);
     await signInAgain(page, PEOPLE.alice);
@@ -85,7 +85,7 @@ test.describe('faults while voting', () => {
   test('the leader is killed while a ballot is on its way: it is recorded all the same', async ({ browser }) => {
     const id = await fresh('Without a leader');
     const { context, page, faults } = await openWindow(browser, url);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     await toReview(page, id, 'Bob');
     let killed = null;
     await page.route('**/votes/*', async (route) => {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, WEB } from './harness.mjs';
+import { openWindow, PEOPLE, startSession, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PDF = Buffer.from('%PDF-1.4\n% minutes\n%%EOF\n');
@@ -15,7 +15,7 @@ test.beforeAll(async ({ browser, demo }) => {
   app = demo;
   office = await officeAt(app.url);
   ({ page } = await openWindow(browser, app.url));
-  await signIn(page, PEOPLE.admin);
+  await startSession(page, PEOPLE.admin);
   // Edits are abandoned on purpose.
   page.on('dialog', (dialog) => dialog.accept());
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { startDeployment } from './deployment.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
+import { applicationAt, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
 
 let network, fronts, urls;
 test.beforeAll(async () => {
@@ -47,10 +47,10 @@ test.describe('two gateways', () => {
   test('a vote in one window moves the open result in a window at the other gateway', JOURNEY, async ({ browser }) => {
     const id = await demoElection(urls[1], 'Evening for the weekly meeting');
     const watching = await openWindow(browser, urls[1]);
-    await signIn(watching.page, PEOPLE.carol, `/app/elections/${id}/result`);
+    await startSession(watching.page, PEOPLE.carol, `/app/elections/${id}/result`);
     await watching.page.getByText('0 of 3').first().waitFor();
     const voting = await openWindow(browser, urls[0]);
-    await signIn(voting.page, PEOPLE.bob);
+    await startSession(voting.page, PEOPLE.bob);
     const moved = watching.page.getByText('1 of 3').first().waitFor().then(() => Date.now());
     const recorded = castIn(voting.page, 'Evening for the weekly meeting', 'Tuesday').then(() => Date.now());
     const [seen, told] = await Promise.all([moved, recorded]);
@@ -69,14 +69,14 @@ test.describe('two gateways', () => {
     await signIn(page, PEOPLE.alice, `/app/elections/${id}/board`);
     await page.getByRole('heading', { level: 1 }).waitFor();
     const other = await openWindow(browser, urls[1]);
-    await signIn(other.page, PEOPLE.bob);
+    await startSession(other.page, PEOPLE.bob);
     await castIn(other.page, title, 'Ada');
     await until(() => heard.ballots.length === 1);
     const sockets = heard.sockets;
 
     await network.killGateway(0);
     const third = await openWindow(browser, urls[1]);
-    await signIn(third.page, PEOPLE.carol);
+    await startSession(third.page, PEOPLE.carol);
     await castIn(third.page, title, 'Bob'); // while alice's window may still be looking for a gateway
     await until(() => heard.ballots.length === 2);
     assert.ok(heard.sockets > sockets, 'the first connection was lost');

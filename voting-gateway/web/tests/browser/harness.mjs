@@ -43,7 +43,7 @@ export const startServing = (config) => start(['serve', '--config', config]);
 
 /** Starts a server, and reads its address from its first output. */
 async function start(args) {
-  const child = spawnChild(VOTING, [...args, '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawnChild(VOTING, [...args, '--quiet', '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
   const url = await new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('exit', (code) => reject(new Error(`the gateway ended with ${code}`)));
@@ -131,6 +131,21 @@ export async function openWindow(browser, url, options = {}) {
   return { context, page, faults };
 }
 
+/** Signs in through the API, which saves loading two pages, and opens `path` if given. */
+export async function startSession(page, { email, password }, path) {
+  const context = page.context();
+  const answer = await context.request.post('/auth/login', { data: { email, password }, failOnStatusCode: true });
+  // The application uses the session's cookie only if its storage says so. Only the first page writes that, so signing out lasts.
+  await context.addCookies([{ name: 'just-signed-in', value: '1', url: new URL(answer.url()).origin }]);
+  await context.addInitScript(() => {
+    if (location.protocol !== 'http:' || !document.cookie.includes('just-signed-in=')) return;
+    document.cookie = 'just-signed-in=; path=/; max-age=0';
+    localStorage.setItem('voting.signed-in', '1');
+  });
+  if (path) await page.goto(path);
+}
+
+/** Signs in through the form. */
 export async function signIn(page, person, back = '/app/elections') {
   await page.goto(`/app/login?back=${encodeURIComponent(back)}`);
   await page.getByLabel('Email address').fill(person.email);

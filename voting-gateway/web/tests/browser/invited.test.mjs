@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
+import { call, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, browser;
@@ -51,7 +51,7 @@ test.describe('trustees asked by a link', () => {
   test('make their keys on their phones, and go on from there to the ceremony', JOURNEY, async () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await signIn(page, PEOPLE.admin, '/app/admin');
+    await startSession(page, PEOPLE.admin);
     await page.goto('/app/admin/new');
     await page.getByLabel('Title').fill('Statutes');
     await button(page, 'Continue').click();

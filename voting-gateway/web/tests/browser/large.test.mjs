@@ -1,7 +1,7 @@
 // Large text and long words: every main page at 200 per cent on a phone, whether the window is enlarged or only the text.
 import assert from 'node:assert/strict';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf } from './harness.mjs';
+import { call, openElection, openWindow, PEOPLE, startSession, startApp, tokenOf } from './harness.mjs';
 
 const WORD = 'Rindfleischetikettierungsüberwachungsaufgabe';
 /** A title of maximum length with no line-break opportunity. */
@@ -121,7 +121,7 @@ test.describe('text at 200 per cent, with words that are too long for a line', (
 
   test('fits in the administration', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.admin);
+    await startSession(page, PEOPLE.admin);
     await visit(page, ['/app/admin', `/app/admin/${word}`, `/app/admin/${endless}`, `/app/admin/${word}/mail`, '/app/admin/new', '/app/people']);
     await context.close();
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf, toLastPage, voted } from './harness.mjs';
+import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const CHAIR = { email: 'chair@example.org', password: 'correct horse battery staple' };
@@ -21,7 +21,7 @@ const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth 
 test('a second person agrees to add who was forgotten, and everybody sees that it happened', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Board 2031', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
   const { page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   await page.getByRole('button', { name: 'Add a forgotten voter' }).click();
   await page.getByLabel('A list of voters').fill('E-Mail;Name\nbob@example.com;Bob <b>Brown</b>\n');
   const ask = page.getByRole('button', { name: 'Request approval' });
@@ -34,7 +34,7 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   assert.equal(await page.getByRole('button', { name: 'Approve and add' }).count(), 0);
 
   const { page: chair, context } = await openWindow(browser, app.url, PHONE);
-  await signIn(chair, CHAIR, `/app/admin/${id}`);
+  await startSession(chair, CHAIR, `/app/admin/${id}`);
   await chair.getByText('admin@example.com wants to add a voter').waitFor();
   await chair.getByText('Bob <b>Brown</b> · bob@example.com').waitFor();
   await audit(chair, 'somebody is asked to agree');
@@ -55,17 +55,17 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
 test('two people leave out who has died, voters are told on the ballot, and the result says so', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Board 2032', candidates: ['Ada', 'Bob', 'Cyd'] });
   const { page: alice } = await openWindow(browser, app.url);
-  await signIn(alice, PEOPLE.alice);
+  await startSession(alice, PEOPLE.alice);
   await review(alice, id, 'Ada');
   await alice.getByRole('button', { name: 'Cast my vote' }).click();
   await voted(alice);
   // Bob has selected Ada, but not cast his vote yet.
   const { page: bob, faults } = await openWindow(browser, app.url, PHONE);
-  await signIn(bob, PEOPLE.bob, `/app/elections/${id}/vote`);
+  await startSession(bob, PEOPLE.bob, `/app/elections/${id}/vote`);
   await bob.getByLabel('Ada', { exact: true }).check();
 
   const { page } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   await page.getByRole('button', { name: 'Somebody has withdrawn or died' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('votes for this candidate are not counted').waitFor();
@@ -79,7 +79,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   assert.equal(await page.getByRole('button', { name: 'Approve', exact: true }).count(), 0);
 
   const { page: chair } = await openWindow(browser, app.url, PHONE);
-  await signIn(chair, CHAIR, `/app/admin/${id}`);
+  await startSession(chair, CHAIR, `/app/admin/${id}`);
   await chair.getByText('admin@example.com wants to leave Ada out of the count').waitFor();
   await chair.getByRole('button', { name: 'Approve', exact: true }).click();
   const asked = chair.getByRole('dialog');
@@ -118,7 +118,7 @@ async function review(page, id, choice) {
 test('of two devices without a key, the first to cast counts', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Either device', candidates: ['Ada', 'Bob'] });
   const [phone, laptop] = [await openWindow(browser, app.url, PHONE), await openWindow(browser, app.url)];
-  for (const { page } of [phone, laptop]) await signIn(page, PEOPLE.carol);
+  for (const { page } of [phone, laptop]) await startSession(page, PEOPLE.carol);
   await review(phone.page, id, 'Ada');
   await review(laptop.page, id, 'Bob');
   await castVote(phone.page);
@@ -136,7 +136,7 @@ test('whoever looked at the ballot on the phone votes from the laptop', async ({
   const key = Buffer.from(generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x, 'base64url').toString('hex');
   await call(app.url, 'POST', `/elections/${id}/key`, { key }, PEOPLE.alice);
   const [phone, laptop] = [await openWindow(browser, app.url, PHONE), await openWindow(browser, app.url)];
-  for (const { page } of [phone, laptop]) await signIn(page, PEOPLE.alice);
+  for (const { page } of [phone, laptop]) await startSession(page, PEOPLE.alice);
   await review(phone.page, id, 'Ada');
   await review(laptop.page, id, 'Bob');
   // The phone shows an error, and lets the voter start again.
@@ -155,7 +155,7 @@ test('where the last ballot counts, another device votes again', async ({ browse
   const id = await openElection(app.url, token, { title: 'Changed minds', candidates: ['Ada', 'Bob'], revote: 'last-counts' });
   for (const [options, choice] of [[PHONE, 'Ada'], [{}, 'Bob']]) {
     const { page, context } = await openWindow(browser, app.url, options);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     await review(page, id, choice);
     await castVote(page);
     await voted(page);
@@ -168,7 +168,7 @@ test('where the last ballot counts, another device votes again', async ({ browse
 test('voting goes on for longer, and a draft is thrown away', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'A longer one', candidates: ['Ada', 'Bob'], timing: 'fixed' });
   const { page, faults } = await openWindow(browser, app.url, PHONE);
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   const { page: voter } = await openWindow(browser, app.url);
   await voter.goto(`/app/elections/${id}`);
   await voter.getByText(/20\d\d/).first().waitFor();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp } from './harness.mjs';
+import { call, openWindow, PEOPLE, startApp, startSession } from './harness.mjs';
 
 const ORGANISATION = {
   name: 'Thornbury & District <b>Amateur</b> Rowing, Sailing and Canoeing Association',
@@ -57,7 +57,7 @@ test('prints one page for each voter, in their language', async ({ browser }) =>
   await api('POST', `/elections/${id}/publish`);
 
   const { context, page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}/letters`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}/letters`);
   await page.getByRole('checkbox').check();
   for (const [name, language, , address, words] of VOTERS) {
     const sheet = page.getByRole('article', { name: `Letter to ${name}` });

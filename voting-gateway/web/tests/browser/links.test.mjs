@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openElection, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { castVote, openElection, openWindow, PEOPLE, signIn, startSession, sticksOut, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -64,7 +64,7 @@ test.describe('voting links', () => {
     });
     assert.equal(corrected.status, 200);
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+    await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
     await page.getByRole('link', { name: 'Print the letters' }).click();
     const sheet = page.getByRole('article', { name: 'Letter to Bob <b>Brown</b>' });
     assert.match(await sheet.locator('address').innerText(), /1 High Street\s+Example/);

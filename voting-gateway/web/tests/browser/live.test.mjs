@@ -1,7 +1,7 @@
 // Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
+import { castVote, openElection, openWindow, PEOPLE, signIn, startSession, tokenOf } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -23,9 +23,9 @@ test.describe('live', () => {
     const [alice, bob, carol] = [await openWindow(browser, app.url), await openWindow(browser, app.url), await openWindow(browser, app.url)];
     const frames = [];
     carol.page.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => frames.push(String(payload))));
-    await signIn(alice.page, PEOPLE.alice);
-    await signIn(bob.page, PEOPLE.bob);
-    await signIn(carol.page, PEOPLE.carol);
+    await startSession(alice.page, PEOPLE.alice);
+    await startSession(bob.page, PEOPLE.bob);
+    await startSession(carol.page, PEOPLE.carol);
     await vote(alice.page, id, 'Ada');
     await alice.page.goto(`/app/elections/${id}/result`);
     await alice.page.getByText('1 of 3 have voted').waitFor();
@@ -52,7 +52,7 @@ test.describe('live', () => {
   test('checks a ballot by its code', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'By code', candidates: ['Ada', 'Bob'] });
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     await vote(page, id, 'Ada');
     const code = await page.locator('main [data-code]').getAttribute('data-code');
     await page.goto('/app/check');

@@ -1,7 +1,7 @@
 // Lazy loading: a page loads only its own code and texts.
 import assert from 'node:assert/strict';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf, toLastPage } from './harness.mjs';
+import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startSession, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { inTurn } from './sweep.mjs';
 
 /** The limit for a good cumulative layout shift (web.dev/cls). */
@@ -191,7 +191,7 @@ test.describe('loading', () => {
     }
     for (const viewport of viewports) {
       const { context, page } = await openWindow(browser, app.url, { viewport });
-      await signIn(page, PEOPLE.alice);
+      await startSession(page, PEOPLE.alice);
       await check(await context.newPage(), '/app/elections', `alice, ${viewport.width} px`);
       await context.close();
     }

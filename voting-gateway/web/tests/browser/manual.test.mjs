@@ -1,7 +1,7 @@
 // The manual's tutorial works, and the application's pages lead to the guides that the gateway carries.
 import assert from 'node:assert/strict';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { followTutorial } from './tutorial.mjs';
 
 const GUIDES = [
@@ -24,7 +24,7 @@ test.describe('the manual', () => {
 
   test('has a guide for each reader, one tap away and readable on a phone', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url, { viewport: { width: 390, height: 844 } });
-    await signIn(page, PEOPLE.admin);
+    await startSession(page, PEOPLE.admin);
     for (const [path, link, title] of GUIDES) {
       await page.goto(path);
       const [guide] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: link }).click()]);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
+import { addAdministrator, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
 import { button, confirm, PHONE, press, recordProxy, region } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
@@ -24,7 +24,7 @@ test.beforeAll(async ({ browser: chromium, demo }) => {
   office = await officeAt(app.url);
   await addAdministrator(app.url, DEPUTY);
   chair = await newPage();
-  await signIn(chair, PEOPLE.admin, '/app/admin');
+  await startSession(chair, PEOPLE.admin, '/app/admin');
 });
 test.afterAll(closeWindows);
 test.afterAll(() => assert.deepEqual(faults.flat(), []));
@@ -142,7 +142,7 @@ test.describe('an annual meeting', () => {
         return canvas.captureStream();
       };
     }, app.url + links[address(1)]);
-    await signIn(door, DEPUTY, `/app/admin/meetings/${id}/door`);
+    await startSession(door, DEPUTY, `/app/admin/meetings/${id}/door`);
     const log = door.getByRole('log');
     const scan = async (code) => {
       await door.getByLabel('Access code or link').fill(code);

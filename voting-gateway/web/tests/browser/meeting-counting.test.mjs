@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, openWindow, PEOPLE, runVoting, signIn } from './harness.mjs';
+import { addAdministrator, openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { confirm, PHONE, press, region, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
@@ -31,7 +31,7 @@ test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser: chromium, demo }) => {
   browser = chromium;
   app = demo;
-  sdk = await loadPackage(folder);
+  sdk = await loadPackage();
   office = await officeAt(app.url);
   await addAdministrator(app.url, TELLER);
   const trustee = (...args) => runVoting(app.url, ['trustee', ...args]);
@@ -51,7 +51,7 @@ test.beforeAll(async ({ browser: chromium, demo }) => {
   const links = await office.links(id);
   members = await Promise.all(ROLL.slice(1).map(({ email }) => new sdk.Client(app.url).asMember(app.url + links[email])));
   [chair, phone] = await Promise.all([newPage(), newPage(PHONE)]);
-  await Promise.all([signIn(chair, PEOPLE.admin, `/app/admin/meetings/${id}`), phone.goto(links[ROLL[0].email])]);
+  await Promise.all([startSession(chair, PEOPLE.admin, `/app/admin/meetings/${id}`), phone.goto(links[ROLL[0].email])]);
 });
 test.afterAll(closeWindows);
 test.afterAll(() => assert.deepEqual(faults.flat(), []));
@@ -111,7 +111,7 @@ for (const way of ['Secret ballot', 'By name']) {
     await confirm(chair, 'Make the list final');
 
     const teller = await newPage(PHONE);
-    await signIn(teller, TELLER, new URL(chair.url()).pathname);
+    await startSession(teller, TELLER, new URL(chair.url()).pathname);
     for (const page of [chair, teller]) {
       await page.getByLabel('For', { exact: true }).fill('2');
       await press(page, 'Review the figures');

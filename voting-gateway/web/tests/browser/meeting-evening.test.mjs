@@ -8,7 +8,17 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { startCrowd } from './crowd.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { addAdministrator, applicationAt, freePort, openWindow, PEOPLE, runVoting, signIn, startOn, WEB } from './harness.mjs';
+import {
+  addAdministrator,
+  applicationAt,
+  freePort,
+  openWindow,
+  PEOPLE,
+  runVoting,
+  startOn,
+  startSession,
+  WEB,
+} from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { barsIn, button, confirm, PHONE, press, recordProxy, region, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
@@ -76,8 +86,8 @@ test.beforeAll(async ({ browser: chromium }) => {
   [chair, door, screen] = await Promise.all([{}, PHONE, { viewport: { width: 1920, height: 1080 } }].map(newPage));
   for (const member of ON_PHONES) phones.set(member, await newPage(PHONE));
   await Promise.all([
-    signIn(chair, PEOPLE.admin, `/app/admin/meetings/${id}`),
-    signIn(door, HELPER, `/app/admin/meetings/${id}/door`),
+    startSession(chair, PEOPLE.admin, `/app/admin/meetings/${id}`),
+    startSession(door, HELPER, `/app/admin/meetings/${id}/door`),
     screen.goto(`/app/meetings/${id}/screen`),
     ...ON_PHONES.map((member) => phones.get(member).goto(links[member.email])),
   ]);

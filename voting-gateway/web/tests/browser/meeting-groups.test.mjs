@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -19,7 +19,7 @@ test.beforeAll(async ({ browser: chromium }) => {
   app = await startApp();
   office = await officeAt(app.url);
   chair = await newPage();
-  await signIn(chair, PEOPLE.admin, '/app/members');
+  await startSession(chair, PEOPLE.admin, '/app/members');
   await chair
     .locator('input[type=file]')
     .setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(MEMBERS) });

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, freePort, openWindow, PEOPLE, signIn, startOn, sticksOut } from './harness.mjs';
+import { applicationAt, freePort, openWindow, PEOPLE, startOn, startSession, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
@@ -81,7 +81,7 @@ test.describe.configure({ mode: 'serial' });
 test.beforeAll(async ({ browser }) => {
   port = await freePort();
   gateway = await startOn(data, port);
-  sdk = await loadPackage(folder);
+  sdk = await loadPackage();
   app = await applicationAt(gateway.url);
   office = await officeAt(app.url);
   ({ id } = await office.api('POST', '/meetings', {
@@ -225,7 +225,7 @@ test('has public minutes with each vote in the order of its call, and no names',
 
 test('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin, `/app/meetings/${id}/minutes`);
+  await startSession(page, PEOPLE.admin, `/app/meetings/${id}/minutes`);
   await page.getByLabel('Include how each member voted').waitFor();
   const listed = (await readMinutes(page, 'Elected: Ben')).matchAll(/(Member \d+(?: \(by proxy\))?) \S+@\S+ (\w+)/g);
   assert.deepEqual(Object.fromEntries([...listed].map(([, name, choice]) => [name, choice])), {

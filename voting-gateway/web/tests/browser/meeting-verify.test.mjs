@@ -27,7 +27,7 @@ test.describe.configure({ mode: 'serial' });
 // Members 1 to 3 are present, and member 1 holds the proxy of member 4.
 test.beforeAll(async ({ demo }) => {
   app = demo;
-  sdk = await loadPackage(folder);
+  sdk = await loadPackage();
   office = await officeAt(app.url);
   const voting = (...args) => runVoting(app.url, args);
   const trustee = { name: 'Ann', key: JSON.parse(await voting('trustee', 'keygen', key, '--output', 'json')).public_key };

@@ -1,7 +1,7 @@
 // What is made in the browser is for members only: visitors are asked for a code, and members and the projector get in.
 import assert from 'node:assert/strict';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openDetails, openWindow, PEOPLE, signIn, voted } from './harness.mjs';
+import { call, castVote, openDetails, openWindow, PEOPLE, startSession, voted } from './harness.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 
 const TITLE = 'Expel the treasurer';
@@ -10,7 +10,7 @@ let app, office;
 test.beforeAll(async ({ browser, demo }) => {
   app = demo;
   office = await openWindow(browser, app.url);
-  await signIn(office.page, PEOPLE.admin, '/app/admin');
+  await startSession(office.page, PEOPLE.admin);
 });
 test.afterAll(closeWindows);
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { startDeployment } from './deployment.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, castVote, openElection, openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
+import { applicationAt, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app, browser;
 test.beforeAll(({ browser: chromium, demo }) => {
@@ -25,7 +25,7 @@ const health = (page, index, ...healths) =>
 /** Votes through the UI. */
 async function vote(url, person, id) {
   const { context, page } = await openWindow(browser, url);
-  await signIn(page, person);
+  await startSession(page, person);
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel('Ada', { exact: true }).check();
   await castVote(page);

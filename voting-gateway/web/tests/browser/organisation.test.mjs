@@ -1,4 +1,4 @@
-// A club of 500 members holds an election on a server of its own: first administrator, membership list, links by mail, votes on phones,
+// A club holds an election on a server of its own: first administrator, membership list, links by mail, votes on phones,
 // a wrong address, a reminder, the result, and its verification.
 import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -7,10 +7,11 @@ import { closeWindows, test } from './fixtures.mjs';
 import { applicationAt, castVote, freePort, openWindow, runAs, startServing, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
+import { IS_FULL_SWEEP } from './sweep.mjs';
 
-const MEMBERS = 500;
+const MEMBERS = IS_FULL_SWEEP ? 500 : 120;
 /** The number of additional voters, whom the test does not inspect. */
-const OTHERS = 20;
+const OTHERS = IS_FULL_SWEEP ? 20 : 6;
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, signIn, startApp, tokenOf, toLastPage } from './harness.mjs';
+import { castVote, demoElection, goOn, openDetails, openElection, openWindow, PEOPLE, startSession, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { HOSTILE, MIXED, RANKED, SHARED } from './samples.mjs';
 
 let app, browser, admin, ids;
@@ -31,7 +31,7 @@ let bob = null;
 async function bobsPage() {
   if (!bob) {
     bob = await openWindow(browser, app.url);
-    await signIn(bob.page, PEOPLE.bob);
+    await startSession(bob.page, PEOPLE.bob);
   }
   const { page, faults } = bob;
   faults.length = 0;
@@ -94,7 +94,7 @@ test.describe('pages', () => {
   test('are accessible while a vote is under way', async () => {
     const id = await openElection(app.url, admin, { title: 'Under way', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     // Delay the first request. Automatic retries during the audit fail immediately.
     let sent = 0;
     let answer = () => undefined;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { addAdministrator, castVote, openWindow, PEOPLE, signIn, voted } from './harness.mjs';
+import { addAdministrator, castVote, openWindow, PEOPLE, startSession, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
@@ -57,7 +57,7 @@ test('the office prints, scans and settles, and two tellers agree', JOURNEY, asy
 
   const { page, faults } = await openWindow(browser, app.url);
   await showToCamera(page, app.url + links[address(3)]);
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   await page.getByRole('link', { name: 'Print ballot papers' }).click();
   const papers = page.getByRole('article', { name: 'Ballot paper' });
   await papers.getByText('Write 1 next to your first choice').waitFor();
@@ -119,7 +119,7 @@ test('the office prints, scans and settles, and two tellers agree', JOURNEY, asy
   await motion.getByText('A second teller must now enter theirs').waitFor();
 
   const { page: second } = await openWindow(browser, app.url, PHONE);
-  await signIn(second, CHAIR, `/app/admin/${id}/paper`);
+  await startSession(second, CHAIR, `/app/admin/${id}/paper`);
   const [theirChair, theirMotion] = contests.map(({ title }) => question(second, title));
   await theirMotion.getByLabel('For', { exact: true }).fill('3');
   assert(await fits(second));

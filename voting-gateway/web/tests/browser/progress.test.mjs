@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, tokenOf } from './harness.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, startSession, tokenOf } from './harness.mjs';
 
 let app, browser, admin;
 test.beforeAll(async ({ browser: chromium, demo }) => {
@@ -81,7 +81,7 @@ test.describe('a ballot on its way', () => {
       ch = frame.ch;
       return null; // the test sends the progress itself
     });
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     const letGo = await holdAnswers(page);
     await cast(page, id);
     await page.getByText('0 of 4 authorities agree; 3 are needed').waitFor();
@@ -119,8 +119,7 @@ test.describe('a ballot on its way', () => {
     const id = await fresh('Following');
     const { context, page } = await openQuick();
     const heard = await between(page);
-    await signIn(page, PEOPLE.bob);
-    await page.goto(`/app/elections/${id}/vote`);
+    await startSession(page, PEOPLE.bob);
     const letGo = await holdAnswers(page);
     await cast(page, id);
     // The WebSocket reports the ballot as final before the HTTP response arrives.
@@ -145,7 +144,7 @@ test.describe('a ballot on its way', () => {
     const { context, page } = await openWindow(browser, app.url, { theme: 'contrast', viewport: { width: 320, height: 568 } });
     page.setDefaultTimeout(10_000);
     await between(page, () => null); // drop progress frames during the audit
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     assert.equal(await page.getByLabel('Ada', { exact: true }).evaluate((box) => getComputedStyle(box).colorScheme), 'light', 'a white box on black');
     const letGo = await holdAnswers(page);
@@ -165,7 +164,7 @@ test.describe('a ballot on its way', () => {
     const { context, page } = await openQuick();
     let refusals = 0;
     await between(page, (frame) => (frame.t === 'snapshot' ? ((refusals += 1), { v: 1, t: 'error', id: frame.ch, ch: frame.ch, code: 'unknown_channel', detail: 'no such channel', retry: false }) : null));
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     const letGo = await holdAnswers(page);
     await cast(page, id);
     await page.getByText('0 of 4 authorities agree').waitFor();

@@ -15,6 +15,7 @@ import {
   runVoting,
   signIn,
   startOn,
+  startSession,
   voted,
 } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -73,7 +74,7 @@ test.beforeAll(async ({ browser }) => {
   };
   links = { sealed: await office.links(ids.sealed), first: await office.links(ids.first) };
   [{ page: alice }, { page: byLink }] = await Promise.all([openWindow(browser, app.url), openWindow(browser, app.url)]);
-  await signIn(alice, PEOPLE.alice);
+  await startSession(alice, PEOPLE.alice);
   await vote(alice, `/app/elections/${ids.last}/vote`, 'Ada');
   await runVoting(app.url, ['vote', app.url + links.first['early@example.org'], '--choice', 'Ada']);
 
@@ -103,7 +104,7 @@ test.afterAll(async () => {
 test.describe('after a restore', () => {
   test('the organiser is led to a mail for everybody who is not recorded', async ({ browser }) => {
     const { page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.admin, `/app/admin/${ids.first}`);
+    await startSession(page, PEOPLE.admin, `/app/admin/${ids.first}`);
     await page.getByRole('link', { name: 'Write to everybody whose vote is not recorded' }).click();
     await page.getByRole('button', { name: 'Preview the email' }).click();
     await shows(page.getByRole('region', { name: 'How it will look' }), 'had to be restored from a backup');

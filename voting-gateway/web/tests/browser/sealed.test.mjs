@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, signIn, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
+import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, startSession, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin, shed;
@@ -33,7 +33,7 @@ const api = async (method, path, body) => {
 async function inOrder(page, what) {
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 900 });
-    await page.waitForTimeout(250);
+    await page.waitForFunction((wanted) => innerWidth === wanted, width);
     assert.deepEqual(await sticksOut(page), [], `${what} at ${width}`);
   }
   await audit(page, what);
@@ -98,7 +98,7 @@ test.describe('voting', () => {
     const sent = async (which) => (await page.evaluate(() => window.sent)).filter(which).map(({ body }) => JSON.parse(body));
     const puts = () => sent(({ method }) => method === 'PUT');
     const challenges = () => sent(({ path }) => path.endsWith('/challenges'));
-    await signIn(page, PEOPLE.alice, `/app/elections/${shed}`);
+    await startSession(page, PEOPLE.alice, `/app/elections/${shed}`);
     await openDetails(page);
     await page.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
     await page.getByText('Until voting closes, nobody can see how the vote is going').waitFor();
@@ -172,7 +172,7 @@ test.describe('voting', () => {
 
   test('a gateway that shows another key, another trustee, or proves nothing gets no ballot', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     let sent = 0;
     page.on('request', (request) => {
       if (request.method() === 'PUT' || /\/(key|challenges)$/.test(request.url())) sent += 1;
@@ -216,7 +216,7 @@ test.describe('voting', () => {
 
   test('an opened ballot whose answer is lost is sent again, and what is not what was chosen is called so', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     await toReview(page, shed, /^No/);
     await page.route('**/challenges', async (route) => {
       await route.fetch();
@@ -248,7 +248,7 @@ test.describe('voting', () => {
 test.describe('results', () => {
   test('nobody sees how it stands before the close, and the list says that ballots are sealed', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     let asked = 0;
     page.on('request', (request) => (asked += /\/results$/.test(request.url()) ? 1 : 0));
     await page.goto(`/app/elections/${shed}/result`);
@@ -269,9 +269,9 @@ test.describe('results', () => {
   test('an administrator closes, trustees decrypt, and the result appears and is published', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     const office = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${shed}/result`);
-    await signIn(office.page, PEOPLE.admin, `/app/admin/${shed}`);
+    await startSession(office.page, PEOPLE.admin, `/app/admin/${shed}`);
     await office.page.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
     await inOrder(office.page, 'overview of a sealed election');
     await button(office.page, 'Close voting').click();
@@ -314,7 +314,7 @@ test.describe('administration', () => {
       keys.push({ name, file, key, fingerprint });
     }
     const { context, page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.admin, '/app/admin');
+    await startSession(page, PEOPLE.admin);
     await page.goto('/app/admin/new');
     await page.getByLabel('Title').fill('Sealed assembly');
     await button(page, 'Continue').click();
@@ -425,7 +425,7 @@ test.describe('administration', () => {
     await api('POST', `/elections/${id}/voters`, { voters: Object.values(PEOPLE).map(({ email }) => ({ email })) });
     const isShared = async () => (await api('GET', `/elections/${id}/secrecy`)).body.shared_key;
     const { context, page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.admin, '/app/admin');
+    await startSession(page, PEOPLE.admin);
     await page.goto(`/app/admin/${id}/edit?step=rules`);
     await page.getByLabel(/^Secret, guarded by trustees/).check();
     const share = async () => {

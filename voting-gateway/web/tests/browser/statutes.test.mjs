@@ -205,7 +205,7 @@ test('lets a youth member answer the youth seat too', async () => {
 });
 
 test('takes the other online ballots', async () => {
-  const { Choice, Client } = await loadPackage(folder);
+  const { Choice, Client } = await loadPackage();
   const choiceOf = (answer, at) => {
     if (answer === null) return [];
     if (answer.length === 0) return Choice.blank;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, signIn, sticksOut } from './harness.mjs';
+import { call, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
 
 let app, browser;
 test.beforeAll(({ browser: chromium, demo }) => {
@@ -23,7 +23,7 @@ async function overview(options) {
     PEOPLE.admin,
   );
   const window = await openWindow(browser, app.url, options);
-  await signIn(window.page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(window.page, PEOPLE.admin, `/app/admin/${id}`);
   return { ...window, card: window.page.getByRole('region', { name: 'Mail to trustees' }) };
 }
 

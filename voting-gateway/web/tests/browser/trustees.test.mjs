@@ -4,7 +4,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, demoElection, openDetails, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { call, demoElection, openDetails, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf, toLastPage } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 let app, admin;
@@ -361,7 +361,7 @@ test.describe('a test of the seal', () => {
   test('is recomputed on a second device, which shows what the ballot held', async ({ browser }) => {
     const shed = await demoElection(app.url, 'Bicycle shed (sealed)');
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${shed}/vote`);
     await page.getByLabel(/^Later/).check();
     await toLastPage(page);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startApp, sticksOut, tabTo, tokenOf, toLastPage, voted } from './harness.mjs';
+import { castVote, openDetails, openElection, openWindow, PEOPLE, revealBallots, signIn, startSession, startApp, sticksOut, tabTo, tokenOf, toLastPage, voted } from './harness.mjs';
 import { MIXED } from './samples.mjs';
 
 let app, admin;
@@ -98,7 +98,7 @@ test.describe('voting', () => {
     const id = await fresh('By accident');
     const { context, page } = await openWindow(browser, app.url, PHONE);
     const puts = countPuts(page);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     // Click rapidly. If the next page's button were active immediately, it would receive the remaining clicks.
     const hasty = () =>
       page.evaluate(() => {
@@ -130,7 +130,7 @@ test.describe('voting', () => {
   test('continues after a choice that is made as soon as the question appears', async ({ browser }) => {
     const id = await fresh('Now');
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     // The observer runs before React's deferred effects, as a tap on a busy phone can.
     await page.addInitScript(() => {
       new MutationObserver((_, observer) => {
@@ -152,7 +152,7 @@ test.describe('voting', () => {
   test('leaves no message of one election over the ballot of the next', async ({ browser }) => {
     const [first, second] = [await fresh('First of two'), await fresh('Second of two')];
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.carol);
+    await startSession(page, PEOPLE.carol);
     await toReview(page, first, 'Ada');
     await castVote(page);
     await voted(page);
@@ -175,7 +175,7 @@ test.describe('voting', () => {
       election.contests[0].options.reverse();
       await route.fulfill({ response: answer, json: election });
     });
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
     await next(page).click();
@@ -219,7 +219,7 @@ test.describe('voting', () => {
     const contests = [{ title: 'Who should sit on the council?', method: 'scottish-stv', seats: 9, options: names.map((name) => ({ name })) }];
     const id = await openElection(app.url, admin, { title: 'Council', contests });
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     const option = (name) => page.locator('.options .option', { hasText: new RegExp(`${name}$`) });
     const circle = (name) => option(name).locator('.rank-number').textContent();
@@ -263,7 +263,7 @@ test.describe('voting', () => {
     const orders = [];
     for (const [person, chosen] of [[PEOPLE.alice, ['Ida', names[0]]], [PEOPLE.bob, ['Ida', 'Dan']]]) {
       const { context, page } = await openWindow(browser, app.url, PHONE);
-      await signIn(page, person);
+      await startSession(page, person);
       const seenIn = async (tab) => {
         await tab.goto(`/app/elections/${id}/vote`);
         await tab.getByText('The names are in random order.').waitFor();
@@ -298,7 +298,7 @@ test.describe('voting', () => {
   test('asks one question a page, warns of an empty answer, and leads back to each', async ({ browser }) => {
     const id = await openElection(app.url, admin, MIXED);
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByText('Question 1 of 3').waitFor();
     await page.getByLabel('Yes').check();
@@ -335,7 +335,7 @@ test.describe('lost connections', () => {
     const { context, page } = await openWindow(browser, app.url);
     const puts = countPuts(page);
     await revealBallots(page);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
     // First failure: the request is never sent.
     await context.setOffline(true);
@@ -361,7 +361,7 @@ test.describe('lost connections', () => {
   test('two windows with different choices: the second is refused', async ({ browser }) => {
     const id = await fresh('Two windows');
     const { context, page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     const other = await context.newPage();
     await other.goto('/app/elections');
     await toReview(page, id, 'Ada');
@@ -399,7 +399,7 @@ test.describe('lost connections', () => {
   test('the ballot is prepared by itself even if the first request after going online still fails', async ({ browser }) => {
     const id = await fresh('Not quite back');
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Ada', { exact: true }).check();
     const proof = `**/elections/${id}/proof`;
@@ -416,7 +416,7 @@ test.describe('lost connections', () => {
   test('whoever loads the ballot in a tunnel is still signed in behind it, with their choice', async ({ browser }) => {
     const id = await fresh('Behind the tunnel');
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel('Bob', { exact: true }).check();
     await page.route('**/auth/refresh', (route) => route.abort());
@@ -456,7 +456,7 @@ test.describe('the times of an election', () => {
     await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
     await post(`/elections/${id}/publish`);
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByText('Voting is not open yet').waitFor();
     await audit(page, 'before the opening');
@@ -472,7 +472,7 @@ test.describe('the times of an election', () => {
     const end = Date.now() + 10_000;
     const id = await openElection(app.url, admin, { title: 'Too late', candidates: ['Ada', 'Bob'], end_date: new Date(end).toISOString() });
     const { context, page } = await openWindow(browser, app.url, PHONE);
-    await signIn(page, PEOPLE.bob);
+    await startSession(page, PEOPLE.bob);
     await toReview(page, id, 'Ada');
     const closed = await fetch(`${app.url}/elections/${id}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
     assert.ok(closed.ok || closed.status === 409, 'it may have closed by itself');

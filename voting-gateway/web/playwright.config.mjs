@@ -1,4 +1,5 @@
 // The browser tests. `tests/browser/harness.mjs` lists the variables that name the programs.
+// They are plain JavaScript, so `npm run test:browser` turns off Playwright's compiler with PW_DISABLE_TS_ESM.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 
@@ -21,7 +22,5 @@ export default defineConfig({
   failOnFlakyTests: true,
   forbidOnly: Boolean(process.env.CI),
   reporter: 'list',
-  // The tests are plain JavaScript, and need no compiler.
-  build: { external: ['**/*.mjs', '**/*.js'] },
   use: { actionTimeout: 30_000, navigationTimeout: 30_000, trace: 'on-first-retry' },
 });
