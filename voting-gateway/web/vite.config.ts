@@ -111,8 +111,27 @@ export default defineConfig({
     // The tests are CPU-bound.
     maxWorkers: '100%',
     projects: [
-      { extends: true, test: { name: 'application', environment: 'happy-dom', include: ['src/**/*.test.{ts,tsx}', 'tests/unit/**/*.test.ts'] } },
+      // Each file still has its own window and modules, but a worker loads happy-dom only once.
+      { extends: true, test: { name: 'application', pool: 'vmThreads', environment: 'happy-dom', include: ['src/**/*.test.{ts,tsx}', 'tests/unit/**/*.test.ts'] } },
       { extends: true, test: { name: 'sdk', environment: 'node', include: ['sdk/src/**/*.test.ts'] } },
+      {
+        extends: true,
+        oxc: { jsx: { development: false } },
+        test: {
+          name: 'components',
+          environment: 'happy-dom',
+          include: ['tests/components/*.test.{ts,tsx}'],
+          globalSetup: 'tests/components/kit/server.ts',
+          setupFiles: 'tests/components/kit/setup.ts',
+          // The React that is shipped, which also renders faster.
+          env: { NODE_ENV: 'production', TZ: 'Europe/Berlin' },
+          hookTimeout: 120_000,
+          // One process loads the application once, and its tests take turns at the gateway.
+          isolate: false,
+          maxWorkers: 1,
+          sequence: { groupOrder: 1 },
+        },
+      },
     ],
   },
 });

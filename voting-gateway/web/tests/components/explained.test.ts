@@ -1,0 +1,65 @@
+// The explanations of ties and pairs, checked against the API.
+import { expect, it } from 'vitest';
+import type { ContestResult, Method, Pairs } from 'voting-sdk/api/types';
+import { all, finalResult, importElection, sees, textOf, visit } from './kit';
+
+const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
+const BY_LOT = 'This was decided by lot, and anyone can check the draw.';
+
+const namesOf = (places: number[] = []): string => new Intl.ListFormat('en-GB').format(places.map((place) => `${NAMES[place]}`));
+
+/** Counts ballots, and opens their result. Each is a weight and then a ranking, with candidates numbered from 1. */
+async function openResult(method: Method, { candidates = 4, seats = 1 }, ballots: string[]): Promise<ContestResult> {
+  const names = [...NAMES.slice(0, candidates), 'Ward'].map((name) => `"${name}"`);
+  const id = importElection(
+    method,
+    [`${candidates} ${seats}`, ...ballots.map((ballot) => `${ballot} 0`), '0', ...names].join('\n'),
+  );
+  const { contests } = await finalResult(id);
+  await visit(`/app/elections/${id}/result`);
+  return contests[0] as ContestResult;
+}
+
+const linesOf = async (summary: string, items = 'li'): Promise<string[]> =>
+  all(items, (await sees(summary, 'details.more > summary')).closest('details') as HTMLElement).map(textOf);
+
+it('says that an earlier step decided who was excluded', async () => {
+  // Dan is excluded first. Ben and Cleo then tie, but Cleo had fewer first preferences.
+  const { ties = [] } = await openResult('scottish-stv', {}, ['6 1', '3 2 1', '2 3 1', '1 4 3']);
+  expect(ties[0]).toMatchObject({ purpose: 'exclusion', by: 'earlier-round', round: 1, decided_in: 0, picked: [2] });
+  expect(await linesOf('How the tie was broken')).toEqual([
+    'Step 2: Ben and Cleo were tied for last place. Excluded: Cleo. This was decided by their totals in step 1.',
+  ]);
+});
+
+it('tells ties about surpluses, exclusions and the mere order apart', async () => {
+  // Ada and Ben reach the quota with equal surpluses. Cleo and Dan then tie for last place.
+  const { ties = [] } = await openResult('scottish-stv', { candidates: 5, seats: 3 }, ['6 1 5', '6 2 5', '2 3', '2 4', '3 5']);
+  expect(new Set(ties.map(({ purpose }) => purpose))).toEqual(new Set(['exclusion', 'surplus', 'order']));
+  const expected = ties.map((tie) => {
+    const [tied, picked] = [namesOf(tie.options), namesOf(tie.picked)];
+    const said: Record<string, string> = {
+      exclusion: `${tied} were tied for last place. Excluded: ${picked}.`,
+      surplus: `${tied} had equal surpluses. The surplus of ${picked} was transferred first.`,
+      order: `${tied} were tied. Listed first: ${picked}. This did not affect any seat.`,
+    };
+    const how = tie.by === 'lot' ? BY_LOT : `This was decided by their totals in step ${Number(tie.decided_in) + 1}.`;
+    return `Step ${Number(tie.round) + 1}: ${said[tie.purpose]} ${how}`;
+  });
+  expect(await linesOf('ties were broken')).toEqual(expected);
+});
+
+it('lists the comparisons of ranked pairs in order, and which one closes a circle', async () => {
+  // Ada beats Ben, Ben beats Cleo and Cleo beats Ada, by equal margins. All beat Dan.
+  const { pairs, ties = [] } = await openResult('ranked-pairs', {}, ['3 1 2 3 4', '3 2 3 1 4', '3 3 1 2 4']);
+  const { locked = [], preferences } = pairs as Pairs;
+  const sentence = ([a = 0, b = 0]: number[]) => `${NAMES[a]} beats ${NAMES[b]}, ${preferences[a]?.[b]} to ${preferences[b]?.[a]}`;
+  const counted = locked.map(sentence);
+  expect(await linesOf('from strongest to weakest', 'ol li')).toEqual(counted);
+  const skipped = [0, 1, 2].map((a) => sentence([a, (a + 1) % 3])).filter((line) => !counted.includes(line));
+  expect(skipped).toHaveLength(1);
+  expect(await linesOf('from strongest to weakest', 'ul li')).toEqual(skipped);
+  expect(await linesOf('How the tie')).toEqual([
+    `Several comparisons between Ada, Ben and Cleo were equally strong. One that ${namesOf(ties[0]?.picked)} won was counted first. ${BY_LOT}`,
+  ]);
+});

@@ -1,0 +1,41 @@
+/** Steps through the wizard and the ballot that many tests take. */
+import { signIn, visit } from './app';
+import type { Person } from './gateway';
+import { arrivesAt, find, heading, press, sees, shownText } from './page';
+
+export async function toStep(name: string): Promise<void> {
+  await press(new RegExp(name), await find('navigation', 'Setup steps'));
+  await heading(name);
+}
+
+export async function saveAndReach(step: string): Promise<void> {
+  await press('Save and continue');
+  await heading(step);
+}
+
+/** Waits until the wizard has stored its draft, and returns the id. */
+export async function draftId(): Promise<string> {
+  await arrivesAt(/^\/app\/admin\/[0-9a-f]+\/edit/);
+  return location.pathname.split('/')[3] as string;
+}
+
+export async function openBallot(person: Person, id: string): Promise<void> {
+  await signIn(person);
+  await visit(`/app/elections/${id}/vote`);
+}
+
+/** Continues from the last question, and returns the text of the review. */
+export async function review(): Promise<string> {
+  await press('Continue');
+  await heading('Check your vote before you cast it');
+  await find('button', 'Cast my vote');
+  return shownText(await find('main'));
+}
+
+/** Casts the reviewed ballot, and waits for its verified receipt. A secret ballot needs a worker, and so a browser. */
+export async function cast(): Promise<void> {
+  await press('Cast my vote');
+  await arrivesAt(/\/receipt$/);
+  await heading('You have voted');
+  await sees('This browser has checked the proof');
+}
