@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { bltOf, openWindow, PEOPLE, runAs, signIn, sticksOut } from './harness.mjs';
+import { bltOf, openWindow, runAs, sticksOut } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -273,7 +273,7 @@ test.describe('counting a file', () => {
     }
   });
 
-  test('is open to everybody, and organisers find it on every page', async ({ browser }) => {
+  test('is open to everybody, and has an example', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await page.goto('/count');
     await page.getByRole('heading', { level: 1, name: 'Count a file of ballots' }).waitFor();
@@ -281,12 +281,6 @@ test.describe('counting a file', () => {
     await page.getByRole('heading', { name: 'example.csv' }).waitFor();
     await count(page);
     await page.getByRole('heading', { name: 'Elected: Vienna' }).waitFor();
-    await signIn(page, PEOPLE.admin, '/app/admin');
-    for (const place of ['main', 'contentinfo']) {
-      await page.goto('/app/admin');
-      await page.getByRole(place).getByRole('link', { name: 'Count a file' }).click();
-      await page.waitForURL('**/count');
-    }
     await context.close();
   });
 });

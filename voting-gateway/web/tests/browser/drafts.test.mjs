@@ -81,24 +81,6 @@ test.describe('leaving the wizard', () => {
     await heading(page, 'Administration');
   });
 
-  test('asks at links, shortcuts and signing out', async () => {
-    const { page } = office;
-    await typed(page);
-    await page.getByRole('link', { name: 'Network', exact: true }).first().click();
-    await inDialog(page, 'Stay here').click();
-    await page.getByRole('heading', { level: 1 }).click();
-    await page.keyboard.press('g');
-    await page.keyboard.press('e');
-    await inDialog(page, 'Stay here').click();
-    await page.locator('.menu > summary').click();
-    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
-    await inDialog(page, 'Stay here').click();
-    assert.equal(await page.getByLabel('Title').inputValue(), 'Unsaved');
-    await page.getByRole('link', { name: 'Network', exact: true }).first().click();
-    await inDialog(page, 'Leave without saving').click();
-    await heading(page, 'Network');
-  });
-
   test('has the browser ask when the window closes, and nobody once all is saved', async () => {
     const { page } = office;
     const id = await draft('To be saved');
@@ -173,20 +155,6 @@ test.describe('two administrators on one draft', () => {
     return { page, id };
   }
 
-  test('both are kept where they have changed different things', async () => {
-    const { page } = office;
-    const id = await draft('Ward');
-    await page.goto(`/app/admin/${id}/edit`);
-    await heading(page, 'Basics');
-    await api('PUT', `/elections/${id}`, { ...definition('Ward'), description: 'For everyone' });
-    await page.getByLabel('Title').fill('Ward 2030');
-    await page.getByRole('button', { name: 'Save and continue' }).click();
-    await page.getByText('It is saved with their changes and yours.').first().waitFor();
-    await heading(page, 'Questions');
-    const { title, description } = await api('GET', `/elections/${id}`);
-    assert.deepEqual([title, description], ['Ward 2030', 'For everyone']);
-  });
-
   test('neither is lost unseen: theirs is taken, and saving goes on from it', async () => {
     const { page, id } = await overtaken('Budget');
     await conflict(page).getByText('Yours: Budget of mine').waitFor();
@@ -205,50 +173,6 @@ test.describe('two administrators on one draft', () => {
     await page.getByRole('button', { name: 'Save and continue' }).click();
     await heading(page, 'Questions');
     assert.equal(await titleOf(id), 'Budget of both');
-  });
-
-  test('mine is kept, over theirs', async () => {
-    const { page, id } = await overtaken('Board');
-    await inDialog(page, 'Keep mine').click();
-    await conflict(page).waitFor({ state: 'hidden' });
-    await page.getByText('Draft saved').waitFor();
-    assert.equal(await titleOf(id), 'Board of mine');
     assert.deepEqual(office.faults, []);
-  });
-
-  test('what somebody else has changed is not published unseen', async () => {
-    const { page } = office;
-    const id = await draft('Statutes');
-    await api('POST', `/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
-    await page.goto(`/app/admin/${id}/edit?step=check`);
-    await heading(page, 'Checklist');
-    await api('PUT', `/elections/${id}`, definition('Statutes of theirs'));
-    const publish = async () => {
-      await page.getByRole('button', { name: 'Announce the election', exact: true }).click();
-      await inDialog(page, 'Announce the election').click();
-    };
-    await publish();
-    await conflict(page).waitFor();
-    assert.equal((await api('GET', `/elections/${id}`)).phase, 'draft');
-    await inDialog(page, 'Review the changes').click();
-    await conflict(page).waitFor({ state: 'hidden' });
-    await publish();
-    await page.waitForURL((url) => url.pathname === `/app/admin/${id}`);
-    const { title, phase } = await api('GET', `/elections/${id}`);
-    assert.deepEqual({ title, phase }, { title: 'Statutes of theirs', phase: 'scheduled' });
-  });
-
-  test('what was typed stays where somebody else has published the draft', async () => {
-    const { page, id } = await overtaken('Motion');
-    await api('POST', `/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
-    await api('POST', `/elections/${id}/publish`, {});
-    await inDialog(page, 'Keep mine').click();
-    await page.getByRole('dialog', { name: 'Somebody else has announced this election' }).waitFor();
-    await inDialog(page, 'Stay here').click();
-    assert.equal(await page.getByLabel('Title').inputValue(), 'Motion of mine');
-    await page.getByRole('button', { name: 'Save and continue' }).click();
-    await inDialog(page, 'Go to the election').click();
-    await page.waitForURL((url) => url.pathname === `/app/admin/${id}`);
-    assert.equal(await titleOf(id), 'Motion of theirs');
   });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, voted } from './harness.mjs';
+import { openWindow, PEOPLE, runVoting, signIn, startApp, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { width: 360, height: 740 };
@@ -204,40 +204,15 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   assert.deepEqual(faults, []);
 });
 
-test("a stale editor does not undo another organiser's exception", async () => {
-  const definition = (except) => ({
-    title: 'Discharge',
-    secrecy: 'open',
-    timing: 'officer',
-    contests: [{ title: 'Discharge?', motion: true, audience: { name: 'Members', except } }],
-  });
-  const { id } = await office.api('POST', '/elections', definition(['ann@example.org']));
-  await office.api('POST', `/elections/${id}/voters`, {
-    voters: NAMES.map((name) => ({ email: `${name.toLowerCase()}@example.org` })),
-  });
-  await page.goto(`/app/admin/${id}/edit`);
-  await page.getByLabel('Title').fill('Discharge of the board');
-  await office.api('PUT', `/elections/${id}`, definition(['ben@example.org']));
-  await toStep('Voters');
-  assert.equal((await office.api('GET', `/elections/${id}`)).title, 'Discharge of the board');
-  assert.deepEqual((await rulesOf(id)).audiences[0].except, ['ben@example.org']);
-});
-
-test('one press opens a run-off between the top two', async ({ browser }) => {
+test('one press opens a run-off between the top two', async () => {
   const choices = ['Ada', 'Ada', 'Bob', 'Bob', 'Eve'];
   const contests = [
     { title: 'Chair', method: 'plurality', majority: 'simple', options: ['Ada', 'Bob', 'Eve'].map((name) => ({ name })) },
   ];
   const voters = choices.map((_, at) => ({ email: `voter${at}@example.org` }));
   const id = await office.open(await office.draft('First round', { candidates: undefined, contests, secrecy: 'secret' }, voters));
-  const { page: voter } = await openWindow(browser, app.url);
-  for (const [at, link] of Object.values(await office.links(id)).entries()) {
-    await voter.goto('about:blank');
-    await voter.goto(link);
-    await voter.getByLabel(choices[at], { exact: true }).check();
-    await castVote(voter);
-    await voted(voter);
-  }
+  for (const [at, link] of Object.values(await office.links(id)).entries())
+    await runVoting(app.url, ['vote', app.url + link, '--choice', choices[at]]);
   await office.api('POST', `/elections/${id}/close`, { publish: false });
   await office.until(id, ({ phase }) => phase === 'tallied');
   await office.api('POST', `/elections/${id}/publish-result`);

@@ -7,17 +7,13 @@ import { bltOf, call, importElection, openWindow, sticksOut } from './harness.mj
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan'];
 /** Ada beats Ben, Ben beats Cleo and Cleo beats Ada, by equal margins. All beat Dan. */
 const CIRCLE = bltOf(NAMES, 1, [[3, 1, 2, 3, 4], [3, 2, 3, 1, 4], [3, 3, 1, 2, 4]]);
-/** Dan is excluded first. Ben and Cleo then tie, but Cleo had fewer first preferences. */
-const EARLIER = bltOf(NAMES, 1, [[6, 1], [3, 2, 1], [2, 3, 1], [1, 4, 3]]);
-/** Ada and Ben reach the quota with equal surpluses. Cleo and Dan then tie for last place. */
-const SURPLUS = bltOf([...NAMES, 'Eva'], 3, [[6, 1, 5], [6, 2, 5], [2, 3], [2, 4], [3, 5]]);
 /** Ada and Ben have the same votes for one seat. */
 const LEVEL = bltOf(NAMES, 1, [[3, 1], [3, 2], [1, 3]]);
 const MANY = Array.from({ length: 10 }, (_, n) => `Option ${n + 1}`);
 /** More options than the page shows without expanding. */
 const WIDE = bltOf(MANY, 1, [[2, ...MANY.map((_, n) => n + 1)], [1, ...MANY.map((_, n) => 10 - n)]]);
 
-const KINDS = { circle: ['ranked-pairs', CIRCLE], schulze: ['schulze', CIRCLE], earlier: ['scottish-stv', EARLIER], surplus: ['scottish-stv', SURPLUS], level: ['plurality', LEVEL], wide: ['schulze', WIDE] };
+const KINDS = { circle: ['ranked-pairs', CIRCLE], schulze: ['schulze', CIRCLE], level: ['plurality', LEVEL], wide: ['schulze', WIDE] };
 const list = new Intl.ListFormat('en-GB');
 let app, browser;
 const results = {};
@@ -66,29 +62,6 @@ test.describe('how a result came about', () => {
     await context.close();
   });
 
-  test('says that an earlier step decided who was excluded', async () => {
-    const { context, page, contest } = await openResult('earlier');
-    const [tie] = contest.ties;
-    assert.deepEqual([tie.purpose, tie.by, tie.round, tie.decided_in, tie.picked], ['exclusion', 'earlier-round', 1, 0, [2]]);
-    assert.deepEqual(await linesOf(page, 'How the tie was broken'), [
-      'Step 2: Ben and Cleo were tied for last place. Excluded: Cleo. This was decided by their totals in step 1.',
-    ]);
-    await context.close();
-  });
-
-  test('tells ties about surpluses, exclusions and the mere order apart', async () => {
-    const { context, page, contest } = await openResult('surplus');
-    const said = {
-      exclusion: (tie) => `${namesOf(contest, tie.options)} were tied for last place. Excluded: ${namesOf(contest, tie.picked)}.`,
-      surplus: (tie) => `${namesOf(contest, tie.options)} had equal surpluses. The surplus of ${namesOf(contest, tie.picked)} was transferred first.`,
-      order: (tie) => `${namesOf(contest, tie.options)} were tied. Listed first: ${namesOf(contest, tie.picked)}. This did not affect any seat.`,
-    };
-    assert.deepEqual(new Set(contest.ties.map((tie) => tie.purpose)), new Set(Object.keys(said)));
-    const expected = contest.ties.map((tie) => `Step ${tie.round + 1}: ${said[tie.purpose](tie)} ${tie.by === 'lot' ? 'This was decided by lot, and anyone can check the draw.' : `This was decided by their totals in step ${tie.decided_in + 1}.`}`);
-    assert.deepEqual(await linesOf(page, 'ties were broken'), expected);
-    await context.close();
-  });
-
   test('shows Schulze’s strongest paths beside the pairs', async () => {
     for (const kind of ['schulze', 'wide']) {
       const { context, page, contest } = await openResult(kind);
@@ -100,25 +73,8 @@ test.describe('how a result came about', () => {
     assert.notDeepEqual(contest.pairs.paths, contest.pairs.preferences, 'paths say more than pairs');
   });
 
-  test('lists the comparisons of ranked pairs in order, and which one closes a circle', async () => {
-    const { context, page, contest, faults } = await openResult('circle');
-    const { locked, preferences } = contest.pairs;
-    const sentence = ([a, b]) => `${nameOf(contest, a)} beats ${nameOf(contest, b)}, ${preferences[a][b]} to ${preferences[b][a]}`;
-    const part = fold(page, 'from strongest to weakest');
-    assert.deepEqual(await part.locator('ol li').allTextContents(), locked.map(sentence));
-    const out = [[0, 1], [1, 2], [2, 0]].filter(([a, b]) => !locked.some(([winner, loser]) => winner === a && loser === b));
-    assert.equal(out.length, 1);
-    assert.deepEqual(await part.locator('ul li').allTextContents(), out.map(sentence));
-    const [tie] = contest.ties;
-    assert.deepEqual(await linesOf(page, 'How the tie'), [
-      `Several comparisons between Ada, Ben and Cleo were equally strong. One that ${namesOf(contest, tie.picked)} won was counted first. This was decided by lot, and anyone can check the draw.`,
-    ]);
-    assert.deepEqual(faults, []);
-    await context.close();
-  });
-
   test('is said in German, passes the audit, and fits a phone', async () => {
-    const { context, page } = await openResult('circle', { locale: 'de-DE', viewport: { width: 320, height: 568 } });
+    const { context, page, faults } = await openResult('circle', { locale: 'de-DE', viewport: { width: 320, height: 568 } });
     await page.getByText('Vergleiche, vom deutlichsten zum knappsten').click();
     await page.getByText(/Mehrere Vergleiche zwischen Ada, Ben und Cleo waren gleich deutlich\./).waitFor();
     await page.getByText(/(Ada|Ben|Cleo) schlägt Dan, 9 zu 0/).first().waitFor();
@@ -128,6 +84,7 @@ test.describe('how a result came about', () => {
     await page.getByText('Stärkste Wege').click();
     await page.getByText('Ein Weg ist eine Kette gewonnener Vergleiche').waitFor();
     await audit(page, 'paths');
+    assert.deepEqual(faults, []);
     assert.deepEqual(await sticksOut(page), []);
     await context.close();
   });

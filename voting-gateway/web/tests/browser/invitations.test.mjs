@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { castVote, openWindow, PEOPLE, signIn, startApp, sticksOut, voted } from './harness.mjs';
+import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -76,35 +76,12 @@ test('a member with the link of another election is told so, and gets the right 
   await context.close();
 });
 
-test('no page shows a date that binds nobody', async ({ browser }) => {
+test('the minutes show no date that binds nobody', async ({ browser }) => {
   const planned = await invite('Planned', { start_date: '2071-01-01T08:00:00Z', end_date: '2072-01-01T08:00:00Z' });
   const undated = await invite('Undated', { start_date: undefined, end_date: undefined });
   const admin = await openWindow(browser, app.url);
   await signIn(admin.page, PEOPLE.admin);
-  const hasNoDate = async (page, path, shown) => {
-    if (path) await page.goto(path);
-    await page.getByText(shown).first().waitFor();
-    assert.doesNotMatch(await page.locator('main').textContent(), /Jan (1970|207[12])|Dec 9999|Jan 10000/, page.url());
-  };
-  for (const { id, link } of [planned, undated]) {
-    const { context, page } = await openWindow(browser, app.url, PHONE);
-    await page.goto(link);
-    await page.getByLabel('Ada', { exact: true }).waitFor();
-    await hasNoDate(page, `/app/elections/${id}`, 'Voting is open until the organiser closes it.');
-    await hasNoDate(page, '/app/elections', 'Undated');
-    await page.goto(link);
-    await page.getByLabel('Ada', { exact: true }).check();
-    await castVote(page);
-    await voted(page);
-    await hasNoDate(page, null, 'You can see the result after voting has closed.');
-    await hasNoDate(page, '/app/results', /Planned|Undated/);
-    await context.close();
-
-    await hasNoDate(admin.page, '/app/admin', 'Undated');
-    await hasNoDate(admin.page, `/app/admin/${id}`, 'Until you close it.');
-    await admin.page.goto(`/app/admin/${id}/letters`);
-    await admin.page.getByLabel(/^A letter for everybody/).check();
-    await hasNoDate(admin.page, null, ANN.name);
+  for (const { id } of [planned, undated]) {
     await office.api('POST', `/elections/${id}/close`, {});
     await admin.page.goto(`/app/elections/${id}/minutes`);
     assert.doesNotMatch(await readMinutes(admin.page, 'Voting period'), /January (1970|207[12]|10000)|December 9999/);

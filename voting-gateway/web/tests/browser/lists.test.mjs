@@ -115,21 +115,3 @@ test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   await audit(page, 'the rows on a phone');
   assert.deepEqual(faults, []);
 });
-
-test('a clean list shows nothing to decide, and a long one shows its problem first', async ({ browser }) => {
-  const { page } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin);
-  await openDraft(page, 'Union');
-  await page.getByLabel('A list of voters').fill('Email,Name\nann@example.org,Ann Lee');
-  await page.getByText('1 voter will be added.').waitFor();
-  const preview = page.getByRole('region', { name: 'Preview of the list' });
-  assert.equal(await preview.locator('.notice, button, input').count(), 0);
-
-  const rows = Array.from({ length: 50_000 }, (_, at) => `voter${at}${at === 43_210 ? '.' : '@'}example.org`);
-  await upload(page, 'union.csv', Buffer.from(`Email\n${rows.join('\n')}\n`));
-  await button(page, 'Skip: Line 43212').click({ timeout: 60_000 });
-  await page.getByText('Rows 1 to 20 of 50,000').waitFor({ timeout: 60_000 });
-  await preview.getByRole('button', { name: 'Next page' }).click();
-  await page.getByText('Rows 21 to 40 of 50,000').waitFor();
-  await button(page, 'Add 49,999 voters').waitFor();
-});

@@ -27,7 +27,7 @@ test.beforeAll(async ({ browser }) => {
   app = await startApp();
   office = await officeAt(app.url);
   ({ page, faults } = await openWindow(browser, app.url));
-  await signIn(page, PEOPLE.admin, '/app/admin');
+  await signIn(page, PEOPLE.admin, '/app/members');
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());
@@ -54,15 +54,6 @@ async function newDraft(title) {
   await page.goto(`/app/admin/${id}/edit?step=voters`);
   return id;
 }
-
-test('a club without a member list sees only an offer', async () => {
-  await newDraft('Plain');
-  await page.getByText('Take voters from an earlier election').waitFor();
-  assert.equal(await page.getByRole('button', { name: 'Put them on the roll' }).count(), 0);
-  await page.getByText('Take voters from an earlier election').click();
-  await page.getByRole('link', { name: 'Keep a member list' }).click();
-  await page.getByRole('heading', { level: 1, name: 'Members' }).waitFor();
-});
 
 test('the list is imported with groups, and again with who joined, changed and left', async () => {
   await upload(CLUB);
@@ -112,25 +103,5 @@ test('an election takes two groups, and the next takes its roll without some vot
   await press('Remove');
   await page.getByText('Voters 1 to 1 of 1').waitFor();
   assert.deepEqual([await labels(first), await labels(second)], [['1', '2', '5'], ['2']]);
-});
-
-test('a page follows a request that becomes a job', async () => {
-  // With no time to wait, the gateway makes a job of any list.
-  await page.route('**/roll/fill', (route) =>
-    route.continue({ headers: { ...route.request().headers(), prefer: 'respond-async, wait=0' } }),
-  );
-  await newDraft('Everybody');
-  const asked = page.waitForRequest(/\/jobs\//);
-  await press('Put them on the roll');
-  await asked;
-  await page.getByText('The roll now has 4 voters.').first().waitFor();
-});
-
-test('the list can be deleted', async () => {
-  await page.goto('/app/members');
-  await press('Delete the list');
-  await press('Delete');
-  await page.getByRole('heading', { name: 'Import the member list' }).waitFor();
-  assert.equal((await office.api('GET', '/members/summary')).total, 0);
   assert.deepEqual(faults, []);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf, toLastPage } from './harness.mjs';
+import { call, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const METHODS = ['scottish-stv', 'schulze', 'plurality'];
@@ -10,134 +10,15 @@ const ids = new Map();
 test.beforeAll(async ({ demo }) => {
   app = demo;
   for (const method of METHODS) ids.set(method, await importElection(app.url, method, method === 'schulze' ? { seats: 1 } : {}));
+  // The list of elections must also fit with a cancelled one.
+  const id = await openElection(app.url, await tokenOf(app.url, PEOPLE.admin), { title: 'Called off', candidates: ['Ada', 'Bob'] });
+  await call(app.url, 'POST', `/elections/${id}/cancel`, { reason: 'The hall has burnt down.' }, PEOPLE.admin);
 });
 test.afterAll(closeWindows);
 
 const pathOf = (method) => `/app/elections/${ids.get(method)}/result`;
 
 test.describe('results', () => {
-  test('say what the authorities have certified, to everyone', async ({ browser }) => {
-    const { context, page, faults } = await openWindow(browser, app.url);
-    for (const method of METHODS) {
-      const result = await call(app.url, 'GET', `/elections/${ids.get(method)}/results`);
-      assert.equal(result.final, true);
-      await page.goto(pathOf(method));
-      const table = page.locator('.result-grid table');
-      await table.waitFor();
-      const [contest] = result.contests;
-      const rows = await table.locator('tbody tr').evaluateAll((lines) => lines.map((line) => [...line.children].map((cell) => cell.textContent)));
-      assert.deepEqual(rows.map(([name, votes]) => [name, votes]), contest.options.map((option) => [option.name, String(option.votes)]));
-      assert.deepEqual(
-        rows.filter((cells) => cells.at(-1) === 'Elected').map(([name]) => name),
-        contest.options.filter((option) => option.elected).map((option) => option.name),
-      );
-    }
-    assert.deepEqual(faults, []);
-    await context.close();
-  });
-
-  /** Closes an election and opens the page of its result. */
-  async function closed(page, id, admin) {
-    const close = await fetch(`${app.url}/elections/${id}/close`, { method: 'POST', headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }, body: '{}' });
-    assert.ok(close.ok, await close.text());
-    await page.goto(`/app/elections/${id}/result`);
-    await page.getByText('Final and verified').waitFor();
-  }
-  /** Votes through the UI, waiting for `said` on the review page if given. */
-  async function vote(page, id, choice, said) {
-    await page.goto(`/app/elections/${id}/vote`);
-    await page.getByLabel(choice, { exact: true }).check();
-    await toLastPage(page);
-    await said?.waitFor();
-    await castVote(page);
-    await page.waitForURL('**/receipt');
-  }
-  const motion = (rules) => ({ title: 'Motion', contests: [{ title: 'Shall we build?', method: 'plurality', options: [{ name: 'Yes' }, { name: 'No' }], ...rules }] });
-
-  test('say that the quorum was missed, and not that nobody has the majority', async ({ browser }) => {
-    const admin = await tokenOf(app.url, PEOPLE.admin);
-    const id = await openElection(app.url, admin, motion({ majority: 'two-thirds', quorum_percent: 50 }));
-    const { context, page } = await openWindow(browser, app.url);
-    await closed(page, id, admin);
-    await page.getByText('Too few people voted, so nothing is decided.').waitFor();
-    await page.getByText('Minimum turnout: 2 of the 3 voters (50%) had to take part, and 0 did. Not reached.').waitFor();
-    assert.equal(await page.getByText(/majority/i).count(), 0);
-    await context.close();
-  });
-
-  test('go by what votes weigh, and so do the shares; voters are told what theirs weighs', async ({ browser }) => {
-    const admin = await tokenOf(app.url, PEOPLE.admin);
-    const shares = [70, 20, 10].map((weight, place) => ({ ...[PEOPLE.alice, PEOPLE.bob, PEOPLE.carol][place], weight }));
-    const id = await openElection(app.url, admin, motion({ majority: 'absolute', quorum_percent: 60, quorum_of: 'weight' }), shares);
-    const { context, page, faults } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.alice);
-    await page.goto(`/app/elections/${id}`);
-    const own = page.getByText('You have 70 of the 100 votes.');
-    await own.waitFor();
-    await page.getByText('Shall we build?').click();
-    await page.getByText('The result is valid if at least 60 % of all votes are cast.').waitFor();
-    await page.getByText('If there is a tie, the motion fails.').waitFor();
-    await vote(page, id, 'Yes', own);
-    await closed(page, id, admin);
-    const lines = await page.locator('.result-grid tbody tr').evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
-    assert.deepEqual(lines, [['Yes', '70', '70.0%', 'Won'], ['No', '0', '0.0%', '']]);
-    assert.equal(await page.getByText('70', { exact: true }).count(), 1, 'no chart repeats the table');
-    for (const words of [
-      '1 ballot with a total weight of 70, of which 0 blank',
-      'Percentages are of the 100 votes of everyone entitled to vote, whether they voted or not.',
-      'Minimum turnout: 60 of the 100 votes (60%) had to be cast, and 70 were. Reached.',
-      'Absolute majority: 51 votes needed. Reached.',
-    ]) {
-      await page.getByText(words).waitFor();
-    }
-    assert.deepEqual(faults, []);
-    await context.close();
-  });
-
-  test('say that a tied motion has failed, and speak of no lot', async ({ browser }) => {
-    const admin = await tokenOf(app.url, PEOPLE.admin);
-    const id = await openElection(app.url, admin, motion({}));
-    for (const [person, choice] of [[PEOPLE.bob, 'Yes'], [PEOPLE.carol, 'No']]) {
-      const voter = await openWindow(browser, app.url);
-      await signIn(voter.page, person);
-      await vote(voter.page, id, choice);
-      await voter.context.close();
-    }
-    const { context, page } = await openWindow(browser, app.url);
-    await closed(page, id, admin);
-    await page.getByText('Yes and No are tied, so the motion has failed.').waitFor();
-    assert.equal(await page.getByText(/\blot\b/).count(), 0);
-    await context.close();
-  });
-
-  test('of a cancelled election do not exist, and no page promises them', async ({ browser }) => {
-    const admin = await tokenOf(app.url, PEOPLE.admin);
-    const id = await openElection(app.url, admin, { title: 'Called off', candidates: ['Ada', 'Bob'], results: 'public' });
-    const { context, page, faults } = await openWindow(browser, app.url);
-    await page.goto(`/app/elections/${id}/result`);
-    await page.getByText('0 of 3 have voted').waitFor();
-    const cancel = await fetch(`${app.url}/elections/${id}/cancel`, {
-      method: 'POST',
-      headers: { authorization: `Bearer ${admin}`, 'content-type': 'application/json' },
-      body: JSON.stringify({ reason: 'The hall has burnt down.' }),
-    });
-    assert.ok(cancel.ok);
-    // The open page updates without a reload.
-    await page.getByText('No votes will be counted, and there is no result.').waitFor();
-    await page.getByText('Reason: The hall has burnt down.').waitFor();
-    assert.equal(await page.locator('.turnout, table').count(), 0);
-    await page.goto(`/app/elections/${id}`);
-    await page.getByText('No votes will be counted, and there is no result.').waitFor();
-    assert.equal(await page.locator('.turnout').count(), 0);
-    assert.equal(await page.getByRole('link', { name: /result/i }).count(), 0);
-    await page.goto('/app/elections');
-    const item = page.locator('.election', { hasText: 'Called off' });
-    await item.getByText('No votes will be counted.').waitFor();
-    assert.equal(await item.locator('.turnout').count(), 0);
-    assert.deepEqual(faults, []);
-    await context.close();
-  });
-
   for (const locale of ['en-GB', 'de-DE']) {
     test(`fit a phone, and a window enlarged to 200 and 400 per cent: ${locale}`, async ({ browser }) => {
       const { context, page } = await openWindow(browser, app.url, { locale });

@@ -51,26 +51,3 @@ test('everybody is warned of revealing weights, and the result waits', async ({ 
   await admin.getByRole('dialog').getByText('anyone can work out from the totals and the weights').waitFor();
   assert.deepEqual(faults, []);
 });
-
-test('closing again after a lost answer does not skip the warning', async ({ browser }) => {
-  const office = await officeAt(app.url);
-  const holders = SHARES.map((weight, number) => ({ email: `holder${number}@example.org`, weight }));
-  const id = await office.draft('Dividend', { secrecy: 'secret' }, holders);
-  await office.open(id);
-  await runVoting(app.url, ['vote', app.url + Object.values(await office.links(id))[0], '--choice', 'Ada']);
-  const { page } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin);
-  await page.goto(`/app/admin/${id}`);
-  await page.route('**/close*', (route) => route.fetch().then(() => route.abort()), { times: 1 });
-  await page.getByRole('button', { name: 'Close voting' }).click();
-  const dialog = page.getByRole('dialog');
-  const confirm = dialog.getByRole('button', { name: 'Close voting' });
-  await confirm.click();
-  await dialog.getByRole('alert').waitFor();
-  await office.until(id, ({ phase }) => phase === 'tallied');
-  await confirm.click();
-  await dialog.waitFor({ state: 'hidden' });
-  assert.equal((await office.api('GET', `/elections/${id}`)).phase, 'tallied');
-  await page.getByRole('button', { name: 'Publish the result' }).click();
-  await dialog.getByText('This result reveals how individuals voted').waitFor();
-});
