@@ -16,7 +16,7 @@ export default defineConfig({
   ],
   // A test often waits for a page's timers, so one worker for each processor would leave them idle.
   workers: Math.min(availableParallelism() + 1, 8),
-  timeout: (isSoak ? 20 : 5) * MINUTE,
+  timeout: (isSoak ? 20 : 4) * MINUTE,
   // The second attempt only records a trace, which is too costly for every run. The run fails even if that attempt passes.
   retries: 1,
   failOnFlakyTests: true,

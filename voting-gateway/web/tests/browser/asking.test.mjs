@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { linksOf, openElection, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { linksOf, openElection, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { button } from './meeting.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -17,7 +17,7 @@ test.beforeAll(async ({ browser, demo }) => {
   token = await tokenOf(app.url, PEOPLE.admin);
   id = await openElection(app.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] }, VOTERS);
   ({ page } = await openWindow(browser, app.url, PHONE));
-  await signIn(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
 });
 test.afterAll(closeWindows);
 

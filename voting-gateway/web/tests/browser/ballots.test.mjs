@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, tokenOf } from './harness.mjs';
+import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, startSession, tokenOf } from './harness.mjs';
 
 let app, admin;
 test.beforeAll(async ({ demo }) => {
@@ -27,7 +27,7 @@ test.describe('ballots', () => {
   test('can be verified offline by who has voted, before the result is everyone’s', async ({ browser }) => {
     const id = await openElection(app.url, admin, { title: 'Bundle', candidates: ['Ada', 'Bob'] });
     const { page } = await openWindow(browser, app.url);
-    await signIn(page, PEOPLE.alice);
+    await startSession(page, PEOPLE.alice);
     const button = page.getByRole('button', { name: 'Download bundle' });
     await page.goto(`/app/elections/${id}/board`);
     await page.getByText('No ballots have been recorded yet').waitFor();

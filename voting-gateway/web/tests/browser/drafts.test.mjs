@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, tokenOf } from './harness.mjs';
+import { openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
 let app, token, office;
 test.beforeAll(async ({ browser, demo }) => {
@@ -10,7 +10,7 @@ test.beforeAll(async ({ browser, demo }) => {
   token = await tokenOf(app.url, PEOPLE.admin);
   office = await openWindow(browser, app.url);
   office.page.setDefaultTimeout(15_000);
-  await signIn(office.page, PEOPLE.admin, '/app/admin');
+  await startSession(office.page, PEOPLE.admin);
 });
 test.afterAll(closeWindows);
 

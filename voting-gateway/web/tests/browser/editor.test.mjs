@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runVoting, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { width: 360, height: 740 };
@@ -19,7 +19,7 @@ test.beforeAll(async ({ browser }) => {
   app = await startApp();
   office = await officeAt(app.url);
   ({ page, faults } = await openWindow(browser, app.url));
-  await signIn(page, PEOPLE.admin, '/app/admin');
+  await startSession(page, PEOPLE.admin);
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 import { officeAt } from './office.mjs';
 
@@ -80,7 +80,7 @@ test('the minutes show no date that binds nobody', async ({ browser }) => {
   const planned = await invite('Planned', { start_date: '2071-01-01T08:00:00Z', end_date: '2072-01-01T08:00:00Z' });
   const undated = await invite('Undated', { start_date: undefined, end_date: undefined });
   const admin = await openWindow(browser, app.url);
-  await signIn(admin.page, PEOPLE.admin);
+  await startSession(admin.page, PEOPLE.admin);
   for (const { id } of [planned, undated]) {
     await office.api('POST', `/elections/${id}/close`, {});
     await admin.page.goto(`/app/elections/${id}/minutes`);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { linksOf, openWindow, PEOPLE, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { linksOf, openWindow, PEOPLE, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 } };
@@ -35,7 +35,7 @@ async function translatedElection(secrecy) {
   const { id } = await office.api('POST', '/elections', { title: 'Club trip', contests, secrecy });
   await office.api('POST', `/elections/${id}/voters`, { voters: VOTERS });
   const page = await newPage();
-  await signIn(page, PEOPLE.admin);
+  await startSession(page, PEOPLE.admin);
   await page.goto(`/app/admin/${id}/edit?step=check`);
   await page.getByText('Offer the ballot in other languages').click();
   await page.getByRole('checkbox', { name: 'Français' }).check();

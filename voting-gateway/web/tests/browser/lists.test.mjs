@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, sticksOut, tabTo } from './harness.mjs';
+import { openWindow, PEOPLE, startSession, sticksOut, tabTo } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -53,7 +53,7 @@ const entitled = (members) =>
 
 test("a club's workbook becomes the right roll, and the next one needs no choices", async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url);
-  await signIn(page, PEOPLE.admin);
+  await startSession(page, PEOPLE.admin);
   const id = await openDraft(page, 'Annual meeting');
   await upload(page, 'members.xlsx', clubWorkbook(MEMBERS));
   await page.getByText('1 row looks like a total and is left out').waitFor();
@@ -94,7 +94,7 @@ test("a club's workbook becomes the right roll, and the next one needs no choice
 
 test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   const { page, faults } = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
-  await signIn(page, PEOPLE.admin);
+  await startSession(page, PEOPLE.admin);
   await openDraft(page, 'Judo section');
   await page
     .getByLabel('A list of voters')

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openElection, openWindow, PEOPLE, signIn, startApp, sticksOut, tabTo, tokenOf } from './harness.mjs';
+import { openElection, openWindow, PEOPLE, signIn, startSession, startApp, sticksOut, tabTo, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -21,7 +21,7 @@ test.describe('mail', () => {
     const id = await openElection(app.url, token, { title: 'Board & <friends>', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url);
     page.setDefaultTimeout(15_000);
-    await signIn(page, PEOPLE.admin, `/app/admin/${id}/mail`);
+    await startSession(page, PEOPLE.admin, `/app/admin/${id}/mail`);
     await page.getByText('Wording in English').click();
     await page.getByLabel('Subject').first().fill('{title}: come {nmae}');
     await button(page, 'Preview the email').click();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, signIn, startApp, sticksOut } from './harness.mjs';
+import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 import { workbook } from './workbook.mjs';
 
@@ -27,7 +27,7 @@ test.beforeAll(async ({ browser }) => {
   app = await startApp();
   office = await officeAt(app.url);
   ({ page, faults } = await openWindow(browser, app.url));
-  await signIn(page, PEOPLE.admin, '/app/members');
+  await startSession(page, PEOPLE.admin, '/app/members');
 });
 test.afterAll(closeWindows);
 test.afterAll(() => app?.stop());

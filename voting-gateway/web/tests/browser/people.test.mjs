@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, openWindow, PEOPLE, signIn, startApp, tabTo } from './harness.mjs';
+import { call, openWindow, PEOPLE, startSession, startApp, tabTo } from './harness.mjs';
 
 const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
@@ -27,7 +27,7 @@ const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth 
 
 test('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async ({ browser }) => {
   const { page: admin, faults } = await openWindow(browser, app.url);
-  await signIn(admin, PEOPLE.admin, '/app/admin');
+  await startSession(admin, PEOPLE.admin, '/app/admin');
   await admin.getByRole('link', { name: 'People' }).click();
   await admin.getByRole('button', { name: 'Invite somebody' }).click();
   const dialog = admin.getByRole('dialog');

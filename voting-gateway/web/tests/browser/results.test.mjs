@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { closeWindows, test } from './fixtures.mjs';
-import { call, importElection, openElection, openWindow, PEOPLE, runVoting, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { call, importElection, openElection, openWindow, PEOPLE, runVoting, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { readMinutes } from './minutes.mjs';
 
 const METHODS = ['scottish-stv', 'schulze', 'plurality'];
@@ -55,7 +55,7 @@ test('a result begins with a sentence, and a secretary files it', async ({ brows
   ];
   const id = await openElection(app.url, token, { title: 'Annual meeting', contests, results: 'after-close' }, [PEOPLE.alice]);
   const { context, page, faults } = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true });
-  await signIn(page, PEOPLE.alice);
+  await startSession(page, PEOPLE.alice);
   await page.goto(`/app/elections/${id}/result`);
   await page.getByText('The result will appear after voting closes').waitFor();
   const { links } = await call(app.url, 'GET', `/elections/${id}/links`, undefined, PEOPLE.admin);

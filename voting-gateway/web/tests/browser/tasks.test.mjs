@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runAs, signIn, sticksOut, tokenOf } from './harness.mjs';
+import { openWindow, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const DAY = 86_400_000;
@@ -41,7 +41,7 @@ test.describe('an election', () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     page.setDefaultTimeout(20_000);
     const overview = `/app/admin/${id}`;
-    await signIn(page, PEOPLE.admin, overview);
+    await startSession(page, PEOPLE.admin, overview);
 
     /** Waits until this task is next and is the only highlighted one. Also checks the page at phone width. */
     const comes = async (name) => {

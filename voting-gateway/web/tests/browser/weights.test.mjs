@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
-import { openWindow, PEOPLE, runVoting, signIn, toLastPage, voted } from './harness.mjs';
+import { openWindow, PEOPLE, runVoting, startSession, toLastPage, voted } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 let app;
@@ -21,7 +21,7 @@ test('everybody is warned of revealing weights, and the result waits', async ({ 
     SHARES.map((weight, number) => ({ email: `holder${number}@example.org`, weight })),
   );
   const { page: admin, faults } = await openWindow(browser, app.url);
-  await signIn(admin, PEOPLE.admin);
+  await startSession(admin, PEOPLE.admin);
   for (const path of [`/app/admin/${id}`, `/app/admin/${id}/edit?step=voters`, `/app/admin/${id}/edit?step=check`]) {
     await admin.goto(path);
     await admin.getByText('These weights may reveal how people vote').waitFor();
