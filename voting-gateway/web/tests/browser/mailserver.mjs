@@ -1,9 +1,9 @@
 // A test SMTP server that requires TLS and a password, and can reject recipients.
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generate } from 'selfsigned';
 import { SMTPServer } from 'smtp-server';
+import { temporaryFolder } from './leftovers.mjs';
 
 export const USER = 'club';
 export const PASSWORD = 'a password of the provider';
@@ -56,7 +56,7 @@ export async function startMailServer(treat = () => undefined) {
     },
   });
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const folder = mkdtempSync(join(tmpdir(), 'voting-mail-'));
+  const folder = temporaryFolder('mail');
   const file = (name, text) => (writeFileSync(join(folder, name), text, { mode: 0o600 }), join(folder, name));
   const settings = [
     '[mail]',
