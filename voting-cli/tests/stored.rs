@@ -1,5 +1,7 @@
 //! Data from earlier versions loads completely and stays usable. The READMEs in `tests/released/` describe the data.
 
+mod of_2bb13a85;
+
 use std::path::Path;
 
 use serde_json::{Value, json};
@@ -87,12 +89,14 @@ fn a_server_and_its_voters_go_on_from_the_first_version() {
 
 #[test]
 fn bundles_of_released_versions_verify_with_the_same_results() {
-    for name in ["1/open", "1/sealed", "ef10e48b/sealed"] {
+    // A meeting's ballots are counted under its votes.
+    for (name, ballots) in [("1/open", 3), ("1/sealed", 3), ("ef10e48b/sealed", 3), ("2bb13a85/sealed", 3), ("2bb13a85/meeting", 0)]
+    {
         let (bundle, then): (_, Value) =
             (released(&format!("{name}.bundle")), serde_json::from_slice(&read(&format!("{name}.json"))).unwrap());
         let pin = if then["genesis_pinned"] == true { vec!["--genesis", then["genesis"].as_str().unwrap()] } else { vec![] };
         let report = Person::at(&nobody()).json(&[vec!["verify", &bundle], pin].concat());
-        assert_eq!(report["summary"]["counts"]["ballots"], 3);
+        assert_eq!(report["summary"]["counts"]["ballots"], ballots, "{name}");
         still_says(&report["summary"], &then, name);
     }
 }
@@ -157,8 +161,8 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     assert_eq!(judged(&mut network, &noted).acknowledged, BALLOTS);
 }
 
-/// Starts the server of ef10e48b, which was unpacked into `folder`, and signs these people in.
-fn serve_of_ef10e48b<const N: usize>(operator: &Person, folder: &Path, names: [&str; N]) -> (Running, [Person; N]) {
+/// Starts the server that was unpacked into `folder`, and signs these people in.
+fn serve<const N: usize>(operator: &Person, folder: &Path, names: [&str; N]) -> (Running, [Person; N]) {
     let config = folder.join("server/voting.toml").display().to_string();
     let mut server = Running::start(operator, &["serve", "--config", &config, "--listen", "127.0.0.1:0", "--output", "json"]);
     let url = server.started()["url"].as_str().unwrap().to_owned();
@@ -178,7 +182,7 @@ fn a_server_of_ef10e48b_goes_on_with_its_chains_archives_and_trustees() {
     std::fs::rename(folder.join("alice"), at_home.state_dir()).unwrap();
     assert_eq!(at_home.json(&["receipt", "verify"]).as_array().unwrap().len(), 5);
 
-    let (server, [admin, bob, carol]) = serve_of_ef10e48b(&at_home, &folder, ["admin", "bob", "carol"]);
+    let (server, [admin, bob, carol]) = serve(&at_home, &folder, ["admin", "bob", "carol"]);
     assert_eq!(admin.json(&["elections", "show", "Cancelled"])["phase"], "cancelled");
     assert_eq!(bob.json(&["elections", "results", "Finished"])["contests"][0]["options"][0]["votes"], 4);
     for step in ["publish", "open"] {
@@ -200,7 +204,7 @@ fn a_server_of_ef10e48b_goes_on_with_its_chains_archives_and_trustees() {
     // Only the archives have an older format. They are written anew from the ledger, once.
     let names_file = |line: &&str| line.contains("archive") || line.contains("ledger");
     assert!(ended.stderr.lines().filter(names_file).all(|line| line.contains("no archive of this version")), "{ended:?}");
-    let (server, [bob]) = serve_of_ef10e48b(&at_home, &folder, ["bob"]);
+    let (server, [bob]) = serve(&at_home, &folder, ["bob"]);
     assert_eq!(bob.json(&["elections", "results", "Finished"])["contests"][0]["options"][0]["votes"], 4);
     server.signal("TERM");
     assert_eq!(server.end().exits(0).stderr.lines().find(names_file), None, "all files were usable");
@@ -217,7 +221,7 @@ fn a_backup_of_ef10e48b_brings_back_accounts_and_rolls() {
     }
     assert_eq!(operator.json(&["backup", "verify", &backup])["voters"], 21);
     operator.json(&["backup", "restore", &backup, "--data", data.to_str().unwrap(), "--yes"]);
-    let (_server, [bob]) = serve_of_ef10e48b(&operator, &folder, ["bob"]);
+    let (_server, [bob]) = serve(&operator, &folder, ["bob"]);
     bob.json(&["vote", "Open", "--choice", "Bob"]);
     assert_eq!(bob.json(&["elections", "show", "Open"])["voted"], 2);
 }

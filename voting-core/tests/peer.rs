@@ -655,7 +655,7 @@ fn late_withdrawals_are_judged_alike() {
 fn sealed_elections_hold() {
     let sealed = SealedChain::open(&definition(7, &["Ada", "Bob"]), 1, 1, 2).unwrap();
     agree("sealed", &world::export(&sealed.chain, sealed.id), None);
-    for release in ["1", "ef10e48b"] {
+    for release in ["1", "ef10e48b", "2bb13a85"] {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join(release).join("sealed.bundle");
         assert_eq!(peer_verdict(&file, &[]), None, "release {release}");
     }

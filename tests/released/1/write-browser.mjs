@@ -1,17 +1,9 @@
 // Carol uses the web application of this version in Chromium; prints what it has stored then. Called by `write`.
-import { createRequire } from 'node:module';
+import { openBrowser, storedBy } from '../browser.mjs';
 
-const { chromium } = createRequire(new URL('../../../voting-gateway/web/', import.meta.url))('playwright-core');
 const [url, secondsAgo] = process.argv.slice(2);
 const elections = await (await fetch(`${url}/elections`)).json();
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell', args: ['--no-sandbox'] });
-const page = await browser.newPage({ baseURL: url, locale: 'en-GB' });
-await page.clock.setSystemTime(Date.now() - 1000 * secondsAgo);
-// Keys could not be written down otherwise. The test locks them again.
-await page.addInitScript(() => {
-  const generate = crypto.subtle.generateKey.bind(crypto.subtle);
-  crypto.subtle.generateKey = (algorithm, _, usages) => generate(algorithm, true, usages);
-});
+const { browser, page } = await openBrowser(url, secondsAgo);
 const press = (name, within = page) => within.getByRole('button', { name, disabled: false }).click();
 
 async function review(title, choice) {
@@ -40,24 +32,5 @@ await review('Bicycle shed', 'Keep the money');
 await page.route('**/votes/*', (route) => route.abort());
 await cast('We don’t know yet whether it was recorded');
 
-const stored = await page.evaluate(async () => {
-  const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
-  const each = async (entries, change) => Object.fromEntries(await Promise.all(entries.map(async ([name, value]) => [name, await change(value)])));
-  const plain = async (value) => {
-    if (value instanceof CryptoKey) return { $key: await crypto.subtle.exportKey('jwk', value) };
-    if (value instanceof Uint8Array) return { $bytes: btoa(String.fromCharCode(...value)) };
-    if (Array.isArray(value)) return Promise.all(value.map(plain));
-    return value && typeof value === 'object' ? each(Object.entries(value), plain) : value;
-  };
-  const [{ name, version }] = await indexedDB.databases();
-  const database = await done(indexedDB.open(name));
-  const stores = {};
-  for (const store of database.objectStoreNames) {
-    const objects = database.transaction(store).objectStore(store);
-    const [keys, values] = await Promise.all([done(objects.getAllKeys()), done(objects.getAll())]);
-    stores[store] = await plain(keys.map((key, at) => ({ key, value: values[at] })));
-  }
-  return { localStorage: { ...localStorage }, database: { name, version, stores } };
-});
-console.log(JSON.stringify(stored, null, 1));
+console.log(JSON.stringify(await storedBy(page), null, 1));
 await browser.close();

@@ -39,7 +39,7 @@ export const startGateway = (...options) => start(['dev', '--ephemeral', '--port
 export const startOn = (data, port = 0) => start(['dev', '--data', data, '--port', String(port)]);
 
 /** Starts the server of an organisation. */
-export const startServing = (config) => start(['serve', '--config', config]);
+export const startServing = (config, ...options) => start(['serve', '--config', config, ...options]);
 
 /** Starts a server, and reads its address from its first output. */
 async function start(args) {

@@ -1,10 +1,10 @@
-// Compatibility with the browser and server data of the first release: tests/released/1/README.md.
+// Compatibility with the browser and server data of the releases. The READMEs in tests/released/ describe it.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closeWindows, test } from './fixtures.mjs';
-import { applicationAt, call, castVote, demoElection, openDetails, openWindow, PEOPLE, revealBallots, signIn, startOn, voted, WEB } from './harness.mjs';
+import { applicationAt, call, castVote, demoElection, openDetails, openWindow, PEOPLE, revealBallots, signIn, startOn, startServing, voted, WEB } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
 const RELEASED = join(WEB, '../../tests/released/1');
@@ -98,4 +98,28 @@ test('the network that the first version pinned stays the only one', async ({ de
   await other.page.getByLabel(/^Yes/).check();
   await other.page.getByRole('button', { name: 'Continue' }).click();
   await other.page.getByText('a different network from the one this browser knows').waitFor({ state: 'attached' });
+});
+
+test('a member who followed links with 2bb13a85 keeps her receipt, and her unsent ballot is cast', async () => {
+  const [release, club] = [join(RELEASED, '../2bb13a85'), temporaryFolder('released')];
+  const [kept, links] = ['browser.json', 'links.json'].map((name) => JSON.parse(readFileSync(join(release, name), 'utf8')));
+  execFileSync('python3', ['-m', 'tarfile', '-e', join(release, 'server.tar.xz'), club]);
+  const server = await startServing(join(club, 'server/voting.toml'), '--listen', '127.0.0.1:0');
+  const front = await applicationAt(server.url);
+  stops.push(server.stop, front.stop);
+  const fay = await openWindow(browser, front.url);
+  await revealBallots(fay.page);
+  await fay.page.goto('/version');
+  await fay.page.evaluate(putBack, kept);
+
+  const [sent] = await Promise.all([fay.page.waitForRequest('**/votes/*'), fay.page.goto(links.Unsent[6])]);
+  await voted(fay.page);
+  assert.equal(sent.postDataJSON().ballot, kept.database.stores.pending[0].value.bytes.$bytes);
+
+  const { code } = JSON.parse(Object.entries(kept.localStorage).find(([name]) => name.startsWith('voting.receipt.'))[1]);
+  await fay.page.route('**/ballots/*/receipt', (route) => route.abort());
+  await fay.page.goto(links.Cast[6]);
+  await fay.page.getByRole('link', { name: 'My receipt' }).click();
+  assert.equal(await fay.page.locator('main [data-code]').getAttribute('data-code'), code);
+  assert.deepEqual(fay.faults, []);
 });
