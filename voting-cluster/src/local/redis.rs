@@ -1,16 +1,14 @@
 //! A Redis Cluster of real servers on this machine.
 
-use std::collections::BTreeSet;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use ::redis::{Client, Cmd, FromRedisValue, RedisResult, Value, cmd};
-use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use super::bus::Bus;
-use super::{Process, Spawn};
+use super::{Process, Spawn, free_ports};
 use crate::redis::{Namespace, RedisConfig, Topology};
 
 /// How long a server may take to start.
@@ -19,8 +17,6 @@ const START_TIMEOUT: Duration = Duration::from_secs(20);
 const CLUSTER_TIMEOUT: Duration = Duration::from_secs(40);
 /// The interval at which a condition is polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// Client and bus ports. They are below the system's ephemeral ports, so a killed server finds its port free when it restarts.
-const PORTS: std::ops::Range<u16> = 20_000..32_000;
 /// The servers' `cluster-node-timeout`.
 pub const NODE_TIMEOUT: Duration = Duration::from_millis(2_000);
 
@@ -44,22 +40,6 @@ struct Server {
     /// The bus port that it announces.
     relay: u16,
     process: Option<Process>,
-}
-
-/// Ports given out in this process, so that parallel tests do not take each other's.
-static ASSIGNED_PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
-
-/// A port that is free.
-fn free_port() -> u16 {
-    let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let mut taken = ASSIGNED_PORTS.lock();
-    // Each process starts at a different port, to avoid races.
-    let offset = (std::process::id() * 97 + taken.len() as u32 * 7) % u32::from(PORTS.end - PORTS.start);
-    let from = PORTS.start + offset as u16;
-    let port = (from..PORTS.end).chain(PORTS.start..from).find(|port| !taken.contains(port) && is_free(*port));
-    let port = port.expect("some port is free");
-    taken.insert(port);
-    port
 }
 
 /// The installed redis-server, if there is one.
@@ -108,7 +88,7 @@ impl RedisServers {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let bus = Bus::default();
         let server = |id: usize| {
-            let (own, bus_port) = (free_port(), free_port());
+            let (own, bus_port) = (free_ports(1), free_ports(1));
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("some port is free");
             let relay = listener.local_addr().expect("a listener has an address").port();
             if is_cluster {
