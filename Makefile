@@ -1,5 +1,5 @@
-# Two commands matter: `make run` starts everything, `make test` checks the code.
-# `make test-deploy` checks packages, containers and machines, and needs more tools.
+# Two commands matter: `make run` starts everything, and `make test` tests it. They share one build.
+# `make test-all` is what CI runs, and `make soak` takes a night; docs/reference/testing.md describes the three tiers.
 # `make check` and `make test-NAME` are the quick loop; CONTRIBUTING.md explains it.
 
 SHELL := /bin/bash
@@ -33,6 +33,8 @@ FUZZ_SECONDS ?= 60
 # Limits `make test-NAME` to the tests or test files whose names contain this.
 ONLY ?=
 
+MAKEFLAGS += --no-print-directory
+
 WEB := voting-gateway/web
 # The WebAssembly programs that count ballot files and mix ballots in the browser.
 BUILT_counter := $(WEB)/src/pages/count/program
@@ -43,20 +45,52 @@ help: ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F':.*## ' '{printf "  make %-21s %s\n", $$1, $$2}'
 
 .PHONY: run
-run: tools ## Start four authorities, the gateway and a demo election at http://localhost:8000
-	$(CARGO) run --release --bin voting -- dev --port $(PORT)
+run: program ## Start four authorities, the gateway and a demo election at http://localhost:8000
+	target/debug/voting dev --port $(PORT)
 
-# .ci/rustc runs clippy and rustdoc while the tests compile, so `lint` and `docs` are not needed here.
-# The end of the build keeps only one processor busy, and the checks of the web application do not need the program.
+# With an example among its targets, cargo chooses the dependencies' features as it does for tests, so those reuse this build.
+.PHONY: program
+program: tools ## Build target/debug/voting, for the demo and the tests
+	$(CARGO) build $(WHOLE) --bin voting --example count_file
+
+.PHONY: release
+release: tools ## Build target/release/voting, fully optimised, for real elections
+	$(CARGO) build --release --locked --bin voting
+
+# Suites run in turn: beside the browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
 .PHONY: test
-test: test-tools web-tools format structure lint-scripts ## Run all checks and tests, except those of test-deploy
-	$(MAKE) --no-print-directory --jobs=2 tested-program web-checks
-	$(MAKE) --no-print-directory --jobs=2 foreground unit-background
+test: quick-tools test-programs ## The quick tier: unit, property and in-process tests, two real faults, and whole journeys in Chromium
+	$(NEXTEST) $(WHOLE) --profile quick
+	cd $(WEB) && $(BROWSER_ENV) npm test
+	$(PLAYWRIGHT) --project=journeys
 
-# These run in turn: beside three browsers, the Rust tests get too little processor time to meet the timeouts for Redis.
-.PHONY: foreground
-foreground:
-	for suite in unit-foreground test-sdk test-browser; do $(MAKE) --no-print-directory $$suite ONLY=; done
+.PHONY: test-all
+test-all: ## Everything that CI runs: test, then test-rest
+	$(MAKE) test
+	$(MAKE) test-rest
+
+.PHONY: test-rest
+test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, and the other fault, deployment and browser tests
+	$(MAKE) --jobs=1 ONLY= one-build format structure lint-scripts web-checks test-sdk test-docs lint api lint-lean test-deploy test-faults
+	$(MAKE) web-tools
+	$(PLAYWRIGHT) --project=details
+
+.PHONY: test-programs
+test-programs: tools
+	$(CARGO) build $(WHOLE) --bin voting --tests $(RUN_EXAMPLES)
+
+.PHONY: one-build
+one-build: test-programs
+	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
+
+.PHONY: test-faults
+test-faults: test-tools test-programs ## The Rust tests that the quick tier leaves out, and the alerts
+	$(NEXTEST) $(WHOLE) --profile quick --ignore-default-filter --filterset 'not default()'
+	VOTING_BIN=target/debug/voting packaging/monitoring/check
+
+.PHONY: test-docs
+test-docs: tools ## Run the examples in the API documentation
+	$(CARGO) test $(WHOLE) --doc
 
 .PHONY: test-deploy
 test-deploy: packages-test machines book-test ## Test packages, containers, machines and the book; needs root or user namespaces, Helm, Compose and mdBook
@@ -92,21 +126,32 @@ test-doctor: ## Test voting-doctor
 test-import: ## Test voting-import
 test-cli: ## Test the program
 test-examples: ## Run the examples in Rust
-$(CRATE_TESTS): test-%: lint-tools
+# These need the gateway, so they use the whole workspace's build. The other crates compile sooner on their own.
+WITH_GATEWAY := bench cli client doctor examples gateway
+$(WITH_GATEWAY:%=test-%): test-programs
+$(CRATE_TESTS): test-%: nextest
 	$(call install,$(NEEDS_$*))
-	RUST_TEST_THREADS=$(TEST_THREADS) $(CARGO_TEST) --package voting-$* $(ONLY)
+	$(NEXTEST) $(if $(filter $*,$(WITH_GATEWAY)),$(WHOLE),--package voting-$* --all-features --locked) --filterset 'package(voting-$*)' $(ONLY)
 
 .PHONY: test-web
 test-web: node-modules ## Run the unit tests of the web application and the TypeScript package
-	cd $(WEB) && npm test -- $(ONLY)
+	cd $(WEB) && npm test -- --project application --project sdk $(ONLY)
+
+.PHONY: test-components
+test-components: node-modules program ## Test forms and wording without a browser
+	cd $(WEB) && $(BROWSER_ENV) npm test -- --project components $(ONLY)
 
 .PHONY: test-sdk
-test-sdk: node-modules tested-program ## Pack the TypeScript package, install it elsewhere, and vote with it
+test-sdk: node-modules program ## Pack the TypeScript package, install it elsewhere, and vote with it
 	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/debug/voting npm run test:sdk
 
 .PHONY: test-browser
-test-browser: web-tools tested-program ## Test the built web application in Chromium and Firefox
-	cd $(WEB) && $(BROWSER_ENV) ONLY='$(ONLY)' npm run test:browser
+test-browser: web-tools crowd ## Test the built web application in Chromium and Firefox
+	$(PLAYWRIGHT) $(ONLY)
+
+.PHONY: crowd
+crowd: program
+	$(CARGO) build $(WHOLE) --example crowd
 
 .PHONY: structure
 structure:
@@ -127,22 +172,16 @@ lint: format ## Formatting and lints of Rust
 lint-scripts: script-tools ## Formatting, lints and types of TypeScript, JavaScript and Python
 	.ci/lint
 
-.PHONY: unit
-unit: unit-foreground unit-background ## Lints, and unit, property, integration, simulation and fault tests
+# What `cargo clippy` sets. With it, and with an example among the targets, `cargo doc` reuses the crates that `make lint` has checked.
+AS_LINTED = RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-driver" CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__
 
-# A runner picks the suites, because selecting packages would change the features, and compile everything again.
-in-lane = $(TESTED) --config "target.'cfg(all())'.runner = ['$(CURDIR)/.ci/lane', '$(1)']"
-
-.PHONY: unit-foreground
-unit-foreground: test-tools
-	RUST_TEST_THREADS=$(TEST_THREADS) $(call in-lane,foreground)
-	.ci/items target/documented tests/released/*/items.txt
-	VOTING_BIN=target/debug/voting packaging/monitoring/check
-
-# The output is printed in one piece, so that it does not mix with that of the other suites.
-.PHONY: unit-background
-unit-background: test-tools
-	output=$$($(call in-lane,background) --tests 2>&1) || status=$$?; echo "$$output"; exit $${status:-0}
+# rustdoc runs once, for its warnings and for the description of the API.
+.PHONY: api
+api: lint-tools ## Check the API documentation, and that programs written against a release still compile
+	$(call install,python3)
+	python3 -m unittest discover --start-directory .ci/api
+	RUSTDOC=$(CURDIR)/.ci/api/rustdoc $(AS_LINTED) $(CARGO) doc $(WHOLE) --no-deps --lib --bins --example count_file
+	.ci/api/check.py target/doc tests/released/*/api.txt
 
 # Features are independent of each other, so CI checks only the two ends: none here, and all in the tests.
 .PHONY: lint-lean
@@ -152,7 +191,7 @@ lint-lean: lint-tools ## Lint a gateway without any feature
 # This compiles the whole server a second time, so it is part of `make soak`.
 .PHONY: features
 features: lint-lean ## Run a gateway without any feature, and lint an authority without any
-	CARGO_PROFILE_DEV_DEBUG=false $(CARGO) run --locked --package voting-lean
+	$(CARGO) run --locked --package voting-lean
 	$(CARGO) clippy --locked --package voting-cluster --no-default-features -- -D warnings
 
 GATEWAY_FEATURES := minutes openid passkeys photos redis s3 smtp web
@@ -162,11 +201,11 @@ each-feature: features ## Also lint the gateway with each feature alone
 	for feature in "" $(GATEWAY_FEATURES); do $(CARGO) clippy --locked --package voting-gateway --no-default-features --features "$$feature" -- -D warnings; done
 
 .PHONY: web
-web: web-checks test-sdk test-browser ## All checks of the web application: types, unit tests, a fresh build, browser tests
+web: web-checks test-web test-components test-sdk test-browser ## All checks of the web application: types, unit tests, a fresh build, browser tests
 
 .PHONY: web-checks
 web-checks: node-modules
-	cd $(WEB) && npm run check && npm test
+	cd $(WEB) && npm run check
 	rm -rf target/web-dist && cd $(WEB) && npx vite build --outDir $(CURDIR)/target/web-dist --logLevel warn
 	diff -r --exclude=source.sha256 $(WEB)/dist target/web-dist || { echo "web/dist is stale; run: make web-dist" >&2; exit 1; }
 
@@ -176,12 +215,12 @@ sdk: node-modules ## Pack the TypeScript package into target/packages
 	npm pack --loglevel warn --pack-destination target/packages ./$(WEB)/sdk
 
 .PHONY: generate
-generate: lint-tools ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application, the manual's reference
-	REGENERATE_OPENAPI=1 $(CARGO_TEST) --package voting-gateway --test it -- openapi::generated::
+generate: tools ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application, the manual's reference
+	REGENERATE_OPENAPI=1 $(TESTED) --test it -- openapi::generated::
 	$(MAKE) web-dist reference
 
 .PHONY: reference
-reference: lint-tools ## Rewrite the manual's reference of commands, settings and error codes
+reference: tools ## Rewrite the manual's reference of commands, settings and error codes
 	REGENERATE_DOCS=1 $(TESTED) --test it -- reference::
 
 .PHONY: web-dist
@@ -216,12 +255,11 @@ counter-anew mixer-anew: %-anew: tools
 	$(WASM_SOURCES) $* > $(BUILT_$*)/source.sha256
 
 .PHONY: screenshots
-screenshots: web-tools ## Every page at desktop and phone size, in voting-gateway/web/screenshots
-	$(TESTED) --no-run
+screenshots: web-tools program ## Every page at desktop and phone size, in voting-gateway/web/screenshots
 	cd $(WEB) && $(BROWSER_ENV) npm run screenshots
 
 .PHONY: pictures
-pictures: web-tools tested-program ## Take the manual's pictures again
+pictures: web-tools program ## Take the manual's pictures again
 	cd $(WEB) && $(BROWSER_ENV) npm run gallery
 
 # `mdbook-mermaid install` unpacks the script that draws diagrams, beside a book.toml that it would otherwise edit.
@@ -294,7 +332,7 @@ model: tools ## The consensus engine's states by exhaustive search, further than
 	VOTING_MODEL_STEPS=$(MODEL_STEPS) $(CARGO) test --locked -p voting-consensus --all-features --test it -- --ignored --nocapture model::
 
 .PHONY: soak
-soak: test-tools web-tools tested-program features model ## Slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
+soak: test-tools web-tools program features model ## Slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
@@ -303,22 +341,21 @@ soak: test-tools web-tools tested-program features model ## Slow campaigns: the 
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives
 	$(CARGO) test --release --locked -p voting-cli --test it -- --nocapture kill:: mail::killed_ lost_server::
 	VOTING_FUZZ_VARIANTS=$(FUZZ_VARIANTS) $(TESTED) --test it -- fuzz::
-	VOTING_SWEEP=full $(MAKE) --no-print-directory test-browser ONLY=
-	cd $(WEB) && $(BROWSER_ENV) VOTING_MEETING_MEMBERS=300 node --test tests/browser/meeting-evening.test.mjs
-	cd $(WEB) && $(BROWSER_ENV) TURNOUT=488 node --test tests/browser/statutes.test.mjs
+	VOTING_SWEEP=full $(MAKE) test-web test-browser ONLY=
+	VOTING_MEETING_MEMBERS=300 $(MAKE) test-browser ONLY=meeting-evening
+	TURNOUT=488 $(MAKE) test-browser ONLY=statutes
 
 PACKAGE_TOOLS := dh:debhelper dpkg-buildpackage:dpkg-dev jq mmdebstrap newuidmap:uidmap umoci
 
 .PHONY: packages
-packages: tools ## A Debian package and an OCI image, in target/packages
+packages: release ## A Debian package and an OCI image, in target/packages
 	$(call install,$(PACKAGE_TOOLS))
-	$(CARGO) build --release --locked --bin voting
 	packaging/package target/release/voting target/packages
 	packaging/image target/packages/voting_*.deb target/packages/voting-image.tar
 
 # Uses the tests' debug build, uncompressed: optimising and compressing would take too long.
 .PHONY: packages-test
-packages-test: deploy-tools container-tools tested-program ## Elections held with the Debian package, the image, the Compose file and the Helm chart
+packages-test: deploy-tools container-tools program ## Elections held with the Debian package, the image, the Compose file and the Helm chart
 	DPKG_DEB_COMPRESSOR_TYPE=none packaging/package target/debug/voting target/packages-test
 	packaging/test-package target/packages-test/voting_*.deb
 	packaging/image target/packages-test/voting_*.deb target/packages-test/voting-image.tar
@@ -328,7 +365,7 @@ packages-test: deploy-tools container-tools tested-program ## Elections held wit
 	rm -r target/packages-test
 
 .PHONY: machines
-machines: deploy-tools tested-program ## A network on ten machines, of which some fail while ballots are cast
+machines: deploy-tools program ## A network on ten machines, of which some fail while ballots are cast
 	VOTING_BIN=target/debug/voting packaging/machines/check
 
 .PHONY: install-test
@@ -336,13 +373,9 @@ install-test: tools ## The last commit installed by cargo from git, from its pac
 	$(call install,curl git ip:iproute2 jq)
 	packaging/test-install
 
-.PHONY: tested-program
-tested-program: lint-tools
-	$(TESTED) --no-run
-
 .PHONY: crates
 crates: tools ## The crates as packages, each compiled from what its package holds
-	CARGO_PROFILE_DEV_DEBUG=false $(CARGO) package --workspace --locked
+	$(CARGO) package --workspace --locked
 
 FUZZ_TARGETS = $(patsubst fuzz/fuzz_targets/%.rs,%,$(wildcard fuzz/fuzz_targets/*.rs))
 
@@ -368,11 +401,14 @@ fix: tools script-tools ## Format, and apply the linters' fixes
 	$(CARGO) clippy --workspace --all-targets --all-features --fix --allow-dirty --allow-staged
 	.ci/lint --fix
 
-# Debug information slows the build, and a panic shows its line without it.
-# Without MAKEFLAGS, cargo uses every processor, however few jobs make runs.
-CARGO_TEST = MAKEFLAGS= CARGO_PROFILE_DEV_DEBUG=false RUSTC_WORKSPACE_WRAPPER=$(CURDIR)/.ci/rustc $(CARGO) test --all-features --locked
-# This also builds the program `voting`, and the example `crowd` that a browser test drives. `cargo build` would compile the workspace a second time.
-TESTED = $(CARGO_TEST) --workspace
+# Selecting fewer packages or features would change those of the dependencies, and compile everything again.
+WHOLE := --workspace --all-features --locked
+# The examples that tests run. The others are benchmarks, which `make lint` checks.
+RUN_EXAMPLES := $(patsubst examples/examples/%.rs,--example %,$(wildcard examples/examples/*.rs)) --example crowd
+NEXTEST = $(CARGO) nextest run --tests --test-threads $(TEST_THREADS)
+# For campaigns and for tests that write files, which have no time limit.
+TESTED = $(CARGO) test $(WHOLE)
+PLAYWRIGHT = cd $(WEB) && $(BROWSER_ENV) npm run test:browser --
 BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" FIREFOX="$$(command -v firefox-esr)"
 
 .PHONY: tools
@@ -388,20 +424,31 @@ lint-tools: tools
 # Other programs that the tests run. They are installed if the user may do so.
 MONITORING_PACKAGES := curl jq promtool:prometheus prometheus-blackbox-exporter prometheus-node-exporter
 TEST_PACKAGES := $(sort $(foreach crate,$(CRATE_TESTS:test-%=%),$(NEEDS_$(crate))) $(MONITORING_PACKAGES))
-WEB_PACKAGES := chromium-headless-shell firefox-esr /usr/share/fonts/truetype/liberation:fonts-liberation pdftotext:poppler-utils python3 redis-server
+QUICK_PACKAGES := chromium-headless-shell /usr/share/fonts/truetype/liberation:fonts-liberation pdftotext:poppler-utils python3 redis-server
+WEB_PACKAGES := $(QUICK_PACKAGES) firefox-esr
 
 # Installs the packages of the commands that are missing; COMMAND:PACKAGE where the names differ.
 install = @packaging/install-tools $(1)
 
+.PHONY: quick-tools
+quick-tools: nextest
+	$(call install,$(QUICK_PACKAGES) node:nodejs npm)
+	@$(MAKE) node-modules
+
+.PHONY: nextest
+nextest: tools
+	@if $(CARGO) nextest --version &>/dev/null; then exit 0; fi; \
+	$(call from-conda,cargo-nextest,nextest (cargo install --locked cargo-nextest))
+
 .PHONY: test-tools
-test-tools: lint-tools
+test-tools: nextest
 	$(call install,$(TEST_PACKAGES))
 
 .PHONY: deploy-tools
 deploy-tools: test-tools
 	$(call install,ip:iproute2)
 
-# Debian 12 has no Helm, no mdBook and no Compose of today; those of conda-forge are then kept below target/.
+# Debian 12 has no nextest, no Helm, no mdBook and no Compose of today; those of conda-forge are then kept below target/.
 CONDA_OWN := $(CURDIR)/target/conda
 
 # Installs the packages $(1) from conda-forge, or says that $(2) is missing.
@@ -429,7 +476,7 @@ NODE_OWN := $(CURDIR)/target/node/node_modules/node/bin
 export PATH := $(NODE_OWN):$(CONDA_OWN)/bin:$(PATH):/usr/sbin
 
 .PHONY: web-tools
-web-tools: lint-tools node-modules
+web-tools: tools node-modules
 	$(call install,$(WEB_PACKAGES))
 
 .PHONY: node-modules
@@ -452,7 +499,7 @@ $(PYTHON_OWN)/installed: .ci/linters/requirements.txt
 	$(PYTHON_OWN)/bin/pip install --quiet --disable-pip-version-check --requirement $<
 	touch $@
 
-FROM ?= 21d319d ef10e48b
+FROM ?= 21d319d ef10e48b 2bb13a85
 
 .PHONY: upgrade-test
 upgrade-test: test-tools ## A network that runs the program of each release, or of the commit FROM, is upgraded, one process after the other, while ballots are cast; needs the git history

@@ -1,12 +1,18 @@
-//! Embeds the commit in release builds, for `voting --version` and `/version`.
+//! Embeds the commit in release builds, for `voting --version` and `/version`, and makes other builds start faster.
 
 use std::path::Path;
 use std::process::Command;
 
 fn main() {
     println!("cargo:rerun-if-changed=build.rs");
-    // Debug builds omit it, because every commit would trigger a rebuild.
-    let commit = (std::env::var("PROFILE").as_deref() == Ok("release")).then(|| of_package().or_else(of_checkout)).flatten();
+    let is = |variable: &str, value: &str| std::env::var(variable).as_deref() == Ok(value);
+    let is_release = is("PROFILE", "release");
+    // The tests start the program thousands of times. At a fixed address, it need not relocate half a million pointers each time.
+    if !is_release && is("CARGO_CFG_TARGET_OS", "linux") && is("CARGO_CFG_TARGET_ENV", "gnu") {
+        println!("cargo:rustc-link-arg-bins=-no-pie");
+    }
+    // Debug builds omit the commit, because every commit would trigger a rebuild.
+    let commit = is_release.then(|| of_package().or_else(of_checkout)).flatten();
     let version = env!("CARGO_PKG_VERSION");
     let shown = commit.as_ref().map_or_else(|| version.to_owned(), |commit| format!("{version} ({commit})"));
     println!("cargo:rustc-env=VOTING_VERSION={shown}");

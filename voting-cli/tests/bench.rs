@@ -4,7 +4,9 @@ use crate::support::{Person, nobody};
 
 #[test]
 fn whole_voters_are_measured_in_both_forms_and_at_three_loads() {
-    let figures = Person::at(&nobody()).json(&["bench", "--voters", "3"]);
+    let ended = Person::at(&nobody()).line("bench --voters 3 --output json").exits(0);
+    assert_eq!(ended.stderr.contains("not fully optimised"), cfg!(debug_assertions), "{ended:?}");
+    let figures = ended.json();
     let parts = figures.as_array().unwrap();
     let measured = parts.iter().map(|part| {
         for figure in ["verification_ms", "ballot_bytes", "server_memory_mb"] {

@@ -75,7 +75,7 @@ pub(crate) struct Args {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let out = context.out;
     if cfg!(debug_assertions) {
-        out.warn("this is a debug build; build with --release for meaningful figures");
+        out.warn("this program is not fully optimised, so its figures are misleading; run `make release`, then target/release/voting bench");
     }
     let bench = Bench {
         votes: args.votes as usize,

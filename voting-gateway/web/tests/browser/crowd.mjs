@@ -13,7 +13,7 @@ export async function startCrowd(url) {
   const child = spawnChild(CROWD, [url], { stdio: ['pipe', 'pipe', 'inherit'] });
   await new Promise((resolve, reject) => {
     child.once('spawn', resolve);
-    child.once('error', (cause) => reject(new Error(`cannot start ${CROWD}; build it with: make tested-program`, { cause })));
+    child.once('error', (cause) => reject(new Error(`cannot start ${CROWD}; build it with: make crowd`, { cause })));
   });
   const waiting = new Map();
   let orders = 0;
