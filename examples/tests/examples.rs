@@ -29,10 +29,17 @@ fn run_with_input(example: &str, args: &[&str], input: Stdio) -> String {
         .args(args)
         .stdin(input)
         .output()
-        .expect("cargo builds examples before tests");
+        .expect("`make test-examples` builds the examples");
     let shown = String::from_utf8_lossy(&output.stdout).into_owned();
     assert!(output.status.success(), "{example}: {shown}{}", String::from_utf8_lossy(&output.stderr));
     shown
+}
+
+#[test]
+fn the_front_page_quotes_an_example() {
+    let quoted = include_str!("../../README.md").split_once("```rust").unwrap().1.split_once("```").unwrap().0;
+    let bare = |code: &str| code.split_whitespace().collect::<String>();
+    assert!(quoted.contains(".cast(") && bare(include_str!("../examples/hold_election.rs")).contains(&bare(quoted)));
 }
 
 #[test]
