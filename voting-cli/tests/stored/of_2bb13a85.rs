@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::{AT, read, serve};
 use crate::support::Person;
 use crate::support::history::finished;
+use crate::support::server::{PASSWORD, set_password};
 use crate::support::stored::unpack;
 
 struct Club {
@@ -46,24 +47,32 @@ impl Club {
         admin.run(&["elections", "files", "Paper", "-o", &self.path("files")]).exits(0);
         assert_eq!(fs::read_dir(self.path("files")).unwrap().count(), 1, "Ada's photo");
         vote(&admin, "Paper", "3", "--choice Bob");
-        for step in [
-            "elections close Paper --yes --wait 0",
-            "paper settle Paper --yes",
-            "paper count Paper --votes Ada=0 --votes Bob=1 --yes",
-        ] {
-            admin.line(step).exits(0);
+        admin.line("elections close Paper --yes --wait 0").exits(0);
+        admin.line("paper settle Paper --yes").exits(0);
+        for teller in [&admin, &second_teller(&admin)] {
+            teller.line("paper count Paper --votes Ada=0 --votes Bob=1 --yes").exits(0);
         }
-        assert_eq!(votes(&admin, "Paper"), [1, 2], "Ben's paper replaces his vote for Ada");
+        assert_eq!(finished(&admin, "Paper"), 3);
+        assert_eq!(votes(&admin, "Paper"), json!({"Ada": 1, "Bob": 2}), "Ben's paper replaces his vote for Ada");
 
         vote(&admin, "Spring", "1", "--choice For --for Eve");
         vote(&admin, "Spring", "3", "--choice For");
         vote(&admin, "Spring", "4", "--choice Against");
         admin.line("meetings close-vote Spring --wait 60").exits(0).says("5 of 5").says("The motion is carried.");
-        assert_eq!([votes(&admin, "Dues"), votes(&admin, "Boat")], [[2, 1], [3, 2]]);
+        assert_eq!(votes(&admin, "Dues"), json!({"For": 2, "Against": 1}));
+        assert_eq!(votes(&admin, "Boat"), json!({"For": 3, "Against": 2}));
         admin.line("meetings close Spring").exits(0);
         admin.run(&["export", "Spring", "-o", &self.path("spring.bundle")]).exits(0);
         admin.run(&["verify", &self.path("spring.bundle")]).exits(0).says("Every check holds.");
     }
+}
+
+fn second_teller(admin: &Person) -> Person {
+    let invited = admin.line("people add teller@example.com --role admin").exits(0).stdout;
+    assert_eq!(set_password(&admin.url, invited.lines().last().unwrap()).0, 200);
+    let teller = Person::at(&admin.url);
+    teller.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", "teller@example.com"]).exits(0);
+    teller
 }
 
 /// Votes with the link that the member got from the release.
@@ -77,8 +86,8 @@ fn options(admin: &Person, title: &str) -> Vec<Value> {
     admin.json(&["elections", "results", title])["contests"][0]["options"].as_array().unwrap().clone()
 }
 
-fn votes(admin: &Person, title: &str) -> Vec<Value> {
-    options(admin, title).iter().map(|option| option["votes"].clone()).collect()
+fn votes(admin: &Person, title: &str) -> Value {
+    options(admin, title).iter().map(|option| (option["name"].as_str().unwrap(), option["votes"].clone())).collect()
 }
 
 fn elected(admin: &Person, title: &str) -> Value {
