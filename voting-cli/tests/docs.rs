@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use crate::support::network::Network;
+use crate::support::{Person, nobody};
 
 /// Set this variable to update the documents instead of checking them.
 pub(crate) const REGENERATE: &str = "REGENERATE_DOCS";
@@ -58,6 +59,16 @@ fn the_tutorial_sets_up_a_server_and_restores_its_backup() {
 
     let tested_with_caddy = read("packaging/proxy/Caddyfile");
     assert!(read(TUTORIAL).contains(tested_with_caddy.split_once("\n\n").unwrap().1));
+}
+
+#[test]
+fn the_minutes_name_only_options_that_exist() {
+    let help = Person::at(&nobody()).line("verify --help").exits(0).stdout;
+    for language in ["de", "en", "es", "fr"] {
+        let texts = read(&format!("voting-gateway/minutes/locales/{language}.json"));
+        let options: Vec<_> = texts.split([' ', ',']).filter(|word| word.starts_with("--")).collect();
+        assert!(!options.is_empty() && options.iter().all(|option| help.contains(option)), "{language}: {options:?}");
+    }
 }
 
 /// Where a document's commands run.
