@@ -25,7 +25,7 @@ Examples:
   voting bench --copy                         what the continuous copy costs, with and without waiting for it
   voting bench --live 2000 --pace 500         who follows an election live, and what it costs; needs redis-server
 
-The network runs in this process with its ledgers in a temporary folder. Figures from a debug build are meaningless.")]
+The network runs in this process with its ledgers in a temporary folder. Only a fully optimised build gives useful figures.")]
 pub(crate) struct Args {
     /// Measure whole voters with sealed ballots instead of prepared votes: this many at 50 a second and in a burst, a tenth as many
     /// in a trickle, and ten times as many in a last burst

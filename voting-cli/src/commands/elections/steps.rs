@@ -150,7 +150,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             WaitsFor::TooFewBallots { .. } => format!("cancel it: voting elections cancel {id} --reason TEXT"),
             WaitsFor::Paper(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),
             WaitsFor::Paper(AwaitedPaper::Figures) => format!("see which figures are missing: voting paper status {id}"),
-            WaitsFor::Review => format!("see why, and publish it if you still want to: voting elections close {id}"),
+            WaitsFor::Review => format!(
+                "publish it if you still want to (in a terminal, this shows why and asks first): voting elections close {id}"
+            ),
             _ => format!("then publish the result: voting elections close {id}"),
         };
         context.out.note(format!("{awaited}\n next: {next}"));
