@@ -71,9 +71,17 @@ test-all: ## Everything that CI runs: test, then test-rest
 
 .PHONY: test-rest
 test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, and the other fault, deployment and browser tests
-	$(MAKE) --jobs=1 ONLY= one-build format structure lint-scripts web-checks test-sdk test-docs lint api lint-lean test-deploy test-faults
-	$(MAKE) web-tools
+	$(MAKE) --jobs=1 one-build format structure lint-scripts web-checks test-docs
+	$(MAKE) --jobs=2 background-lints installations
+	$(MAKE) --jobs=1 test-faults web-tools
 	$(PLAYWRIGHT) --project=details
+
+# The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
+.PHONY: background-lints installations
+background-lints:
+	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api lint-lean
+installations:
+	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk test-deploy
 
 .PHONY: test-programs
 test-programs: tools
@@ -111,7 +119,7 @@ NEEDS_cli := caddy curl haproxy jq nginx:nginx-light openssl pdftotext:poppler-u
 NEEDS_examples := redis-server
 
 .PHONY: $(CRATE_TESTS)
-test-core: ## Test voting-core; ONLY=TEXT selects tests, here and below
+test-core: ## Test voting-core; ONLY=TEXT selects tests, from here to test-browser
 test-count: ## Test voting-count
 test-ballot-files: ## Test voting-ballot-files
 test-consensus: ## Test voting-consensus
