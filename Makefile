@@ -71,7 +71,7 @@ test-all: ## Everything that CI runs: test, then test-rest
 
 .PHONY: test-rest
 test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, and the other fault, deployment and browser tests
-	$(MAKE) --jobs=1 one-build format structure lint-scripts web-checks test-docs
+	$(MAKE) --jobs=2 --output-sync one-build format structure lint-scripts web-checks test-docs
 	$(MAKE) --jobs=2 background-lints installations
 	$(MAKE) --jobs=1 test-faults web-tools
 	$(PLAYWRIGHT) --project=details
