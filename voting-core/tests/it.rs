@@ -25,6 +25,7 @@ mod mix_ledger;
 mod mix_rows;
 mod mix_vectors;
 mod motions;
+mod paper_alone;
 mod peer;
 mod peer_meetings;
 mod peer_sealed;

@@ -43,4 +43,13 @@ pub enum PaperStep {
         /// What they counted.
         figures: PaperFigures,
     },
+    /// Like [`PaperStep::Settle`], where that would leave paper uncounted because too few have voted online for a decryption.
+    /// Those online ballots stay sealed, and the paper is counted alone. Only authorities of [`PaperStep::ALONE_FORMAT`] know it.
+    #[serde(rename = "settle-alone")]
+    SettleAlone,
+}
+
+impl PaperStep {
+    /// The format version that came with [`PaperStep::SettleAlone`].
+    pub const ALONE_FORMAT: u8 = 5;
 }

@@ -10,6 +10,7 @@ mod ballots;
 mod counting;
 mod duties;
 mod paper;
+mod paper_alone;
 mod records;
 mod restore;
 mod roll;
@@ -24,6 +25,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use archived::{ArchivedElection, ArchivedVersion2};
 pub use duties::{Duty, DutyError};
+pub use paper_alone::StrandedPaper;
 pub use records::{ActRecord, CountedBallot, RollExtension, VoterRecord, Withdrawal};
 pub use restore::Restore;
 pub(super) use votes::Surroundings;
@@ -440,12 +442,13 @@ impl ElectionState {
         self.entries.get(&entry)
     }
 
-    /// The running tally, or `None` in a sealed election until the sums are decrypted. The gateway decides who may see it.
+    /// The running tally, or `None` in a sealed election until the sums are decrypted, or its paper is counted alone.
+    /// The gateway decides who may see it.
     #[must_use]
     pub fn tally(&self) -> Option<&ElectionTally> {
         let closed =
             self.definition.secrecy.trustees().is_some() && self.sealed.as_ref().is_none_or(|sealed| sealed.decryption().is_none());
-        (!closed).then_some(&self.tally)
+        (!closed || self.needs_no_decryption()).then_some(&self.tally)
     }
 
     /// Height of the block that closed it.

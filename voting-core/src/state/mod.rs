@@ -22,7 +22,8 @@ mod vote;
 pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
 pub use effect::EntryEffect;
 pub use election::{
-    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, VoterRecord, Withdrawal,
+    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, VoterRecord,
+    Withdrawal,
 };
 pub(crate) use election::{ArchivedElection, ArchivedVersion2};
 pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState};

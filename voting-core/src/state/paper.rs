@@ -26,8 +26,16 @@ pub struct PaperState {
     pub(super) without_key: Headcount,
     /// The number of marked voters who also had an online ballot at the settlement.
     both_ways: u64,
-    /// From the settlement on.
-    contests: Option<Arc<Vec<PaperContest>>>,
+    settlement: Settlement,
+}
+
+/// The order of the variants is part of the archives' encoding.
+#[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
+enum Settlement {
+    Pending,
+    Plain(Arc<Vec<PaperContest>>),
+    /// Paper counts even where the online ballots are too few to be decrypted.
+    Alone(Arc<Vec<PaperContest>>),
 }
 
 #[derive(Debug, Clone, Default)]
@@ -51,7 +59,13 @@ pub struct PaperContest {
 
 impl PaperState {
     pub(super) fn new(precedence: Precedence) -> Self {
-        Self { precedence, marks: Marks::default(), without_key: Headcount::default(), both_ways: 0, contests: None }
+        Self {
+            precedence,
+            marks: Marks::default(),
+            without_key: Headcount::default(),
+            both_ways: 0,
+            settlement: Settlement::Pending,
+        }
     }
 
     pub(super) fn mark(&mut self, voter: Pseudonym, entitlement: Entitlement) {
@@ -76,7 +90,20 @@ impl PaperState {
     }
 
     pub(super) fn settle(&mut self, contests: Vec<PaperContest>) {
-        self.contests = Some(Arc::new(contests));
+        self.settlement = Settlement::Plain(Arc::new(contests));
+    }
+
+    /// Asks the tellers for the figures of every contest that has paper ballots, withheld or not.
+    pub(super) fn count_alone(&mut self) {
+        let asked = |contest: &PaperContest| PaperContest {
+            awaits_figures: contest.turnout.voters > 0 && contest.agreed().is_none(),
+            ..contest.clone()
+        };
+        self.settlement = Settlement::Alone(Arc::new(self.contests().iter().map(asked).collect()));
+    }
+
+    pub(super) const fn counts_alone(&self) -> bool {
+        matches!(self.settlement, Settlement::Alone(_))
     }
 
     /// Records a teller's figures. A refused count changes nothing.
@@ -86,8 +113,10 @@ impl PaperState {
         teller: &str,
         figures: &PaperFigures,
     ) -> Result<(), PaperRefusal> {
-        let contests = Arc::make_mut(self.contests.as_mut().ok_or(PaperRefusal::Unsettled)?);
-        let counted = contests.get_mut(usize::from(contest)).filter(|counted| counted.awaits_figures);
+        let (Settlement::Plain(contests) | Settlement::Alone(contests)) = &mut self.settlement else {
+            return Err(PaperRefusal::Unsettled);
+        };
+        let counted = Arc::make_mut(contests).get_mut(usize::from(contest)).filter(|counted| counted.awaits_figures);
         let (counted, rules) = counted.zip(rules).ok_or(PaperRefusal::Contest { contest })?;
         check_line(teller, MAX_TITLE_BYTES).map_err(PaperRefusal::TellerName)?;
         let is_another = |(name, _): &(String, PaperFigures)| !is_same_name(name, teller);
@@ -161,7 +190,7 @@ impl PaperState {
     /// Whether the marks are final.
     #[must_use]
     pub const fn is_settled(&self) -> bool {
-        self.contests.is_some()
+        !matches!(self.settlement, Settlement::Pending)
     }
 
     /// Whether the marks are final and every contest is counted.
@@ -173,7 +202,10 @@ impl PaperState {
     /// One item per contest from the settlement on, and none before.
     #[must_use]
     pub fn contests(&self) -> &[PaperContest] {
-        self.contests.as_deref().map_or(&[], Vec::as_slice)
+        match &self.settlement {
+            Settlement::Pending => &[],
+            Settlement::Plain(contests) | Settlement::Alone(contests) => contests,
+        }
     }
 }
 

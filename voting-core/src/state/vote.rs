@@ -2,7 +2,7 @@
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::{Attendance, Position};
+use super::{Attendance, Position, Proxy};
 use crate::election::Headcount;
 use crate::ids::Pseudonym;
 use crate::time::Timestamp;
@@ -74,9 +74,15 @@ impl VoteState {
         self.attendance.attends(member)
     }
 
+    /// The proxy through which a member was represented at the call, if any. A finished vote has forgotten that.
+    #[must_use]
+    pub fn proxy_at_call(&self, member: &Pseudonym) -> Option<Proxy> {
+        self.attendance.proxy_of(member).filter(|_| self.attendance.is_represented(member))
+    }
+
     /// Whether a member was represented at the call, through the proxy with this number.
     #[must_use]
     pub fn was_represented(&self, member: &Pseudonym, number: u32) -> bool {
-        self.attendance.is_represented(member) && self.attendance.proxy_of(member).is_some_and(|proxy| proxy.number == number)
+        self.proxy_at_call(member).is_some_and(|proxy| proxy.number == number)
     }
 }

@@ -14,6 +14,7 @@ mod method;
 mod paper;
 mod rankings;
 mod report;
+pub(crate) mod unopened;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use thiserror::Error;
@@ -22,6 +23,7 @@ pub use method::{Method, count_method};
 pub use paper::{FiguresError, PaperFigures};
 pub use rankings::Rankings;
 pub use report::{BallotTotals, ContestReport, ElectionReport, OptionResult};
+pub use unopened::UnopenedEffect;
 pub use voting_count::Decision;
 
 use crate::ballot::Selection;

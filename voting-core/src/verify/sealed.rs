@@ -46,7 +46,8 @@ pub(super) fn check(
     checklist.pass(Check::Aggregates);
     let Some(decrypted) = check_decryption(history, trustees, sealed, seal, &sums, at)? else {
         checklist.not_applicable(Check::Decryptions);
-        return Ok(None);
+        let of_paper = election.needs_no_decryption().then(|| election.tally_without_decryption());
+        return of_paper.transpose().map_err(|error| Failure::new(Check::Totals, at, error));
     };
     checklist.pass(Check::Decryptions);
     // Checking the mixes a second time would double the work. The replay has verified them, and counted their rows.

@@ -48,7 +48,7 @@ impl VoteHistory {
         let mut counted = Recount::default();
         counted.add(self.counted(vote).map(|(weight, _, content)| (*weight, content)), vote, runner, at)?;
         let decrypted = sealed::check((chain, &self.sealed), vote, &counted, at, &mut Checklist::default())?;
-        if decrypted.is_some() {
+        if decrypted.is_some() && !vote.needs_no_decryption() {
             checklist.pass(Check::Decryptions);
         }
         let recount = check_tally(vote, counted, decrypted, at)?;

@@ -441,8 +441,32 @@ def decide(contest, sums, lot, roll, former):
     return order, {option: seats for option, seats in won.items() if not judged or meets(judged, votes[option])}, totals, judged
 
 
+def trials(contest, sums, order, won):
+    """Section 22.6: the sums as they would be if the unopened ballots were all alike."""
+    weight = contest["unopened"]
+    valid = {**sums, "overvotes": sums["overvotes"] - weight}
+    if contest["method"][0] in ("plurality", "approval", "score", "dhondt", "sainte-lague"):
+        most = weight * max(contest["max_score"], 1)
+        return [{**valid, "options": [votes + most * (option == one) for option, votes in enumerate(sums["options"])]} for one in [None, *order]]
+    challengers = [option for option in order if not won.get(option)][:10]
+    rankings = [(first, *(other for other in reversed(order) if other != first))[:contest["max"]] for first in challengers]
+    return [{**valid, "options": [votes + weight * (option == ranking[0]) for option, votes in enumerate(sums["options"])],
+             "rankings": {**sums["rankings"], ranking: sums["rankings"].get(ranking, 0) + weight}} for ranking in rankings]
+
+
+def could_change(at, contest, sums, seed, roll):
+    def count(tally):
+        order, won, _, _ = decide({**contest, "withheld": False}, without_withdrawn(contest, tally), Lot(seed, at, contest["thresholds"]), roll, False)
+        return order, {option: seats for option, seats in won.items() if seats}
+
+    order, won = count(sums)
+    return any(count(trial)[1] != won for trial in trials(contest, sums, order, won))
+
+
 def contest_report(at, contest, sums, seed, roll, former):
-    """`contest` may also have the fields of its question, and `withheld`."""
+    """`contest` may also have the fields of its question, `withheld` and `unopened`."""
+    if contest.get("unopened"):
+        contest = {**contest, "withheld": could_change(at, contest, sums, seed, roll)}
     lot = Lot(seed, at, contest["thresholds"])
     order, won, totals, judged = decide(contest, without_withdrawn(contest, sums), lot, roll, former)
     counted = ("ballots", "weight", "blank", "undervotes", "overvotes")

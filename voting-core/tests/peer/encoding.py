@@ -271,7 +271,7 @@ HEADCOUNT = Struct([("voters", U64), ("weight", U64)])
 FIGURES = Struct([("valid", U64), ("blank", U64), ("invalid", U64), ("votes", Vec(U64)),
                   ("rankings", Vec(Struct([("ranking", Vec(U16)), ("weight", U64)])))])
 PAPER_STEP = Enum([("mark", Vec(Struct([("pseudonym", HASH), ("entitlement", U64)]))), ("unmark", HASH), ("settle", None),
-                   ("count", Struct([("contest", U16), ("teller", TEXT), ("figures", FIGURES)]))])
+                   ("count", Struct([("contest", U16), ("teller", TEXT), ("figures", FIGURES)])), ("settle alone", None)])
 
 # Section 23
 PROXY_RULES = Struct([("most_held", U16), ("most_percent", Opt(U8)), ("either", BOOL)])

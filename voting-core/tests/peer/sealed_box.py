@@ -34,6 +34,7 @@ class SealedBox:
         self.mix_steps_in_block = 0
         self.decryptions: dict[int, Shares] = {}
         self.tally: list[Fields] | None = None
+        self.undecrypted: list[Fields] | None = None
 
     def cast(self, ballot: Fields, entitlement: int) -> None:
         self.check_fresh(ballot)
@@ -69,6 +70,14 @@ class SealedBox:
                 rows = [ballot["selections"][at][1] for (ballot, _), own in zip(counted, weights, strict=True) if own[at]]
                 ciphertexts = [option for row in rows for option in row["options"]]
                 self.mixes[at] = ContestMix(CiphertextList(rankings.width(shape.contest), ciphertexts), self.seal, self.threshold)
+
+    def skip_all(self) -> None:
+        """The tally then needs no decryption."""
+        self.skipped, self.mixes = set(range(len(self.shapes))), {}
+        self.sums.skip(self.skipped)
+        self.undecrypted = empty_tally(self.charter.definition)
+        for sums, (ballots, weight) in zip(self.undecrypted, self.turnouts, strict=True):
+            sums.update(ballots=ballots, weight=weight, overvotes=weight)
 
     def mix(self, kind: str, step: Fields, trustee: int, time: int) -> None:
         refuse_unless(self.tally is None, "already_decrypted")

@@ -161,6 +161,7 @@ class SealableElection(Election):
     def final_tally(self) -> list[Fields]:
         if self.box is None:
             return list(self.tally)
-        if self.box.tally is None:
+        tally = self.box.tally or self.box.undecrypted
+        if tally is None:
             raise Refused("not_decrypted")
-        return self.box.tally
+        return tally

@@ -26,6 +26,7 @@ class StatutoryElection(SealableElection):
         self.set_aside: set[bytes] = set()
         # Present from the settlement on.
         self.paper: list[PaperContest] | None = None
+        self.counts_paper_alone = False
 
     def define(self, definition: Fields, terms: list[tuple[str, Any]] | None) -> None:
         before = self.statutes.audiences if self.definition else []
@@ -106,6 +107,9 @@ class StatutoryElection(SealableElection):
         if kind == "count":
             self.count_paper(step["contest"], step["teller"], step["figures"])
             return
+        if kind == "settle alone":
+            self.settle_alone()
+            return
         refuse_unless(self.paper is None, "paper_settled")
         if kind == "mark":
             self.mark(step)
@@ -142,6 +146,24 @@ class StatutoryElection(SealableElection):
             for at, contest in enumerate(self.charter.definition["contests"])
         ]
 
+    def settle_alone(self) -> None:
+        """Section 22.6."""
+        if self.paper is None:
+            self.settle()
+        else:
+            refuse_unless(self.decrypts_nothing() and not self.counts_paper_alone, "paper_settled")
+        contests = self.paper or []
+        stranded = [paper for paper in contests if paper.turnout.voters > 0 and (paper.is_withheld or self.decrypts_nothing())]
+        refuse_unless(stranded, "paper_contest")
+        if self.box and self.decrypts_nothing():
+            self.box.skip_all()
+        for paper in contests:
+            paper.is_withheld = False
+        self.counts_paper_alone = True
+
+    def decrypts_nothing(self) -> bool:
+        return self.box is not None and self.voted < self.charter.board["min_ballots"]
+
     def count_paper(self, contest: int, teller: str, figures: Fields) -> None:
         if self.paper is None:
             raise Refused("paper_unsettled")
@@ -156,6 +178,11 @@ class StatutoryElection(SealableElection):
 
     def is_withheld(self, contest: int) -> bool:
         return self.box is not None and contest in self.box.skipped and self.box.turnouts[contest].voters > 0
+
+    def unopened_in(self, contest: int) -> int:
+        """The weight of the ballots that stay sealed beside counted paper."""
+        has_paper = self.counts_paper_alone and self.paper and self.paper[contest].turnout.voters > 0
+        return self.box.turnouts[contest].weight if self.box and has_paper and self.is_withheld(contest) else 0
 
     def roll_of(self, contest: Fields) -> tuple[int, int | None]:
         """`contest` has the fields of its question too."""
@@ -173,7 +200,7 @@ class StatutoryElection(SealableElection):
         assert self.rules, "only a defined election is counted"
         contests = []
         for at, question in enumerate(self.statutes.questions):
-            contest = {**self.rules["contests"][at], **question, "withheld": self.is_withheld(at)}
+            contest = {**self.rules["contests"][at], **question, "withheld": self.is_withheld(at), "unopened": self.unopened_in(at)}
             roll, is_former = self.roll_of(contest), former and not self.statutes.has_any
             contests.append(contest_report(at, contest, tally[at], self.seed, roll, is_former))
         return {"election": self.id, "seed": self.seed, "contests": contests}

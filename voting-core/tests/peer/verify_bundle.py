@@ -274,7 +274,7 @@ class Verifier:
             box.change(sums, ballot, entitlement, 1)
         require(sums == box.sums, "aggregates", "adding the ballots again differs from the running sums")
         self.outcomes.update({check: "passed" for check in OF_SEALED_BALLOTS if check != "decryptions" or box.tally})
-        return box.tally
+        return box.tally or box.undecrypted
 
     def report(self, claimed, recount):
         definition = self.state.definition

@@ -143,6 +143,12 @@ impl ElectionState {
         sealed.close(&self.headcounts.skipped);
     }
 
+    /// Leaves every contest out of the mix and the decryption.
+    pub(super) fn skip_all_contests(&mut self) {
+        self.headcounts.skipped = (0..self.definition.contests.len()).collect();
+        self.sealed.iter_mut().for_each(|sealed| sealed.close(&self.headcounts.skipped));
+    }
+
     pub(super) fn entitlement(&self, voter: &Pseudonym, record: &VoterRecord) -> Entitlement {
         Entitlement { weight: record.weight, audiences: self.memberships.get(voter).unwrap_or_default() }
     }
@@ -203,9 +209,16 @@ impl ElectionState {
         self.headcounts.turnouts.get(contest).copied().unwrap_or_else(of_all)
     }
 
-    /// Whether a contest has no result, because so few answered it that the result would reveal their votes.
+    /// Whether a contest has no result, because so few answered it online that the result would reveal their votes. If its paper
+    /// is counted alone, that is so only once the count has shown that they could have changed the outcome.
     #[must_use]
     pub fn is_withheld(&self, contest: usize) -> bool {
+        self.has_unopened_ballots(contest) && (self.unopened_beside_paper(contest).is_none() || self.has_no_result(contest))
+    }
+
+    /// Whether a contest has online ballots that are never decrypted, because they are too few.
+    #[must_use]
+    pub fn has_unopened_ballots(&self, contest: usize) -> bool {
         self.headcounts.skipped.contains(&contest) && self.turnout_of(contest).voters > 0
     }
 }

@@ -4,7 +4,7 @@ use super::ElectionState;
 use crate::count::{Amount, Lot, Outcome};
 use crate::election::Contest;
 use crate::ids::Digest;
-use crate::tally::{ContestReport, ContestTally, ElectionReport, ElectionTally, TallyError, count_method};
+use crate::tally::{ContestReport, ContestTally, ElectionReport, ElectionTally, TallyError, count_method, unopened};
 
 impl ElectionState {
     /// Counts the running tally, drawing lots from `seed`. Returns the report and each contest's rounds, or `None` if there is no tally.
@@ -37,14 +37,26 @@ impl ElectionState {
 
     fn count_tally(&self, tally: &ElectionTally, seed: Digest) -> (ElectionReport, Vec<Outcome>) {
         let count = |((tally, contest), at): ((&ContestTally, &Contest), u16)| {
-            let (outcome, verdict) = match self.is_withheld(at.into()) {
-                true => (no_result(contest), None),
-                false => count_method(contest.method).count_for(self.roll_of(at.into()), contest, tally, Lot { seed, contest: at }),
+            let (method, roll) = (count_method(contest.method), self.roll_of(at.into()));
+            let count = |tally: &ContestTally| method.count_for(roll, contest, tally, Lot { seed, contest: at });
+            let counted = match self.unopened_beside_paper(at.into()) {
+                Some(unopened) => Some(count(tally)).filter(|(outcome, _)| {
+                    unopened::trials(contest, tally, outcome, unopened.weight).all(|trial| count(&trial).0.seats == outcome.seats)
+                }),
+                None => (!self.has_unopened_ballots(at.into())).then(|| count(tally)),
             };
+            let (outcome, verdict) = counted.unwrap_or_else(|| (no_result(contest), None));
             (ContestReport::of(contest, tally, &outcome, verdict), outcome)
         };
         let (contests, outcomes) = tally.0.iter().zip(&self.rules.contests).zip(0..).map(count).unzip();
         (ElectionReport { election: self.id(), seed, contests }, outcomes)
+    }
+
+    /// Whether the certified count has left a contest without a result.
+    pub(super) fn has_no_result(&self, contest: usize) -> bool {
+        let report = self.report.as_ref().and_then(|report| report.contests.get(contest));
+        report.is_some_and(|report| report.verdict.is_none())
+            && self.outcomes.get(contest) == self.rules.contests.get(contest).map(no_result).as_ref()
     }
 
     /// Completes what the trustees have decrypted with each contest's turnout, and with the paper ballots.

@@ -19,6 +19,7 @@ impl ElectionState {
         }
         match step {
             PaperStep::Count { contest, teller, figures } => self.take_figures(&mut paper, *contest, teller, figures)?,
+            PaperStep::SettleAlone => *self = self.clone().settled_alone(&mut paper)?,
             _ if paper.is_settled() => return Err(PaperRefusal::Settled.into()),
             PaperStep::Mark { voters } => {
                 let mut marked = self.clone();
@@ -30,6 +31,9 @@ impl ElectionState {
             PaperStep::Settle => *self = self.clone().settled(&mut paper)?,
         }
         self.paper = Some(paper);
+        if self.needs_no_decryption() {
+            self.tally = self.tally_without_decryption()?;
+        }
         Ok(())
     }
 
@@ -71,7 +75,7 @@ impl ElectionState {
     }
 
     /// Leaves each marked voter with one vote, and fixes what is to be counted.
-    fn settled(mut self, paper: &mut PaperState) -> Result<Self, Refusal> {
+    pub(super) fn settled(mut self, paper: &mut PaperState) -> Result<Self, Refusal> {
         for (voter, entitlement) in paper.marks().collect::<Vec<_>>() {
             let Some(record @ VoterRecord { counted: Some(_), .. }) = self.voters.get(&voter) else { continue };
             paper.note_both_ways(&voter);

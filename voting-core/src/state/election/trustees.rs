@@ -60,7 +60,7 @@ impl ElectionState {
     /// In a sealed election, checks that the sums have been decrypted.
     pub(super) fn check_decrypted(&self) -> Result<(), Refusal> {
         match (&self.sealed, self.definition.secrecy.trustees()) {
-            (Some(sealed), Some(trustees)) if sealed.decryption().is_none() => {
+            (Some(sealed), Some(trustees)) if sealed.decryption().is_none() && !self.needs_no_decryption() => {
                 Err(Refusal::NotDecrypted { valid: sealed.parts().len(), needed: trustees.threshold })
             }
             _ => Ok(()),

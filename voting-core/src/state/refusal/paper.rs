@@ -51,6 +51,9 @@ pub enum PaperRefusal {
         /// Zero-based index of the contest.
         contest: u16,
     },
+    /// No contest has paper ballots beside too few online ones.
+    #[error("no question has paper ballots that would otherwise go uncounted")]
+    NothingAlone,
     /// The teller's name breaks a rule for texts.
     #[error("the teller's name {0}")]
     TellerName(TextError),
@@ -83,7 +86,7 @@ impl PaperRefusal {
             Self::Unmarked { .. } => "paper_unmarked",
             Self::Mismatch { .. } => "paper_mismatch",
             Self::VotedOnPaper => "voted_on_paper",
-            Self::Contest { .. } => "paper_contest",
+            Self::Contest { .. } | Self::NothingAlone => "paper_contest",
             Self::TellerName(_) | Self::TooManyTellers => "paper_teller",
             Self::Figures(FiguresError::Exceed { .. }) => "paper_exceeds",
             Self::Figures(_) => "paper_figures",
