@@ -1,5 +1,6 @@
 //! Describes the rules and the outcome of a contest in words.
 
+use voting_client::api::UnopenedBallots;
 use voting_core::count::{MajorityBase, QuorumOf, RequiredMajority, Roll, Settings, Ties, Unranked, Verdict, asks_a_question};
 use voting_core::election::{BallotForm, Contest, Majority};
 use voting_core::tally::Decision;
@@ -44,6 +45,15 @@ pub(crate) struct Electorate<'a> {
     pub(crate) is_withheld: bool,
     /// The number of paper ballots, and the tellers who counted them.
     pub(crate) paper: Option<(u64, Vec<&'a str>)>,
+    /// The online ballots that stay sealed beside those.
+    pub(crate) unopened: Option<UnopenedBallots>,
+}
+
+impl Electorate<'_> {
+    /// Whether there are figures to print. A withheld contest has those of its paper, if that was counted.
+    pub(crate) const fn has_figures(&self) -> bool {
+        !self.is_withheld || self.unopened.is_some()
+    }
 }
 
 impl ContestSummary<'_> {
@@ -52,12 +62,15 @@ impl ContestSummary<'_> {
         let Electorate { audience, is_by_head, is_withheld, .. } = self.electorate;
         let mut lines =
             vec![audience.map(|name| describe_audience(name, self.roll.voters)), is_by_head.then(|| BY_HEAD.to_owned())];
-        if is_withheld {
+        let unopened = self.electorate.unopened.map(|ballots| ballots.to_string());
+        if is_withheld && unopened.is_some() {
+            lines.extend([Some(self.turnout()), self.paper(), unopened]);
+        } else if is_withheld {
             let ballots = pluralize(self.ballots, "ballot", "ballots");
             lines.push(Some(format!("The result is withheld: with only {ballots}, it could reveal how people voted.")));
         } else {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.quorum(), self.majority()]);
-            lines.extend([self.outcome(), self.vacancies(), self.unfilled()]);
+            lines.extend([self.outcome(), self.vacancies(), self.unfilled(), unopened]);
         }
         lines.into_iter().flatten().map(|line| line + "\n").collect()
     }

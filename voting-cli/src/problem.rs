@@ -58,6 +58,10 @@ const ADVICE: &[(&str, &str)] = &[
     ("inquorate", "check more members in; `voting meetings show MEETING` says how many are needed"),
     ("not_present", NOT_PRESENT),
     ("proxy_cap", "choose another holder"),
+    (
+        "proxy_in_use",
+        "name the new holder once that ballot is cast or the vote is closed; to stop the present one now, use --revoke",
+    ),
     ("vote_in_progress", "close that vote first: voting meetings close-vote MEETING"),
     ("no_paper", "create the election again with --paper"),
     ("no_run_off", "`voting elections run-off ELECTION` lists what is on offer"),

@@ -1,8 +1,11 @@
 //! Formats a result as a gateway reports it.
 
+use std::ops::Deref;
+
+use serde::Serialize;
 use voting_client::ShownResult;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
-use voting_gateway::api::{CandidateResult, ContestResult, ContestResultNotes, Decision, MixModel, WithdrawalModel};
+use voting_gateway::api::{CandidateResult, ContestResult, ContestResultNotes, Decision, MixModel, UnopenedNotes, WithdrawalModel};
 
 use crate::client::Client;
 use crate::decision::{ABSTAIN, ContestSummary, Electorate};
@@ -11,18 +14,37 @@ use crate::exit::Result;
 use crate::output::{sanitize, table};
 use crate::restores;
 
+/// A result with the online ballots that it leaves sealed, as one JSON object. It dereferences to the result.
+#[derive(Serialize)]
+pub(crate) struct Reported {
+    #[serde(flatten)]
+    result: ShownResult,
+    #[serde(flatten)]
+    unopened: UnopenedNotes,
+}
+
+impl Deref for Reported {
+    type Target = ShownResult;
+
+    fn deref(&self) -> &ShownResult {
+        &self.result
+    }
+}
+
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
-pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(ShownResult, String)> {
+pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(Reported, String)> {
     let id = shown.election.id;
     let result = client.reported_result(id).await?;
     let is_mixed = shown.election.definition.as_ref().is_some_and(|definition| definition.is_mixed());
     let mixes = if is_mixed { client.secrecy(id).await?.mixes } else { Vec::new() };
-    let text = result_text(&result, &shown.rules()?, &mixes) + &restores::describe(&shown.notes.restores);
-    Ok((result, text))
+    let may_have_unopened = shown.notes.paper.is_some() && shown.election.model.sealing.is_some();
+    let unopened = if may_have_unopened { client.reported_unopened(id).await? } else { UnopenedNotes::default() };
+    let text = result_text(&result, &shown.rules()?, &mixes, &unopened) + &restores::describe(&shown.notes.restores);
+    Ok((Reported { result, unopened }, text))
 }
 
 /// Formats a result as text.
-fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel]) -> String {
+fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unopened: &UnopenedNotes) -> String {
     if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
@@ -30,9 +52,10 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel]) -> S
     for (place, (contest, rules)) in (0u16..).zip(result.contests.iter().zip(rules)) {
         let invalid = mixes.iter().find(|mix| mix.contest == place).and_then(|mix| mix.invalid).unwrap_or(0);
         let electorate = result.notes.contests.get(usize::from(place)).map(electorate).unwrap_or_default();
+        let electorate = Electorate { unopened: unopened.in_contest(place.into()), ..electorate };
         let summary = ContestSummary { invalid, electorate, ..summarize(contest, rules, result.is_final) };
         text.push_str(&format!("{}\n", contest.title));
-        if !summary.electorate.is_withheld {
+        if summary.electorate.has_figures() {
             text.push_str(&format!("{}\n", options_table(contest, &summary)));
         }
         if contest.rounds.len() > 1 {
@@ -81,6 +104,7 @@ fn electorate(notes: &ContestResultNotes) -> Electorate<'_> {
         is_by_head: notes.by_head == Some(true),
         is_withheld: notes.withheld == Some(true),
         paper: notes.paper.as_ref().map(|paper| (paper.ballots, paper.tellers.iter().map(String::as_str).collect())),
+        unopened: None,
     }
 }
 
@@ -177,17 +201,20 @@ mod tests {
         }))
         .unwrap();
         let rules = definition(1, &["Ada", "Bob"]).contests;
-        let text = result_text(&result, &rules, &[]);
+        let text = result_text(&result, &rules, &[], &UnopenedNotes::default());
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         result.result.is_final = true;
-        let text = result_text(&result, &rules, &[]);
+        let text = result_text(&result, &rules, &[], &UnopenedNotes::default());
         assert!(text.contains("elected") && text.contains("by lot between Ada, Bob"), "{text}");
         result.result.contests[0].decision = Some(Decision::NoQuorum);
-        let missed = result_text(&result, &rules, &[]);
+        let missed = result_text(&result, &rules, &[], &UnopenedNotes::default());
         assert!(missed.contains("nobody is elected") && !missed.contains("by lot"), "{missed}");
         result.result.phase = Phase::Cancelled.to_string();
-        assert_eq!(result_text(&result, &rules, &[]), "The election was cancelled: there is no result.\n");
+        assert_eq!(
+            result_text(&result, &rules, &[], &UnopenedNotes::default()),
+            "The election was cancelled: there is no result.\n"
+        );
     }
 
     #[test]

@@ -87,6 +87,7 @@ async fn open(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {
     if let Some(election) = state.ledgers.chains().election(id) {
         state.elections.check_countable(&election).await?;
     }
+    state.door.carry_proxies_over(id).await?;
     state.ledgers.act(id, Act::Advance { to: Phase::Open }).await
 }
 

@@ -207,7 +207,7 @@ impl GatewayState {
         let site = Site { name: config.office.clone(), public_url: url(), limits };
         let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in, people.clone(), mail.clone()));
         let audit = Arc::new(AuditLog::new(audit, clock()));
-        let door = Arc::new(Door::new(ledgers.clone(), rolls.clone()));
+        let door = Arc::new(Door::new(ledgers.clone(), rolls.clone(), elections.clone()));
         Self(Arc::new(Inner {
             access: Access::new(
                 store(),

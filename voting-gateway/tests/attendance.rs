@@ -299,6 +299,96 @@ async fn proxies_work_in_an_ordinary_election() {
     hall.gateway.stop().await;
 }
 
+/// The warnings of a response, each as `kind: member > holder`.
+fn warnings(body: &Value) -> Vec<String> {
+    let line = |warning: &Value| ["kind", "member", "holder"].map(|field| warning[field].as_str().unwrap().to_owned());
+    let lines = body["warnings"].as_array().into_iter().flatten().map(line);
+    lines.map(|[kind, member, holder]| format!("{kind}: {member} > {holder}")).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn chains_circles_and_a_holder_who_leaves_are_warned_of() {
+    const ANNS: &str = "not-passed-on: Ann Lee > Ben Cole";
+    let hall = Hall::meeting(3, json!({"proxies": {"most_held": 2}})).await;
+    assert!(warnings(&ok(hall.proxy(0, Some(1)).await)).is_empty());
+    assert_eq!(warnings(&ok(hall.proxy(1, Some(2)).await)), [ANNS], "the holder appoints somebody later");
+    let ann = hall.member(0).await;
+    let holder = hall.me(&hall.member(1).await).await["pseudonym"].as_str().unwrap().parse().unwrap();
+    assert!(warnings(&ok(hall.step(&ann, AttendanceChange::Revoke).await)).is_empty());
+    assert_eq!(warnings(&ok(hall.step(&ann, AttendanceChange::Grant { holder }).await)), [ANNS], "or has done so before");
+    ok(hall.proxy(1, Some(0)).await);
+    assert_eq!(warnings(&ok(hall.read("/proxies", &hall.admin).await)), [ANNS, "not-passed-on: Ben Cole > Ann Lee"]);
+
+    ok(hall.proxy(1, None).await);
+    ok(hall.chair("open", json!({})).await);
+    assert!(warnings(&hall.check_in(1).await).is_empty());
+    let left = ok(hall.chair("check-out", json!({"label": label(1)})).await);
+    assert_eq!([warnings(&left), warnings(&hall.me(&ann).await)], [["holder-left: Ann Lee > Ben Cole"]; 2]);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_ballot_stays_castable_when_its_proxy_changes_during_a_vote() {
+    let hall = Hall::meeting(5, json!({"proxies": {"most_held": 3}})).await;
+    let (ann, ben, dan) = (hall.member(0).await, hall.member(1).await, hall.member(3).await);
+    ok(hall.chair("open", json!({})).await);
+    for (member, holder) in [(0, 1), (3, 2)] {
+        hall.check_in(holder).await;
+        ok(hall.proxy(member, Some(holder)).await);
+    }
+    let vote = hall.call(json!({})).await;
+    assert_eq!(code(hall.proxy(0, Some(2)).await), "proxy_in_use");
+    let holder = hall.me(&dan).await["pseudonym"].as_str().unwrap().parse().unwrap();
+    assert_eq!(code(hall.step(&ann, AttendanceChange::Grant { holder }).await), "proxy_in_use");
+    ok(hall.cast(&vote, &ben, 1, 0).await);
+    assert!(warnings(&ok(hall.proxy(0, Some(2)).await)).is_empty(), "her ballot is cast");
+
+    assert_eq!(warnings(&ok(hall.proxy(3, None).await)), ["only-in-person: =Dan > Zoë Dahl"]);
+    ok(hall.cast(&vote, &dan, 0, 0).await);
+    assert_eq!(warnings(&ok(hall.proxy(4, Some(1)).await)), ["from-next-vote: Member 4 > Ben Cole"]);
+    ok(hall.chair(&format!("votes/{vote}/close"), json!({})).await);
+    assert!(warnings(&ok(hall.read("/proxies", &hall.admin).await)).is_empty());
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_run_off_keeps_the_rule_on_proxies_and_the_proxies() {
+    let mut new = new_election();
+    new.as_object_mut().unwrap().remove("candidates");
+    let options = json!([{"name": "Ada"}, {"name": "Grace"}, {"name": "Alan"}]);
+    new["contests"] = json!([{"title": "Chair", "method": "plurality", "majority": "absolute", "options": options}]);
+    (new["proxies"], new["results"]) = (json!({"most_held": 2}), "public".into());
+    let mut hall = Hall::draft(Gateway::start().await, "/elections", new, 6).await;
+    ok(hall.office("publish", json!({})).await);
+    ok(hall.office("open", json!({})).await);
+    for (member, holder) in [(1, 0), (2, 0), (4, 5)] {
+        ok(hall.proxy(member, Some(holder)).await);
+    }
+    let ann = hall.member(0).await;
+    ok(hall.cast(&hall.id, &ann, 0, 0).await);
+    ok(hall.cast(&hall.id, &ann, 1, 1).await);
+    ok(hall.office("close", json!({})).await);
+
+    let run_off = ok(hall.office("run-off", json!({"contest": 0, "keep": "top-two"})).await);
+    assert_eq!(run_off["proxies"]["most_held"], 2);
+    hall.id = run_off["id"].as_str().unwrap().to_owned();
+    ok(hall.office("roll/remove", json!({"labels": [label(5)]})).await);
+    ok(hall.office("publish", json!({})).await);
+    let listed = ok(hall.read("/proxies", &hall.admin).await);
+    assert_eq!(listed["members"].as_array().unwrap().len(), 2);
+    assert_eq!(warnings(&listed), ["not-carried-over: Member 4 > Member 5"]);
+
+    // Opening carries over what is missing, but must not undo a revocation.
+    ok(hall.proxy(1, None).await);
+    ok(hall.office("open", json!({})).await);
+    let ann = hall.member(0).await;
+    let holds = hall.me(&ann).await["holds"].clone();
+    assert_eq!((holds.as_array().unwrap().len(), &holds[0]["name"]), (1, &json!("Zoë Dahl")));
+    ok(hall.cast(&hall.id, &ann, holds[0]["number"].as_u64().unwrap() as u32, 0).await);
+    assert_eq!(hall.tally(&hall.id), [3, 0]);
+    hall.gateway.stop().await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn without_proxies_a_high_sequence_is_the_voters_own() {
     let hall = Hall::election(2, Value::Null).await;

@@ -5,7 +5,9 @@ use std::fmt::Debug;
 use futures_util::future::try_join_all;
 use reqwest::Method;
 use serde_json::json;
-use voting_api::{AwaitedPaper, FiguresModel, PaperCountState, PaperFilter, PaperStage, PaperVoters};
+use voting_api::{
+    AwaitedPaper, FiguresModel, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedEffectModel, UnopenedNotes,
+};
 use voting_client::office::{Election, Invitation, WaitsFor};
 use voting_client::trustee::{Awaited, Step};
 use voting_client::{Audience, Choice, Client, Draft, Question};
@@ -288,6 +290,48 @@ async fn a_trustee_waits_for_the_paper() {
     desk.reaches(Phase::Tallied).await;
     desk.ann.publish_result().await.unwrap();
     assert_eq!(desk.votes(0).await, [5, 1]);
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_secret_election_wholly_on_paper_is_counted() {
+    let desk = Desk::open(shed(Precedence::PaperWins), 12).await;
+    desk.mark(0..12).await;
+    desk.ann.close().await.unwrap();
+    desk.ann.settle_paper(Some(12)).await.unwrap();
+    desk.agree(0, &figures(9, 3)).await;
+    desk.reaches(Phase::Published).await;
+    assert_eq!(desk.votes(0).await, [9, 3]);
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn two_online_ballots_stay_sealed_and_the_result_says_what_they_could_have_changed() {
+    let draft = shed(Precedence::PaperWins).question(Question::choose_one("Paint it?", ["Yes", "No"]));
+    let ceremony = async |election: &Election| {
+        election.publish_now().await.unwrap();
+        election.client().trustee(election.id(), key_of(1)).make_key().await.unwrap();
+    };
+    let desk = Desk::open_with(draft.trustee("Cyd", key_of(1).public()), 9, ceremony).await;
+    try_join_all((0..2).map(|voter| desk.vote(voter, vec![Choice::one("No"), Choice::one("No")]))).await.unwrap();
+    desk.mark(2..9).await;
+    desk.ann.close().await.unwrap();
+    let effects = |notes: UnopenedNotes| notes.unopened.iter().map(|found| (found.ballots, found.effect)).collect::<Vec<_>>();
+    assert_eq!(effects(desk.ann.unopened_ballots().await.unwrap()), [(2, None); 2]);
+
+    desk.ann.settle_paper(None).await.unwrap();
+    desk.agree(0, &figures(5, 2)).await;
+    desk.agree(1, &figures(4, 3)).await;
+    desk.reaches(Phase::Tallied).await;
+    let (client, id) = (desk.ann.client(), desk.ann.id());
+    client.trustee(id, key_of(1)).attend().await.unwrap();
+    assert_eq!(desk.ann.close().await.unwrap().shown.election.phase, Phase::Published);
+    let expected = [UnopenedEffectModel::Harmless, UnopenedEffectModel::Decisive].map(|effect| (2, Some(effect)));
+    assert_eq!(effects(client.reported_unopened(id).await.unwrap()), expected);
+    let result = client.reported_result(id).await.unwrap();
+    let winners = result.contests.iter().map(|contest| contest.options.iter().filter(|option| option.elected).count());
+    assert_eq!((winners.collect::<Vec<_>>(), result.notes.contests[1].withheld), (vec![1, 0], Some(true)));
+    assert_eq!(desk.votes(1).await, [4, 3]);
     desk.stop().await;
 }
 

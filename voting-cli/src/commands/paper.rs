@@ -8,14 +8,14 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use voting_client::office::Election;
 use voting_core::formats::table::text_of;
-use voting_gateway::api::{PaperMarks, PaperStage, PaperVoters};
+use voting_gateway::api::{PaperMarks, PaperRule, PaperStage, PaperVoters};
 
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::managed;
-use crate::output::pluralize;
+use crate::output::{pluralize, sanitize};
 
 /// Add paper ballots to an election: mark their voters, settle the marks, and enter the tellers' figures.
 #[derive(Debug, clap::Args)]
@@ -112,14 +112,29 @@ fn describe(marks: &PaperMarks, done: &str) -> String {
 async fn settle(election: &Election, consent: Consent, context: &Context) -> Result<()> {
     let before = election.paper().await?;
     if before.stage == PaperStage::Settling {
-        let sealing = election.show().await?.election.model.sealing;
-        if let Some(least) = sealing.map(|sealing| sealing.min_ballots).filter(|least| before.online < *least) {
-            let least = pluralize(least, "online ballot", "online ballots");
-            context.out.warn(format!("this election needs {least} to be counted, and will have {}", before.online));
-        }
+        warn_of_unopened(election, before.precedence, context).await?;
         let marked = pluralize(before.marked, "voter is", "voters are");
         let question = format!("{marked} marked. Once that is settled, no mark can be added or taken back.\nSettle it?");
         consent.confirm(&context.out, &question, "the marks can still be changed")?;
     }
     status::print(election, &election.settle_paper(Some(before.marked)).await?, context).await
+}
+
+/// Says which online ballots the settlement will leave sealed, while their voters can still vote on paper instead.
+async fn warn_of_unopened(election: &Election, precedence: PaperRule, context: &Context) -> Result<()> {
+    let unopened = election.unopened_ballots().await?.unopened;
+    if unopened.is_empty() {
+        return Ok(());
+    }
+    let contests = election.show().await?.election.contests;
+    for ballots in unopened {
+        let title = contests.get(usize::from(ballots.contest)).map_or("?", |contest| contest.title.as_str());
+        context.out.warn(format!("{}: {ballots}", sanitize(title)));
+    }
+    if precedence == PaperRule::PaperWins {
+        context
+            .out
+            .note("to have their votes counted, give those who voted online a ballot paper, and mark them before you settle");
+    }
+    Ok(())
 }

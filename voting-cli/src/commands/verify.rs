@@ -8,7 +8,7 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_client::api::LevelOfSecrecy;
+use voting_client::api::{LevelOfSecrecy, UnopenedNotes};
 use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
@@ -91,7 +91,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let Replay { report, election, votes, .. } = verify(path, options, context)?;
     let findings = Findings::new(report, election.as_deref());
     let secrecy = election.as_ref().map(|election| election.definition().secrecy.level().into());
-    let paper = election.as_deref().and_then(ElectionState::paper).map(PaperPart::of);
+    let paper = election.as_deref().and_then(PaperPart::of);
     let withheld = |election: &ElectionState| (0..election.rules().contests.len()).filter(|at| election.is_withheld(*at)).collect();
     let shown = Shown {
         findings: &findings,
@@ -184,13 +184,14 @@ fn summarize<'a>(place: usize, contest: &'a ContestReport, rules: &'a Contest, e
     // A report does not list the options that tied at the end of a ranked count.
     let is_ranked = contest.method.form() == BallotForm::Ranking;
     let tied = contest.options.iter().filter(stands).filter(|option| !is_ranked && Some(option.votes) == most);
+    let unopened = UnopenedNotes::of(election).in_contest(place);
     ContestSummary {
         rules,
         roll,
         ballots: contest.counts.ballots,
         weight: contest.counts.weight,
         blank: contest.counts.blank,
-        invalid: contest.counts.overvotes,
+        invalid: contest.counts.overvotes.saturating_sub(unopened.map_or(0, |unopened| unopened.weight)),
         share_of: contest.share_of(rules, roll),
         verdict: contest.verdict,
         decision: Some(contest.decision()),
@@ -200,13 +201,14 @@ fn summarize<'a>(place: usize, contest: &'a ContestReport, rules: &'a Contest, e
             audience: question.audience.and_then(|at| terms.audiences().get(usize::from(at))).map(String::as_str),
             is_by_head: question.is_by_head,
             is_withheld: election.is_withheld(place),
-            paper: election.paper().and_then(|paper| PaperPart::of(paper).in_contest(place)),
+            paper: PaperPart::of(election).and_then(|paper| paper.in_contest(place)),
+            unopened,
         },
     }
 }
 
 fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> String {
-    if summary.electorate.is_withheld {
+    if !summary.electorate.has_figures() {
         return format!("\n{}\n{}", contest.title, summary.lines());
     }
     let rows = contest.options.iter().map(|option| {
@@ -286,6 +288,6 @@ fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState) -
     let contests = report.into_iter().flat_map(|report| &report.contests).zip(&election.rules().contests).enumerate();
     let mut text: String =
         contests.map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election))).collect();
-    text.extend(election.paper().map(|paper| format!("\n{}", PaperPart::of(paper).describe())));
+    text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text
 }

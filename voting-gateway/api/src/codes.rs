@@ -391,6 +391,7 @@ codes! {
     NoChange = "no_change", 409, "that is already the case";
     ProxySelf = "proxy_self", 422, "members cannot hold their own proxy";
     ProxyCap = "proxy_cap", 409, "that member cannot hold another proxy";
+    ProxyInUse = "proxy_in_use", 409, "the present holder has yet to cast this member's ballot in the open vote";
     VoteInProgress = "vote_in_progress", 409, "another vote of the meeting is still open";
     Inquorate = "inquorate", 409, "too few members are attending for the meeting to vote";
     NotCalled = "not_called", 409, "the vote must be put to the meeting first";

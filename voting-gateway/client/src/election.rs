@@ -126,4 +126,9 @@ impl Client {
     pub async fn reported_result(&self, id: ElectionId) -> Result<ShownResult> {
         self.get(&format!("/elections/{id}/results")).await
     }
+
+    /// Fetches which online ballots that result leaves sealed, because they were too few beside the paper ones.
+    pub async fn reported_unopened(&self, id: ElectionId) -> Result<voting_api::UnopenedNotes> {
+        self.get(&format!("/elections/{id}/results")).await
+    }
 }

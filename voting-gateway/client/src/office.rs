@@ -33,6 +33,7 @@ mod run_off;
 mod trustee_mail;
 mod visibility;
 mod waiting;
+mod warned;
 
 use std::fmt;
 use std::sync::Arc;
@@ -53,6 +54,7 @@ pub use self::members::{MemberImport, Members};
 pub use self::question::{Audience, Question};
 pub use self::roll::{Invitation, Member, Registered};
 pub use self::waiting::WaitsFor;
+pub use self::warned::WarnedMember;
 use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::{Error, Result};

@@ -7,11 +7,13 @@ mod layout;
 mod model;
 mod pages;
 mod pdf;
+mod unopened;
 mod wording;
 
 pub use catalogue::Language;
 pub use font::FontError;
 pub use model::*;
+pub use unopened::Unopened;
 
 impl Minutes {
     /// Returns the minutes as a PDF on A4 pages. The same input gives the same bytes.

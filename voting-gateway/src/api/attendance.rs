@@ -9,10 +9,12 @@ use poem_openapi::payload::{Json, PlainText};
 use poem_openapi::{ApiResponse, Enum, OpenApi, ResponseContent};
 use voting_core::crypto::Signature;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
-use voting_core::ids::Pseudonym;
+use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
-use super::models::{DoorRequest, Holders, MeetingMember, MeetingMembers, NewProxy, SignedStep, Standing, StepChange};
+use super::models::{
+    DoorRequest, Holders, MeetingMember, MeetingMembers, NewProxy, Noted, SignedStep, Standing, StepChange, Warned,
+};
 use super::voters::parse_key;
 use crate::attendance::sheet;
 use crate::auth::caller::Caller;
@@ -89,9 +91,9 @@ impl AttendanceApi {
         headers: &HeaderMap,
         id: Path<String>,
         body: Json<DoorRequest>,
-    ) -> Result<Json<MeetingMember>, Problem> {
+    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
         let (_, meeting) = self.managed_meeting(headers, &id).await?;
-        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?))
+        self.warned(meeting.id(), self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?).await
     }
 
     /// Check a member out
@@ -104,34 +106,42 @@ impl AttendanceApi {
         headers: &HeaderMap,
         id: Path<String>,
         body: Json<DoorRequest>,
-    ) -> Result<Json<MeetingMember>, Problem> {
+    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
         let (_, meeting) = self.managed_meeting(headers, &id).await?;
-        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?))
+        self.warned(meeting.id(), self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?).await
     }
 
     /// List proxies
     ///
-    /// For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name.
+    /// For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name, and warns of
+    /// proxies under which nobody will vote.
     #[oai(path = "/elections/:id/proxies", method = "get", operation_id = "listProxies")]
-    async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MeetingMembers>, Problem> {
+    async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Warned<MeetingMembers>>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
-        let members = self.0.door.grantors(&self.0.ledgers.meeting_of(&election)).await?;
+        let election = self.0.ledgers.meeting_of(&election);
+        let members = self.0.door.grantors(&election).await?;
         if members.len() > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
-        Ok(Json(MeetingMembers { members }))
+        Ok(Json(Noted(MeetingMembers { members }, self.0.door.all_warnings(&election).await?)))
     }
 
     /// Record a written proxy
     ///
     /// For those who run the meeting or election, from its announcement until it closes. The proxy replaces the member's earlier
-    /// one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. It is safe to repeat.
+    /// one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. While a holder has yet to
+    /// cast the member's ballot in a called vote, a new holder is refused with 409 `proxy_in_use`. It is safe to repeat.
     #[oai(path = "/elections/:id/proxies", method = "post", operation_id = "setProxy")]
-    async fn set_proxy(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewProxy>) -> Result<Json<MeetingMember>, Problem> {
+    async fn set_proxy(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        body: Json<NewProxy>,
+    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         let election = self.0.ledgers.meeting_of(&election);
         election.terms().proxies().ok_or(Code::NoProxies)?;
-        Ok(Json(self.0.door.set_proxy(&election, body.0).await?))
+        self.warned(election.id(), self.0.door.set_proxy(&election, body.0).await?).await
     }
 
     /// Get a member's standing
@@ -139,9 +149,9 @@ impl AttendanceApi {
     /// For those on the roll of a meeting, or of an election with proxies. Says whether they are checked in, whose proxies they
     /// hold, and which ballots they may cast now.
     #[oai(path = "/elections/:id/me", method = "get", operation_id = "getStanding")]
-    async fn standing(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Standing>, Problem> {
+    async fn standing(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Warned<Standing>>, Problem> {
         let (election, member) = self.member(headers, &id).await?;
-        Ok(Json(self.0.door.standing(election.id(), member).await?))
+        self.warned_standing(election.id(), member).await
     }
 
     /// Find a holder for one's proxy
@@ -165,15 +175,25 @@ impl AttendanceApi {
     /// For those on the roll of a meeting, or of an election with proxies. The step is signed with the member's certified key.
     /// It is safe to repeat. After 409 `step_sequence`, get the standing and sign the step again.
     #[oai(path = "/elections/:id/attendance", method = "post", operation_id = "takeAttendanceStep")]
-    async fn step(&self, headers: &HeaderMap, id: Path<String>, body: Json<SignedStep>) -> Result<Json<Standing>, Problem> {
+    async fn step(&self, headers: &HeaderMap, id: Path<String>, body: Json<SignedStep>) -> Result<Json<Warned<Standing>>, Problem> {
         let (election, member) = self.member(headers, &id).await?;
         let step = parse_step(self.0.rolls.pseudonym(election.id(), &member.label)?, &body)?;
         self.0.door.take_signed(&election, step).await?;
-        Ok(Json(self.0.door.standing(election.id(), member).await?))
+        self.warned_standing(election.id(), member).await
     }
 }
 
 impl AttendanceApi {
+    async fn warned(&self, id: ElectionId, member: MeetingMember) -> Result<Json<Warned<MeetingMember>>, Problem> {
+        let warnings = self.0.door.warnings_for(id, &member.label).await?;
+        Ok(Json(Noted(member, warnings)))
+    }
+
+    async fn warned_standing(&self, id: ElectionId, member: Voter) -> Result<Json<Warned<Standing>>, Problem> {
+        let warnings = self.0.door.warnings_for(id, &member.label).await?;
+        Ok(Json(Noted(self.0.door.standing(id, member).await?, warnings)))
+    }
+
     async fn managed_meeting(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
         if meeting.is_meeting() { Ok((caller, meeting)) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }

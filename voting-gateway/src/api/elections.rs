@@ -202,6 +202,7 @@ impl ElectionsApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
         self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await?;
+        self.0.door.carry_proxies_over(election.id()).await?;
         self.show(election.id(), Some(&caller)).await
     }
 
@@ -245,6 +246,7 @@ impl ElectionsApi {
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
+        self.0.door.carry_proxies_over(election.id()).await?;
         self.0.elections.open(&election).await?;
         self.show(election.id(), Some(&caller)).await
     }

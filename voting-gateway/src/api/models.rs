@@ -31,10 +31,12 @@ pub(crate) type NotedElection = Noted<Election, ElectionNotes>;
 pub(crate) type NotedListItem = Noted<ElectionListItem, ListItemNotes>;
 pub(crate) type NotedNewElection = Noted<NewElection, NewElectionNotes>;
 pub(crate) type NotedNewVote = Noted<NewVote, NewVoteNotes>;
-pub(crate) type NotedResult = Noted<ElectionResult, ResultNotes>;
+pub(crate) type NotedResult = Noted<Noted<ElectionResult, ResultNotes>, UnopenedNotes>;
+pub(crate) type NotedPaper = Noted<PaperStatus, UnopenedNotes>;
 pub(crate) type NotedReceipt = Noted<ReceiptModel, BallotNotes>;
 pub(crate) type NotedStatus = Noted<BallotStatus, BallotNotes>;
 pub(crate) type NotedEvents = Noted<Events, EventNotes>;
+pub(crate) type Warned<Model> = Noted<Model, ProxyNotes>;
 
 /// The notes on each event of a page.
 #[derive(Debug, poem_openapi::Object)]
@@ -74,6 +76,10 @@ impl Notes for ResultNotes {
         move_properties(registry, &ContestResultNotes::name(), &ContestResult::name());
     }
 }
+
+impl Notes for UnopenedNotes {}
+
+impl Notes for ProxyNotes {}
 
 impl Notes for BallotNotes {}
 

@@ -22,8 +22,8 @@ use voting_core::time::Timestamp;
 use super::elections::refuse_meeting;
 use super::models::{
     BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted, NotedEvents,
-    NotedResult, PairsModel, PaperShare, ResultNotes, RollModel, RoundModel, TieModel, VerdictModel, VoteRecord, WithdrawalModel,
-    is_counted, word,
+    NotedResult, PairsModel, PaperShare, ResultNotes, RollModel, RoundModel, TieModel, UnopenedNotes, VerdictModel, VoteRecord,
+    WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
 use crate::codes::Code;
@@ -64,8 +64,8 @@ impl ResultsApi {
                 .ledgers
                 .scan(&election, after, limit, |position, at, entry| vote_records(&election, &meeting, position, at, entry))
                 .await?;
-            result.0.votes = scan.found.into_iter().flatten().collect();
-            result.0.votes_next = Some(cursor::format(scan.until));
+            result.0.0.votes = scan.found.into_iter().flatten().collect();
+            result.0.0.votes_next = Some(cursor::format(scan.until));
         }
         Ok(Json(result))
     }
@@ -233,7 +233,7 @@ pub(crate) fn result_model(election: &ElectionState) -> NotedResult {
         contests,
         withdrawals: WithdrawalModel::all(election),
     };
-    Noted(result, notes)
+    Noted(Noted(result, notes), UnopenedNotes::of(election))
 }
 
 fn contest_notes(election: &ElectionState, place: usize) -> ContestResultNotes {

@@ -38,7 +38,8 @@ impl RunOffApi {
     /// Set up a run-off
     ///
     /// For those who run the election. Creates a draft for one contest's unfilled seats, with the same organisers, roll, audience,
-    /// rules and level of secrecy. Trustees who guarded the election use their key again. Voters with a pre-registered key must be
+    /// rules and level of secrecy. Proxies carry over when it is published. Trustees who guarded the election use their key
+    /// again. Voters with a pre-registered key must be
     /// registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
     /// leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
     /// deleted or cancelled.

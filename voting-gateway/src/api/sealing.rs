@@ -124,6 +124,6 @@ pub(super) fn sealing_model(
         roll_root: fixed.map(|seal| seal.roll_root.to_string()),
         authorities: fixed.map(|seal| seal.authorities.to_string()),
         challenged: sealed.map_or(0, SealedState::challenged),
-        decrypted: sealed.is_some_and(|sealed| sealed.decryption().is_some()),
+        decrypted: election.tally().is_some(),
     }
 }

@@ -8,7 +8,9 @@
 
 mod batch;
 mod labels;
+mod lapses;
 mod register;
+mod run_off;
 mod service;
 mod standing;
 mod steps;

@@ -7,6 +7,7 @@ use voting_core::state::ElectionState;
 
 use super::batch::Queues;
 use super::labels::Labels;
+use crate::elections::Elections;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 use crate::roll::Rolls;
@@ -15,13 +16,20 @@ use crate::roll::Rolls;
 pub(crate) struct Door {
     pub(super) ledgers: Arc<Ledgers>,
     pub(super) rolls: Arc<Rolls>,
+    pub(super) elections: Arc<Elections>,
     pub(super) queues: Arc<Queues>,
     pub(super) labels: Labels,
 }
 
 impl Door {
-    pub(crate) fn new(ledgers: Arc<Ledgers>, rolls: Arc<Rolls>) -> Self {
-        Self { queues: Arc::new(Queues::new(Arc::clone(&ledgers))), labels: Labels::new(Arc::clone(&rolls)), ledgers, rolls }
+    pub(crate) fn new(ledgers: Arc<Ledgers>, rolls: Arc<Rolls>, elections: Arc<Elections>) -> Self {
+        Self {
+            queues: Arc::new(Queues::new(Arc::clone(&ledgers))),
+            labels: Labels::new(Arc::clone(&rolls)),
+            ledgers,
+            rolls,
+            elections,
+        }
     }
 
     /// Drops the labels of an erased election from memory.

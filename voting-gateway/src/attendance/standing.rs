@@ -92,7 +92,7 @@ impl Door {
         Ok(Some(Seat { member: *grantor, entitlement: attendee.entitlement, proxy: Some(proxy) }))
     }
 
-    async fn name_of(&self, id: ElectionId, member: &Pseudonym) -> Result<String, Problem> {
+    pub(super) async fn name_of(&self, id: ElectionId, member: &Pseudonym) -> Result<String, Problem> {
         Ok(self.labels.voter(id, member).await?.map(shown_name).unwrap_or_default())
     }
 
@@ -124,6 +124,6 @@ impl Door {
 }
 
 /// A roll need not have names.
-fn shown_name(voter: Voter) -> String {
+pub(super) fn shown_name(voter: Voter) -> String {
     if voter.name.is_empty() { voter.label } else { voter.name }
 }

@@ -43,6 +43,7 @@ impl Door {
         if !step.verify(self.ledgers.chains().of(id).replica.state().chain(), id) {
             return Err(Problem::new(Code::InvalidSignature, "the signature does not match the step and its key"));
         }
+        self.check_holder_is_done(election, &step.member, step.change)?;
         let mut members = Vec::new();
         if let AttendanceChange::Grant { holder } = &step.change
             && election.voter(holder).is_none()
@@ -63,6 +64,7 @@ impl Door {
     ) -> Result<MeetingMember, Problem> {
         let (member, entitlement) = self.on_ledger(election, &voter).await?;
         if !is_in_effect(election, &member, change) {
+            self.check_holder_is_done(election, &member, change)?;
             let members = std::iter::once((member, entitlement)).chain(holder).collect();
             self.queues.take(election.id(), Step::Unsigned { member, change }, members).await?;
         }
@@ -73,7 +75,7 @@ impl Door {
         self.rolls.by_label(id, label).await?.map_err(|(code, detail)| Problem::new(code, detail))
     }
 
-    async fn on_ledger(&self, election: &ElectionState, voter: &Voter) -> Result<(Pseudonym, Entitlement), Problem> {
+    pub(super) async fn on_ledger(&self, election: &ElectionState, voter: &Voter) -> Result<(Pseudonym, Entitlement), Problem> {
         Ok((self.rolls.secret(election.id()).await?.pseudonym(&voter.label), self.rolls.entitlement(election, voter)))
     }
 }

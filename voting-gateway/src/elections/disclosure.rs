@@ -61,7 +61,7 @@ impl Disclosure {
             return None;
         }
         let tallies = election.tally()?.0.iter().zip(&definition.contests).enumerate();
-        let decrypted = tallies.filter(|(at, _)| !election.is_withheld(*at));
+        let decrypted = tallies.filter(|(at, _)| !election.has_unopened_ballots(*at));
         let answers: Vec<_> = decrypted.map(|(at, (tally, rules))| Answers::online(election, at, rules, tally)).collect();
         let contests = |wanted: &dyn Fn(&Answers<'_>) -> bool| -> Vec<u16> {
             answers.iter().filter(|answers| wanted(answers)).map(|answers| answers.contest as u16).collect()

@@ -5,7 +5,8 @@ use voting_core::election::{Contest, ElectionDefinition};
 use voting_core::state::ElectionState;
 use voting_core::tally::{self, ContestReport};
 use voting_minutes::{
-    Base, Choice, Decision, Headcount, Kind, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
+    Base, Choice, Decision, Headcount, Kind, Language, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
+    Unopened,
 };
 
 use crate::meetings::audience_name;
@@ -50,7 +51,8 @@ pub(super) fn of(election: &ElectionState, texts: &ElectionDefinition, language:
     let translation = election.terms().languages().and_then(|languages| languages.translation(language));
     let wording = translation.and_then(|translation| Some(&translation.contests.get(place)?.text));
     let decision = if election.is_withheld(place) { Decision::Withheld } else { decision(report) };
-    Some(Question {
+    let unopened = election.unopened_beside_paper(place);
+    let mut question = Question {
         title: texts.title.clone(),
         wording: wording.filter(|text| !text.is_empty()).unwrap_or(&terms.text).clone(),
         attachments: terms.attachments.iter().map(|file| (file.name.clone(), file.sha256.to_string())).collect(),
@@ -59,14 +61,23 @@ pub(super) fn of(election: &ElectionState, texts: &ElectionDefinition, language:
         audience: audience_name(election, place).map(|name| (name.clone(), election.entitled_in(place).voters)),
         ballots: Headcount { people: report.counts.ballots, votes: report.counts.weight },
         blank: report.counts.blank,
-        invalid: report.counts.overvotes,
+        invalid: report.counts.overvotes.saturating_sub(unopened.map_or(0, |unopened| unopened.weight)),
         paper: paper.filter(|(ballots, _)| *ballots > 0),
         options: options.collect(),
         share_of: share_of.and_then(|whole| whole.try_into().ok()),
         decision,
         steps: rounds.iter().map(|round| step(&round.step, &order)).collect(),
         ties: if kind == Kind::Motion { Vec::new() } else { ties(outcome, rules, decision, &order) },
-    })
+    };
+    if let Some((unopened, effect)) = unopened.zip(election.unopened_effect(place)) {
+        let effect = match effect {
+            tally::UnopenedEffect::Harmless => Unopened::Harmless,
+            tally::UnopenedEffect::Decisive => Unopened::Decisive,
+            _ => Unopened::NotRuledOut,
+        };
+        question.state_unopened(unopened.voters, effect, Language::find(language).unwrap_or(Language::ENGLISH));
+    }
+    Some(question)
 }
 
 fn kind(rules: &Contest, is_motion: bool) -> Kind {

@@ -59,9 +59,28 @@ impl Paper {
                     format!("the number of marked voters is now {}, not {expected}; check the marks again", paper.marked());
                 Err(Problem::new(Code::ChangedMeanwhile, detail))
             }
-            _ => Ok((!paper.is_settled()).then_some(PaperStep::Settle)),
+            _ => match self.election(id)?.due_settlement() {
+                Some(PaperStep::SettleAlone) => self.check_can_count_alone(id).map(|()| Some(PaperStep::SettleAlone)),
+                step => Ok(step),
+            },
         };
         self.take(id, due).await.map(drop)
+    }
+
+    /// Refuses while an authority is known to run a version that would stop at the step. One that is away must not hold up a hall.
+    fn check_can_count_alone(&self, id: ElectionId) -> Result<(), Problem> {
+        let members = self.ledgers.chains().of(id).network.members();
+        let Some(outdated) =
+            members.iter().find(|member| member.heartbeat.as_ref().is_some_and(|beat| beat.format() < PaperStep::ALONE_FORMAT))
+        else {
+            return Ok(());
+        };
+        let detail = format!(
+            "too few have voted online for a decryption, and {} runs a version that cannot count the paper alone: \
+             ask the operator to upgrade it",
+            outdated.name
+        );
+        Err(Problem::new(Code::AuthoritiesOutdated, detail))
     }
 
     fn outcome(&self, id: ElectionId, changed: u64, voters: Vec<Voter>) -> Result<PaperMarks, Problem> {

@@ -1,7 +1,6 @@
 //! `voting elections results`: prints a result.
 
 use serde::Serialize;
-use voting_client::ShownResult;
 use voting_core::election::Phase;
 use voting_gateway::api::{ContestResult, RestoreModel};
 
@@ -15,7 +14,7 @@ use crate::naming::readable;
 #[derive(Serialize)]
 struct Shown<'a> {
     #[serde(flatten)]
-    result: &'a ShownResult,
+    result: &'a crate::result::Reported,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     restores: &'a [RestoreModel],
 }

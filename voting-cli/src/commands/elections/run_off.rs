@@ -71,6 +71,9 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let run_off = handle.run_off(&NewRunOff { contest, keep: keep.into(), title: args.title }).await?;
     let text = describe(&run_off, &context.out)?;
     context.out.result(&run_off, || format!("{text}{}", next_steps(&run_off)))?;
+    if run_off.notes.proxies.is_some() && run_off.election.phase == Phase::Draft {
+        context.out.note("the proxies of the earlier round carry over when the run-off is announced");
+    }
     let missing = earlier.model.roll_size.saturating_sub(run_off.election.model.roll_size);
     if missing > 0 && run_off.election.phase == Phase::Draft {
         let voters = pluralize(missing, "voter of the earlier round is", "voters of the earlier round are");

@@ -139,7 +139,11 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             )?;
         }
     }
-    let (election, waits_for) = step.take(handle, before, asks).await?;
+    let announces_proxies = matches!(step, Step::Publish(_)) && before.as_ref().is_some_and(|draft| draft.notes.proxies.is_some());
+    let (election, waits_for) = step.take(handle.clone(), before, asks).await?;
+    if announces_proxies {
+        handle.proxy_warnings().await?.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
+    }
     context.out.result(&election, || format!("{} ({id}) is {}", election.model.title, election.phase))?;
     if let Some(reason) = election.model.cancel_reason.as_ref().filter(|_| may_reveal) {
         context.out.note(sanitize(reason));

@@ -47,7 +47,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     }
     let contests = &election.rules().contests;
     let at = find_question(contests, args.question.as_deref())?;
-    if election.is_withheld(at) {
+    if election.has_unopened_ballots(at) {
         let what = format!("so few answered `{}` that their ballots were never decrypted", contests[at].title);
         return Err(CliError::usage(what, "choose another --question"));
     }

@@ -1,6 +1,6 @@
 //! `voting meetings check-in` and `check-out`.
 
-use voting_client::api::{MeetingMember, Presence, Standing};
+use voting_client::api::{MeetingMember, Presence, ProxyWarning, Standing};
 use voting_client::{Link, Voter};
 
 use super::MeetingArg;
@@ -8,7 +8,7 @@ use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::meeting::resolve_meeting;
-use crate::output::{fields, table};
+use crate::output::{fields, sanitize, table};
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Args {
@@ -41,22 +41,31 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
             Way::In => member.check_in().await?,
             Way::Out => member.check_out().await?,
         };
-        return context.out.result(&standing, || describe_standing(&standing, true));
+        context.out.result(&standing, || describe_standing(&standing, true))?;
+        warn_of_proxies(&member.proxy_warnings().await?, context);
+        return Ok(());
     }
     refuse_link(&args.meeting)?;
     let meeting = MeetingArg { meeting: args.meeting.clone() }.managed(&context.client()?).await?;
     let mut members = Vec::new();
     for label in &args.members {
         let member = match way {
-            Way::In => meeting.check_in(label).await,
-            Way::Out => meeting.check_out(label).await,
+            Way::In => meeting.check_in_warned(label).await,
+            Way::Out => meeting.check_out_warned(label).await,
         };
         members.push(member.map_err(CliError::from).map_err(|error| {
             let earlier = if members.is_empty() { "" } else { " (those named earlier are recorded)" };
             CliError { what: format!("{label}: {}{earlier}", error.what), ..error }
         })?);
     }
-    context.out.result(&members, || members_table(&members))
+    context.out.result(&members, || members_table(&members.iter().map(|it| it.member.clone()).collect::<Vec<_>>()))?;
+    members.iter().for_each(|member| warn_of_proxies(&member.warnings, context));
+    Ok(())
+}
+
+/// Prints the warnings about proxies under which nobody may vote.
+pub(super) fn warn_of_proxies(warnings: &[ProxyWarning], context: &Context) {
+    warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
 }
 
 /// Returns the member whose link this is, or `None` if it is no link.

@@ -3,7 +3,7 @@
 use voting_client::Voter;
 use voting_client::api::{Holder, MeetingMember};
 
-use super::door::{by_link, describe_standing, holder_of, refuse_link};
+use super::door::{by_link, describe_standing, holder_of, refuse_link, warn_of_proxies};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::{managed, resolve};
@@ -38,17 +38,23 @@ pub(super) struct Args {
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     if let Some(member) = &args.member {
         refuse_link(&args.meeting)?;
-        let member = managed(&context.client()?, &args.meeting).await?.record_proxy(member, args.holder.as_deref()).await?;
-        return context.out.result(&member, || match &member.holder {
-            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(&member)),
+        let warned = managed(&context.client()?, &args.meeting).await?.record_proxy_warned(member, args.holder.as_deref()).await?;
+        let member = &warned.member;
+        context.out.result(&warned, || match &member.holder {
+            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(member)),
             None => format!("{} has granted no proxy.", member.label),
-        });
+        })?;
+        warn_of_proxies(&warned.warnings, context);
+        return Ok(());
     }
     let member = match by_link(&args.meeting, context).await? {
         Some(member) => member,
         None if args.holder.is_none() && !args.revoke => {
-            let members = managed(&context.client()?, &args.meeting).await?.proxies().await?;
-            return context.out.result(&members, || proxies_table(&members));
+            let election = managed(&context.client()?, &args.meeting).await?;
+            let members = election.proxies().await?;
+            context.out.result(&members, || proxies_table(&members))?;
+            warn_of_proxies(&election.proxy_warnings().await?, context);
+            return Ok(());
         }
         None => {
             let client = context.client()?;
@@ -61,7 +67,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         None if args.revoke => member.revoke_proxy().await?,
         None => member.standing().await?,
     };
-    context.out.result(&standing, || describe_standing(&standing, false))
+    context.out.result(&standing, || describe_standing(&standing, false))?;
+    warn_of_proxies(&member.proxy_warnings().await?, context);
+    Ok(())
 }
 
 /// Finds the only member with this name, or with a name that contains it.

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use serde::Serialize;
-use voting_client::ShownResult;
 use voting_client::api::{self, NewCharter, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, VoteObstacle, VoteTime};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
@@ -122,7 +121,7 @@ struct VoteArg {
 struct Closed<'a> {
     #[serde(flatten)]
     vote: &'a api::MeetingVote,
-    result: &'a ShownResult,
+    result: &'a result::Reported,
 }
 
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {

@@ -103,7 +103,7 @@ impl<'a> VotePart<'a> {
             voted: vote.voted(),
             cancel_reason: vote.cancel_reason(),
             report: vote.report().map(Arc::as_ref),
-            paper: vote.paper().map(PaperPart::of),
+            paper: PaperPart::of(vote),
             state: vote,
         }
     }

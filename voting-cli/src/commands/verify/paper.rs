@@ -1,8 +1,9 @@
 //! The part of a verified election that nobody can verify: its paper ballots.
 
 use serde::Serialize;
+use voting_client::api::UnopenedNotes;
 use voting_core::election::Precedence;
-use voting_core::state::{PaperContest, PaperState};
+use voting_core::state::{ElectionState, PaperContest, StrandedPaper};
 
 use crate::output::{pluralize, sanitize};
 
@@ -21,6 +22,18 @@ pub(super) struct PaperPart<'a> {
     /// Everyone whose figures are in the result, each once.
     tellers: Vec<&'a str>,
     contests: Vec<CountedContest<'a>>,
+    #[serde(flatten)]
+    unopened: UnopenedNotes,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    uncounted: Vec<UncountedContest<'a>>,
+}
+
+/// A contest whose paper is in no result, because it was settled beside too few online ballots without being counted alone.
+#[derive(Serialize)]
+struct UncountedContest<'a> {
+    contest: usize,
+    title: &'a str,
+    ballots: u64,
 }
 
 /// A contest on whose figures two tellers agree.
@@ -33,7 +46,12 @@ struct CountedContest<'a> {
 }
 
 impl<'a> PaperPart<'a> {
-    pub(super) fn of(paper: &'a PaperState) -> Self {
+    pub(super) fn of(election: &'a ElectionState) -> Option<Self> {
+        let paper = election.paper()?;
+        let uncounted = |StrandedPaper { contest, paper: ballots, .. }| {
+            Some(UncountedContest { contest, title: &election.definition().contests.get(contest)?.title, ballots })
+        };
+        let stranded = if paper.is_settled() { election.stranded_paper() } else { Vec::new() };
         let counted = |(contest, counted): (usize, &'a PaperContest)| {
             let turnout = counted.turnout();
             Some(CountedContest { contest, ballots: turnout.voters, weight: turnout.weight, tellers: counted.agreed()?.0 })
@@ -42,7 +60,7 @@ impl<'a> PaperPart<'a> {
         let mut tellers: Vec<&str> = contests.iter().flat_map(|contest| contest.tellers).collect();
         tellers.sort_unstable();
         tellers.dedup();
-        Self {
+        Some(Self {
             precedence: paper.precedence(),
             ballots: paper.counted(),
             set_aside: paper.set_aside(),
@@ -50,7 +68,9 @@ impl<'a> PaperPart<'a> {
             complete: paper.is_complete(),
             tellers,
             contests,
-        }
+            unopened: UnopenedNotes::of(election),
+            uncounted: stranded.into_iter().filter_map(uncounted).collect(),
+        })
     }
 
     /// Returns the number of paper ballots in a contest, and its tellers.
@@ -71,6 +91,10 @@ impl<'a> PaperPart<'a> {
         }
         if self.ballots > 0 && !self.complete {
             lines.push("The tellers have not finished counting.".to_owned());
+        }
+        for UncountedContest { title, ballots, .. } in &self.uncounted {
+            let ballots = pluralize(*ballots, "paper ballot is", "paper ballots are");
+            lines.push(format!("{}: {ballots} in no result, because too few voted online.", sanitize(title)));
         }
         for (voters, counts) in [(self.replaced, "paper"), (self.set_aside, "online")] {
             if voters > 0 {

@@ -76,7 +76,7 @@ pub struct SealingModel {
     /// Number of ballots opened to test the encryption. They do not count.
     #[serde(default)]
     pub challenged: u64,
-    /// Whether enough trustees have decrypted.
+    /// Whether enough trustees have decrypted, or none has to because the paper ballots are counted alone.
     #[serde(default)]
     pub decrypted: bool,
 }

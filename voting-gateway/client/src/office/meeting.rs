@@ -19,8 +19,7 @@
 
 use http::Method;
 use voting_api::{
-    DeclaredAudiences, DoorRequest, Meeting as ShownMeeting, MeetingAudience, MeetingAudiences, MeetingMember, MeetingMembers,
-    NewMeeting, NewProxy,
+    DeclaredAudiences, Meeting as ShownMeeting, MeetingAudience, MeetingAudiences, MeetingMember, MeetingMembers, NewMeeting,
 };
 use voting_core::ElectionId;
 
@@ -92,12 +91,12 @@ impl Meeting {
 
     /// Records, on the door's word, that the member with this number or address has arrived.
     pub async fn check_in(&self, label: &str) -> Result<MeetingMember> {
-        self.at_the_door("/check-in", label).await
+        Ok(self.check_in_warned(label).await?.member)
     }
 
     /// Records, on the door's word, that the member has left.
     pub async fn check_out(&self, label: &str) -> Result<MeetingMember> {
-        self.at_the_door("/check-out", label).await
+        Ok(self.check_out_warned(label).await?.member)
     }
 
     /// Lists the audiences that the meeting's votes can be limited to.
@@ -127,10 +126,6 @@ impl Meeting {
         MeetingVote::new(self.client.clone(), self.id, id)
     }
 
-    async fn at_the_door(&self, route: &str, label: &str) -> Result<MeetingMember> {
-        self.client.post(&self.path(route), &DoorRequest { label: Some(label.to_owned()), code: None }).await
-    }
-
     fn path(&self, below: &str) -> String {
         format!("/meetings/{}{below}", self.id)
     }
@@ -139,9 +134,7 @@ impl Meeting {
 impl Election {
     /// Records a member's written proxy, or revokes their proxy if there is no holder. Both are named by number or address.
     pub async fn record_proxy(&self, member: &str, holder: Option<&str>) -> Result<MeetingMember> {
-        // A revocation says `null`, which `Request::json` would leave out.
-        let body = serde_json::json!(NewProxy { member: member.to_owned(), holder: holder.map(str::to_owned) }).to_string();
-        self.client().request(Method::POST, self.path("/proxies")).bytes("application/json", body).fetch().await
+        Ok(self.record_proxy_warned(member, holder).await?.member)
     }
 
     /// Lists the proxies that are in force, by the members who have granted them.

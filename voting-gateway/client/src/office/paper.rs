@@ -3,7 +3,7 @@
 use data_encoding::BASE64;
 use voting_api::{
     BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, PaperFilter, PaperMarks, PaperStatus, PaperVersion,
-    PaperVersions, PaperVoter, PaperVoterPage, PaperVoters,
+    PaperVersions, PaperVoter, PaperVoterPage, PaperVoters, UnopenedNotes,
 };
 
 use super::Election;
@@ -16,6 +16,11 @@ const PAGE_LEN: &str = "200";
 impl Election {
     /// Fetches how many voters are marked, and how far the tellers are.
     pub async fn paper(&self) -> Result<PaperStatus> {
+        self.client().get_private(self.path("/paper")).await
+    }
+
+    /// Fetches which online ballots are too few to be decrypted, so that settling now would have the paper counted without them.
+    pub async fn unopened_ballots(&self) -> Result<UnopenedNotes> {
         self.client().get_private(self.path("/paper")).await
     }
 

@@ -75,14 +75,15 @@ impl Trustee {
         }
     }
 
-    /// Prepares to decrypt the sums of a verified bundle. Returns `None` if enough trustees have decrypted already.
+    /// Prepares to decrypt the sums of a verified bundle. Returns `None` if enough trustees have decrypted already, or the
+    /// paper ballots are counted alone.
     pub async fn prepare_decryption<'a>(&'a self, verified: &'a VerifiedElection) -> Result<Option<Decryption<'a>>> {
         self.check_bundle(verified).await?;
         let election = verified.state();
         let (trustees, sealed) = election.definition().secrecy.trustees().zip(election.sealed()).ok_or(TrusteeError::NotSealed)?;
         let sums = sealed.sums().zip(sealed.ballots_hash()).filter(|_| !matches!(election.phase(), Phase::Scheduled | Phase::Open));
         let (sums, ballots_hash) = sums.ok_or(TrusteeError::NotClosed(election.phase()))?;
-        if sealed.decryption().is_some() {
+        if election.tally().is_some() {
             return Ok(None);
         }
         // The settlement can still change the sums, and a part that has left the device cannot be taken back.

@@ -1,7 +1,7 @@
 //! A member's own steps: arriving, leaving, and granting or revoking a proxy. The member signs each, so that nobody has to take
 //! the door's word for it. All are safe to repeat.
 
-use voting_api::{Holder, Holders, SignedStep, Standing, StepChange};
+use voting_api::{Holder, Holders, ProxyNotes, ProxyWarning, SignedStep, Standing, StepChange};
 use voting_core::crypto::PublicKey;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::{ElectionId, Pseudonym};
@@ -19,6 +19,12 @@ impl Voter {
     /// Fetches this member's attendance, proxies and open ballots, in a meeting or in an election with proxies.
     pub async fn standing(&self) -> Result<Standing> {
         self.standing_in(self.home().await?).await
+    }
+
+    /// Lists the proxies under which nobody may vote, among this member's own and those that they hold. Ask after each step.
+    pub async fn proxy_warnings(&self) -> Result<Vec<ProxyWarning>> {
+        let path = format!("/elections/{}/me", self.home().await?);
+        Ok(self.client.get::<ProxyNotes>(&path).await?.warnings)
     }
 
     /// Records that this member has arrived. They are entitled in the votes that are called from now on.

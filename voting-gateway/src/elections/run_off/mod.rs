@@ -74,6 +74,19 @@ impl Elections {
         self.ledgers.chains().election(self.current_run_off_id(earlier, contest)?)
     }
 
+    /// Returns the election with proxies whose run-off this is.
+    pub(crate) fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
+        let has_proxies = |election: &ElectionState| election.terms().proxies().is_some() && !election.is_meeting();
+        if !has_proxies(run_off) {
+            return None;
+        }
+        let precedes = |earlier: &ElectionState| {
+            offers(earlier).any(|(contest, _)| self.current_run_off_id(earlier.id(), contest) == Some(run_off.id()))
+        };
+        let state = self.ledgers.chains().of(run_off.id()).replica.state();
+        state.elections().find(|earlier| has_proxies(earlier) && precedes(earlier)).cloned()
+    }
+
     /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
     pub(crate) fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
         self.current_run_off_id(earlier, u16::MAX)
@@ -102,7 +115,8 @@ impl Elections {
         Ok(())
     }
 
-    /// Returns a run-off's charter, without a term for the key.
+    /// Returns a run-off's charter: the earlier one with a single question, and without a term for the key. It starts from the
+    /// whole, so that every other rule carries over.
     pub(crate) fn run_off_charter(
         &self,
         earlier: &ElectionState,
@@ -121,7 +135,7 @@ impl Elections {
         };
         let (id, registrar) = (run_off.id, self.ledgers.registrar());
         let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
-        let terms = Terms::default().with_paper(earlier.terms().paper()).with_languages(languages);
+        let terms = earlier.terms().clone().with_key_terms_of(&Terms::default()).with_languages(languages);
         Ok(Charter { definition, terms }.with_questions(audiences, vec![question]))
     }
 

@@ -3,7 +3,7 @@
 use voting_core::count::{BallotForm, share};
 use voting_core::election::{Contest, Phase};
 use voting_core::state::ElectionState;
-use voting_core::tally::{ContestReport, Decision, OptionResult};
+use voting_core::tally::{ContestReport, Decision, OptionResult, UnopenedEffect};
 
 use super::Language;
 use crate::elections::disclosure::Disclosure;
@@ -69,16 +69,28 @@ impl Question<'_> {
         };
         let (title, columns) = (one_line(&self.texts.title), [self.word("option"), self.word(unit)]);
         if self.election.is_withheld(self.place) {
-            return Figures { title, outcome: self.word("withheld").to_owned(), columns, rows: Vec::new(), note: String::new() };
+            let note = self.unopened().unwrap_or_default();
+            return Figures { title, outcome: self.word("withheld").to_owned(), columns, rows: Vec::new(), note };
         }
         let (mut rows, counts) = (self.rows(), &self.report.counts);
         let (ballots, blank) = (self.language.number(counts.ballots), self.language.number(counts.blank));
         let turnout = if counts.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
         let mut note = vec![self.language.say(turnout, &[("ballots", &ballots), ("blank", &blank)])];
+        note.extend(self.unopened());
         note.extend((!self.report.decided_by_lot.is_empty()).then(|| self.word("lot").to_owned()));
         note.extend((rows.len() > max_rows).then(|| self.word("more").to_owned()));
         rows.truncate(max_rows);
         Figures { title, outcome: self.outcome(), columns, rows, note: note.join(" ") }
+    }
+
+    fn unopened(&self) -> Option<String> {
+        let ballots = self.language.number(self.election.unopened_beside_paper(self.place)?.voters);
+        let effect = match self.election.unopened_effect(self.place)? {
+            UnopenedEffect::Harmless => "harmless",
+            UnopenedEffect::Decisive => "decisive",
+            _ => "notRuledOut",
+        };
+        Some(format!("{} {}", self.language.say("figures.unopened", &[("ballots", &ballots)]), self.word(effect)))
     }
 
     fn rows(&self) -> Vec<Row> {

@@ -1,0 +1,80 @@
+//! Warnings that a proxy will not do what its member expects.
+
+use serde::{Deserialize, Serialize};
+
+/// A further field in the JSON of a member, a member's standing and the list of proxies.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ProxyNotes {
+    /// The proxies under which nobody may vote. For one member, these are their own and those that they hold. Omitted if there
+    /// are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<ProxyWarning>,
+}
+
+impl From<Vec<ProxyWarning>> for ProxyNotes {
+    fn from(warnings: Vec<ProxyWarning>) -> Self {
+        Self { warnings }
+    }
+}
+
+/// A proxy under which nobody may vote.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct ProxyWarning {
+    /// The reason.
+    pub kind: ProxyLapse,
+    /// The name of the member who granted it.
+    pub member: String,
+    /// The name of its holder.
+    pub holder: String,
+    /// The warning in English.
+    pub message: String,
+}
+
+/// Why nobody may vote under a proxy.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ProxyLapse {
+    /// The holder has granted a proxy too, and proxies are not passed on.
+    NotPassedOn,
+    /// The holder has left the meeting.
+    HolderLeft,
+    /// The member counts in the open vote, but only they can still cast their ballot.
+    OnlyInPerson,
+    /// The open vote was called before the member was represented.
+    FromNextVote,
+    /// The proxy of the earlier round does not apply in this run-off.
+    NotCarriedOver,
+    /// A reason that this version does not know. Show the message.
+    #[serde(other)]
+    Other,
+}
+
+impl ProxyWarning {
+    /// Words a warning about the members with these names.
+    #[must_use]
+    pub fn new(kind: ProxyLapse, member: String, holder: String) -> Self {
+        let message = match kind {
+            ProxyLapse::NotPassedOn => format!(
+                "{holder} has also appointed someone, and a proxy cannot be passed on. \
+                 Nobody will vote for {member} unless {holder} takes part in person."
+            ),
+            ProxyLapse::HolderLeft => format!("{holder} has left, so nobody will vote for {member} from the next vote on."),
+            ProxyLapse::OnlyInPerson => {
+                format!("{holder} cannot vote for {member} in the vote that is open now. Only {member} can cast that ballot.")
+            }
+            ProxyLapse::FromNextVote => format!("{holder} can vote for {member} from the next vote on, but not in the open one."),
+            ProxyLapse::NotCarriedOver => {
+                format!("{holder} held the proxy of {member} in the last round, but it could not be carried over to this one.")
+            }
+            ProxyLapse::Other => format!("{holder} cannot vote for {member}."),
+        };
+        Self { kind, member, holder, message }
+    }
+}

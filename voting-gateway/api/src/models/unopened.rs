@@ -1,0 +1,101 @@
+//! Online ballots that stay sealed while the paper ballots are counted, because they are too few to be decrypted.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+use voting_core::election::Headcount;
+use voting_core::state::ElectionState;
+use voting_core::tally::UnopenedEffect;
+
+/// A further field in the JSON of a result, and of the state of the paper ballots.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct UnopenedNotes {
+    /// The contests whose paper is counted without their few online ballots, or would be if it were settled now. Omitted if
+    /// there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unopened: Vec<UnopenedBallots>,
+}
+
+/// The online ballots of one contest that are never decrypted. They count towards its turnout, but for no option.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct UnopenedBallots {
+    /// Index of the contest, from 0.
+    pub contest: u16,
+    /// Their number.
+    pub ballots: u64,
+    /// Their total weight.
+    pub weight: u64,
+    /// What they mean for the outcome. Present once the count is certified.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub effect: Option<UnopenedEffectModel>,
+}
+
+/// What unopened ballots mean for an outcome.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename = "UnopenedEffect", rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum UnopenedEffectModel {
+    /// Whatever they say, the outcome is the same.
+    Harmless,
+    /// The outcome of a ranked count stands, but it is not proved that they could not have changed it.
+    NotRuledOut,
+    /// They could have changed the outcome, so the contest is withheld.
+    Decisive,
+}
+
+impl From<UnopenedEffect> for UnopenedEffectModel {
+    fn from(effect: UnopenedEffect) -> Self {
+        match effect {
+            UnopenedEffect::Harmless => Self::Harmless,
+            UnopenedEffect::Decisive => Self::Decisive,
+            _ => Self::NotRuledOut,
+        }
+    }
+}
+
+impl UnopenedNotes {
+    /// Describes an election.
+    #[must_use]
+    pub fn of(election: &ElectionState) -> Self {
+        let describe = |contest: usize, Headcount { voters, weight }| UnopenedBallots {
+            contest: contest as u16,
+            ballots: voters,
+            weight,
+            effect: election.unopened_effect(contest).map(Into::into),
+        };
+        let unopened = if election.paper().is_some_and(|paper| !paper.is_settled()) {
+            let stranded = election.stranded_paper().into_iter().filter(|found| found.online.voters > 0);
+            stranded.map(|found| describe(found.contest, found.online)).collect()
+        } else {
+            (0..election.rules().contests.len()).filter_map(|at| Some(describe(at, election.unopened_beside_paper(at)?))).collect()
+        };
+        Self { unopened }
+    }
+
+    /// Returns the unopened ballots of one contest.
+    #[must_use]
+    pub fn in_contest(&self, contest: usize) -> Option<UnopenedBallots> {
+        self.unopened.iter().find(|found| usize::from(found.contest) == contest).copied()
+    }
+}
+
+impl fmt::Display for UnopenedBallots {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (ballots, they) = if self.ballots == 1 { ("ballot stays", "It") } else { ("ballots stay", "They") };
+        write!(f, "{} online {ballots} sealed, because too few voted online to keep their votes secret. ", self.ballots)?;
+        match self.effect {
+            None => f.write_str("The paper ballots decide, unless the online vote could have changed the outcome."),
+            Some(UnopenedEffectModel::Harmless) => write!(f, "{they} could not have changed the outcome."),
+            Some(UnopenedEffectModel::NotRuledOut) => write!(f, "{they} might have changed the outcome of this ranked count."),
+            Some(UnopenedEffectModel::Decisive) => {
+                write!(f, "{they} could have changed the outcome, so nothing is decided. Hold the vote again.")
+            }
+        }
+    }
+}
