@@ -17,6 +17,7 @@ export interface Sections {
   erasure: typeof import('../locales/en/erasure.json');
   files: typeof import('../locales/en/files.json');
   keyboard: typeof import('../locales/en/keyboard.json');
+  lapses: typeof import('../locales/en/lapses.json');
   letter: typeof import('../locales/en/letter.json');
   mail: typeof import('../locales/en/mail.json');
   mailServer: typeof import('../locales/en/mailServer.json');

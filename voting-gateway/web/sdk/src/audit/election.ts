@@ -178,8 +178,27 @@ export class ElectionReplay {
     return headcountIn(questionOf(this.terms, contest), this.voted.map(({ entitlement }) => entitlement));
   }
 
+  /** Whether a contest has no result whatever its count. One whose paper is counted alone may turn out to have none either. */
   isWithheld(contest: number): boolean {
-    return this.skipped.has(contest) && this.turnoutOf(contest).voters > 0n;
+    return this.skipped.has(contest) && this.turnoutOf(contest).voters > 0n && this.unopenedIn(contest) === null;
+  }
+
+  /** Whether a sealed election has too few ballots for any decryption. */
+  get decryptsNothing(): boolean {
+    return this.voted.length < (this.defined.sealing?.min_ballots ?? 0);
+  }
+
+  /** The contests whose settled paper is in no result unless it is counted alone. */
+  get strandedPaper(): number[] {
+    const contests = this.paper?.countsAlone ? [] : (this.paper?.contests ?? []);
+    return contests.flatMap(({ turnout }, at) => (turnout.voters > 0n && (this.decryptsNothing || this.isWithheld(at)) ? at : []));
+  }
+
+  /** Returns the online ballots of a contest that stay sealed while its paper is counted. */
+  unopenedIn(contest: number): Headcount | null {
+    if (!this.paper?.countsAlone || !this.paper.contests?.[contest]?.turnout.voters || !this.skipped.has(contest)) return null;
+    const online = this.turnoutOf(contest);
+    return online.voters > 0n ? online : null;
   }
 
   /** Returns the roll against which a contest's majority and turnout quorum are measured. */
@@ -341,9 +360,10 @@ export class ElectionReplay {
   protected applyPaperStep(step: PaperStep): void {
     const { paper } = this;
     require(paper !== null, 'paper', 'no_paper');
-    const isMarking = step !== 'settle' && !('teller' in step);
+    const isMarking = typeof step !== 'string' && !('teller' in step);
     require(this.phase === 'closed' || (this.phase === 'open' && isMarking), 'paper', 'wrong_phase');
     if (step === 'settle') this.settle(paper);
+    else if (step === 'settle alone') this.settleAlone(paper);
     else if ('teller' in step) paper.count(step.contest, step.teller, step.figures);
     else if ('unmark' in step) paper.unmark(step.unmark);
     else {
@@ -360,6 +380,18 @@ export class ElectionReplay {
     this.fixBallots();
     const { counted } = paper;
     paper.contests = this.defined.contests.map((contest, at) => new PaperContest(contest, headcountIn(questionOf(this.terms, at), counted), this.isWithheld(at)));
+  }
+
+  /** Has the paper counted where the online ballots are too few to be decrypted (22.6). */
+  private settleAlone(paper: Paper): void {
+    if (paper.contests === null) this.settle(paper);
+    else require(this.decryptsNothing && !paper.countsAlone, 'paper', 'paper_settled');
+    require(this.strandedPaper.length > 0, 'paper', 'paper_contest');
+    if (this.decryptsNothing) {
+      for (const at of this.defined.contests.keys()) this.skipped.add(at);
+      this.fixBallots();
+    }
+    paper.countAlone();
   }
 
   private extendRoll({ voters, weight, reason }: RollExtension): void {

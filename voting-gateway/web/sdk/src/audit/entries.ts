@@ -63,7 +63,7 @@ interface PaperCount {
   figures: PaperFigures;
 }
 
-export type PaperStep = { mark: PaperMark[] } | { unmark: string } | 'settle' | PaperCount;
+export type PaperStep = { mark: PaperMark[] } | { unmark: string } | 'settle' | PaperCount | 'settle alone';
 
 /** A restore of the ledger from a backup. No rule limits `copiedAt`, so it need not be a valid date. */
 export interface Restore {
@@ -160,8 +160,9 @@ const paperStep: Codec<PaperStep> = enumeration<PaperStep>(
     struct<{ unmark: string }>({ unmark: fixed(32) }),
     constant('settle'),
     struct<PaperCount>({ contest: u16, teller: text, figures }),
+    constant('settle alone'),
   ],
-  (value) => (value === 'settle' ? 2 : 'mark' in value ? 0 : 'unmark' in value ? 1 : 3),
+  (value) => (value === 'settle' ? 2 : value === 'settle alone' ? 4 : 'mark' in value ? 0 : 'unmark' in value ? 1 : 3),
 );
 
 const attendanceStep = struct<AttendanceStep>({

@@ -22,6 +22,7 @@ import { type AudienceSummary, type PaperSummary, statutesSummary } from './summ
 import { trustedEpochs } from './trust.js';
 import { reportDigest } from './report.js';
 import { comparePublished, compareReport, type PublishedResult, reportOf } from './result.js';
+import { withheldIfDecisive } from './unopened.js';
 import { addUpSealed, decryptionOf, sumsOf } from './seals.js';
 import { addUp, type Sums } from './selection.js';
 import { VoteReplay } from './vote.js';
@@ -174,7 +175,7 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
     ...(isVote ? { vote: voteSummary(replay, certified) } : replay.isMeeting && { votes }),
     tests: replay.challenged.size,
     parts,
-    totals: certified?.map(totalsOf) ?? null,
+    totals: certified?.map((sums, at) => totalsOf(sums, replay.unopenedIn(at)?.weight ?? 0n)) ?? null,
     compared,
   };
   return { verified: { ...board, ledger }, sums };
@@ -204,8 +205,8 @@ export async function verifyResult(replay: ElectionReplay, { closing: { report }
   return { ...recomputed, certified: tally, compared: published !== null };
 }
 
-function totalsOf({ options, blank, invalid }: Sums): NonNullable<LedgerSummary['totals']>[number] {
-  return { options: options.map(Number), blank: Number(blank), ...(invalid !== undefined && { invalid: Number(invalid) }) };
+function totalsOf({ options, blank, invalid }: Sums, unopened: bigint): NonNullable<LedgerSummary['totals']>[number] {
+  return { options: options.map(Number), blank: Number(blank), ...(invalid !== undefined && { invalid: Number(invalid - unopened) }) };
 }
 
 interface Board {
@@ -294,7 +295,7 @@ interface RecomputedTally {
 /** Verifies every proof of a replayed election, and computes its tally. */
 export async function counted(replay: ElectionReplay, definition: Definition, step: Step): Promise<RecomputedTally> {
   const { seal, paper } = replay;
-  const withPaper = (online: Sums[]): Sums[] => online.map((sums, at) => paper?.contests?.[at]?.addTo(sums) ?? sums);
+  const withPaper = (online: Sums[]): Sums[] => online.map((sums, at) => withheldIfDecisive(replay, paper?.contests?.[at]?.addTo(sums) ?? sums, at));
   if (!definition.sealing) {
     await step('sums', 0, 1);
     return { sums: null, tally: withPaper(definition.contests.map((contest, at) => addUp(contest, replay.answersTo(at)))), parts: 0, mixed: [] };
@@ -303,7 +304,8 @@ export async function counted(replay: ElectionReplay, definition: Definition, st
   const sums = await addUpSealed(replay, seal, (done, of) => step('seals', done, of));
   const mixed = await verifyMixes(replay.mixing?.mixes ?? [], seal, definition.sealing.threshold, step);
   await step('decryption', 0, 1);
-  const decryption = decryptionOf(replay, seal, definition.sealing, sums);
+  const isOfPaper = paper?.countsAlone && paper.isComplete && replay.decryptsNothing && replay.parts.length === 0;
+  const decryption = isOfPaper ? { totals: [] } : decryptionOf(replay, seal, definition.sealing, sums);
   return { sums, tally: decryption && withPaper(sumsOf(definition, replay, decryption, mixed)), parts: replay.parts.length, mixed };
 }
 

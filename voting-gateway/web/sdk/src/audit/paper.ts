@@ -22,6 +22,8 @@ export class Paper {
   twice: ReadonlySet<string> = new Set();
   /** One for each contest, from the settlement on. */
   contests: PaperContest[] | null = null;
+  /** Whether paper counts even where the online ballots are too few to be decrypted. */
+  countsAlone = false;
 
   constructor(
     readonly precedence: Precedence,
@@ -61,6 +63,11 @@ export class Paper {
     if (!this.certified.has(pseudonym)) this.audiences.tally(entitlement, -1n);
   }
 
+  countAlone(): void {
+    this.countsAlone = true;
+    for (const contest of this.contests ?? []) contest.isWithheld = false;
+  }
+
   requireUnsettled(): void {
     require(this.contests === null, 'paper', 'paper_settled');
   }
@@ -83,7 +90,7 @@ export class PaperContest {
     /** As defined, without later withdrawals. */
     private readonly contest: DefinedContest,
     readonly turnout: Headcount,
-    private readonly isWithheld: boolean,
+    public isWithheld: boolean,
   ) {}
 
   get awaitsFigures(): boolean {

@@ -51,7 +51,7 @@ export function reportOf(replay: ElectionReplay, tally: readonly Sums[]): Report
     const { title, method, seats, withdrawn } = contest;
     const options = orderOf({ ...contest, ...questionOf(replay.terms, at) }, sums, decision, seed, at).map((option) => {
       const votes = sums.options[option] ?? 0n;
-      const total = { units: withdrawn.includes(option) ? 0n : votes, decimals: 0 };
+      const total = { units: sums.isWithheld || withdrawn.includes(option) ? 0n : votes, decimals: 0 };
       return { option, name: contest.options[option]?.name ?? '', votes, total, seats: seatsOf(decision, option) };
     });
     const { ballots, weight, blank, invalid: overvotes = 0n } = sums;

@@ -47,13 +47,13 @@ export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: Elec
 }
 
 /** Converts decrypted totals and rankings to the form that open ballots give. */
-export function sumsOf({ contests }: Definition, replay: ElectionReplay, { totals }: Decryption, mixed: readonly MixedContest[] = []): Sums[] {
+export function sumsOf({ contests }: Definition, replay: ElectionReplay, { totals }: Pick<Decryption, 'totals'>, mixed: readonly MixedContest[] = []): Sums[] {
   return contests.map((contest, at) => {
     const mix = mixed.find((one) => one.contest === at);
     if (mix) return sumsOfRows(contest, mix);
     const { options } = contest;
     const { voters: ballots, weight } = replay.turnoutOf(at);
-    if (replay.skipped.has(at)) return { options: options.map(() => 0n), ballots, weight, blank: 0n, invalid: weight, isWithheld: ballots > 0n };
+    if (replay.skipped.has(at)) return { options: options.map(() => 0n), ballots, weight, blank: 0n, invalid: weight, isWithheld: replay.isWithheld(at) };
     const all = totals[at] ?? [];
     return { options: all.slice(0, options.length), ballots, weight, blank: all[options.length] ?? 0n };
   });

@@ -67,12 +67,12 @@ class Club extends World {
   }
 
   /** All four vote online. Voter 3 also votes on paper, and so does voter 5, who weighs 4. */
-  async settled(): Promise<this> {
+  async settled(step: PaperStep = 'settle'): Promise<this> {
     await this.open();
     await this.append(...[1, 2, 3].map((voter) => this.vote(voter, mark(0), mark(voter % 2))), this.vote(4, mark(1), absent()));
     await this.paper(marks([3, YOUNG + 2n], [5, 4n]));
     await this.close();
-    await this.paper('settle');
+    await this.paper(step);
     return this;
   }
 
@@ -268,9 +268,37 @@ describe('a sealed election with an audience and paper', () => {
     await club.tally();
     expect(await club.verified()).toMatchObject({
       audiences: [{ answered: 2, isWithheld: true }],
-      paper: { contests: [{ contest: 0 }] },
+      paper: { contests: [{ contest: 0 }], uncounted: [{ contest: 1, ballots: 1 }] },
       totals: [{ options: [10, 2] }, { options: [0, 0, 0], invalid: 2 }],
     });
+  });
+
+  it('counts a group’s paper alone, and elects nobody whom the sealed ballots could have beaten', async () => {
+    const club = await new Club({}).settled('settle alone');
+    await club.agree(0, figures(6n, [6n, 0n]));
+    await club.agree(1, figures(1n, [0n, 1n, 0n]));
+    await club.decryptBy(1, 3);
+    await club.tally();
+    expect(club.report?.contests[1]?.options.map(({ seats }) => seats)).toEqual([0, 0, 0]);
+    expect(await club.verified()).toMatchObject({
+      paper: { unopened: [{ contest: 1, ballots: 2 }] },
+      totals: [{ options: [10, 2] }, { options: [0, 1, 0], invalid: 0 }],
+    });
+  });
+
+  it('needs no decryption where one votes online and the others on paper', async () => {
+    const club = new Club({});
+    await club.open();
+    await club.append(club.vote(4, mark(1), absent()));
+    await club.paper(marks([1, YOUNG + 2n], [2, YOUNG + 2n], [3, YOUNG + 2n], [5, 4n]));
+    await club.close();
+    await club.paper('settle alone');
+    await club.agree(0, figures(10n, [10n, 0n]));
+    await club.agree(1, figures(3n, [2n, 1n, 0n]));
+    await club.tally();
+    expect(club.report?.contests.map(({ options }) => options[0]?.seats)).toEqual([1, 1]);
+    expect(await club.verified()).toMatchObject({ parts: 0, paper: { isAlone: true, unopened: [{ contest: 0, ballots: 1 }] } });
+    await expect(club.paper('settle alone')).rejects.toThrow();
   });
 
   it('mixes the rankings of its audience by head, and adds those on paper', async () => {

@@ -24,6 +24,12 @@ export interface PaperSummary {
   setAside: number;
   /** The contests whose paper ballots are counted. `tellers` is null until two agree. */
   contests: { contest: number; ballots: number; tellers: [string, string] | null }[];
+  /** The contests whose few online ballots stay sealed while the paper is counted. Omitted if there are none, like the next. */
+  unopened?: { contest: number; ballots: number }[];
+  /** The contests whose paper ballots are in no result, because too few voted online. */
+  uncounted?: { contest: number; ballots: number }[];
+  /** Present if the whole tally is the tellers', and nothing is decrypted. */
+  isAlone?: true;
 }
 
 export function statutesSummary(replay: ElectionReplay): { audiences?: AudienceSummary[]; paper?: PaperSummary } {
@@ -34,7 +40,7 @@ export function statutesSummary(replay: ElectionReplay): { audiences?: AudienceS
     const [voters, answered] = [Number(replay.audiences.sizes[audience ?? -1]?.voters), Number(replay.turnoutOf(contest).voters)];
     return [{ contest, name, voters, answered, isWithheld: replay.isWithheld(contest) }];
   });
-  return { ...(audiences.length > 0 && { audiences }), ...(paper && { paper: paperSummary(paper) }) };
+  return { ...(audiences.length > 0 && { audiences }), ...(paper && { paper: { ...paperSummary(paper), ...besideFewOnline(replay, paper) } }) };
 }
 
 function paperSummary({ marks, counted, twice, contests }: Paper): PaperSummary {
@@ -48,5 +54,19 @@ function paperSummary({ marks, counted, twice, contests }: Paper): PaperSummary 
     contests: (contests ?? []).flatMap(({ turnout, agreed, awaitsFigures }, contest) =>
       agreed || awaitsFigures ? { contest, ballots: Number(turnout.voters), tellers: agreed?.tellers ?? null } : [],
     ),
+  };
+}
+
+function besideFewOnline(replay: ElectionReplay, paper: Paper): Pick<PaperSummary, 'unopened' | 'uncounted' | 'isAlone'> {
+  const contests = paper.contests ?? [];
+  const unopened = contests.flatMap((_, contest) => {
+    const online = replay.unopenedIn(contest);
+    return online ? { contest, ballots: Number(online.voters) } : [];
+  });
+  const uncounted = replay.strandedPaper.map((contest) => ({ contest, ballots: Number(contests[contest]?.turnout.voters) }));
+  return {
+    ...(unopened.length > 0 && { unopened }),
+    ...(uncounted.length > 0 && { uncounted }),
+    ...(paper.countsAlone && replay.decryptsNothing && { isAlone: true }),
   };
 }

@@ -169,7 +169,7 @@ export class VoteReplay extends ElectionReplay {
   protected override applyPaperStep(step: PaperStep): void {
     if (
       this.paper?.contests === null &&
-      step !== 'settle' &&
+      typeof step !== 'string' &&
       'mark' in step &&
       (this.phase === 'open' || this.phase === 'closed')
     ) {

@@ -16,6 +16,7 @@ import { placeOf } from '../result/explain';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
 import { summarize } from '../result/summary';
+import { Unopened, type UnopenedBallots, unopenedIn } from '../result/Unopened';
 import { useRuleName } from '../result/useRuleName';
 import { outcomeQuery } from './outcome';
 import { needsSubtitles } from './titles';
@@ -41,6 +42,7 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
                 key={place}
                 contest={contest}
                 definition={currentContests(election)[place]}
+                unopened={unopenedIn(result, place)}
                 isNamed={needsSubtitles(election)}
                 mostBars={mostBars}
               />
@@ -55,11 +57,12 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
 interface QuestionProps {
   contest: ContestResult;
   definition: Contest | undefined;
+  unopened: UnopenedBallots | undefined;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ contest, definition, isNamed, mostBars }: QuestionProps) {
+function Question({ contest, definition, unopened, isNamed, mostBars }: QuestionProps) {
   const describe = useSentence();
   const ruleName = useRuleName();
   const summary = summarize(contest, definition);
@@ -72,6 +75,7 @@ function Question({ contest, definition, isNamed, mostBars }: QuestionProps) {
         {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary)}
       </div>
       {!contest.withheld && <Chart contest={contest} isMotion={definition?.motion ?? false} mostBars={mostBars} />}
+      {unopened && <Unopened contest={contest} unopened={unopened} />}
       {definition && <p className="vote-result-rule muted">{ruleName(definition)}</p>}
     </div>
   );

@@ -108,12 +108,12 @@ function SetAside({ id, status }: { id: string; status: PaperStatus }) {
   );
 }
 
-function Settle({ election: { id, sealing }, status }: DeskProps) {
+function Settle({ election: { id, sealing, contests }, status }: DeskProps) {
   const t = useTranslations('paper.settle');
   const refresh = useRefresh(id);
   // The number that the dialog asks about stays, so that a mark that arrives meanwhile is not settled unseen.
   const [asked, setAsked] = useState<number | null>(null);
-  const { online, marked, both_ways: bothWays, precedence } = status;
+  const { online, marked, both_ways: bothWays, precedence, unopened = [] } = status;
   const counted = precedence === 'paper-wins' ? marked : marked - bothWays;
   const least = sealing?.min_ballots ?? 0;
   return (
@@ -137,7 +137,15 @@ function Settle({ election: { id, sealing }, status }: DeskProps) {
           onLeave={() => setAsked(null)}
         >
           <p>{t('body', { count: asked })}</p>
-          {online < least && <Notice tone="danger">{t('tooFewOnline', { count: online, least })}</Notice>}
+          {online < least && counted === 0 && <Notice tone="danger">{t('tooFewOnline', { count: online, least })}</Notice>}
+          {unopened.length > 0 && (
+            <Notice tone="warning">
+              {unopened.map(({ contest, ballots }) => (
+                <p key={contest}>{t('unopened', { title: contests[contest]?.title ?? '', count: ballots })}</p>
+              ))}
+              {precedence === 'paper-wins' && <p>{t('voteOnPaper')}</p>}
+            </Notice>
+          )}
           {sealing && counted > 0 && areFewBallots(counted) && <Notice tone="warning">{t('few', { count: counted })}</Notice>}
         </ActionDialog>
       )}

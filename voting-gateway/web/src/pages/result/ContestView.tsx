@@ -13,6 +13,7 @@ import { PairsView } from './PairsView';
 import { Participation } from './Participation';
 import { RoundsView } from './RoundsView';
 import { TiesView } from './TiesView';
+import { Unopened, type UnopenedBallots } from './Unopened';
 import { useRuleName } from './useRuleName';
 import { useRegion } from '../../ui/hooks';
 
@@ -23,6 +24,7 @@ interface ContestViewProps {
   final: boolean;
   /** The number of invalid ballots. */
   invalid?: number;
+  unopened?: UnopenedBallots;
 }
 
 /** One question's rule, and its figures unless they are withheld. */
@@ -30,7 +32,7 @@ export function ContestView(props: ContestViewProps) {
   const t = useTranslations();
   const ruleName = useRuleName();
   const id = useId();
-  const { contest, definition } = props;
+  const { contest, definition, unopened } = props;
   return (
     <section className="stack contest-result" aria-labelledby={id}>
       <div className="stack-tight">
@@ -41,13 +43,13 @@ export function ContestView(props: ContestViewProps) {
         </p>
         {definition && <Participation contest={contest} definition={definition} />}
       </div>
-      {contest.withheld ? (
+      {unopened && <Unopened contest={contest} unopened={unopened} />}
+      {contest.withheld && !unopened && (
         <Notice title={t('result.withheldTitle')}>
           <p>{t('result.withheldBody', { count: contest.ballots })}</p>
         </Notice>
-      ) : (
-        <Figures {...props} id={id} />
       )}
+      {!contest.withheld && <Figures {...props} id={id} />}
     </section>
   );
 }

@@ -36,6 +36,7 @@ import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
 import { Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
+import { unopenedIn } from './Unopened';
 import { useInvalid } from './useInvalid';
 import { useTranslatedResult } from './useTranslatedResult';
 
@@ -188,7 +189,7 @@ function Body(counted: { election: Election; result: ElectionResult }) {
         <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} />
       </div>
       {result.contests.map((contest, place) => (
-        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} invalid={invalid[place]} />
+        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} invalid={invalid[place]} unopened={unopenedIn(result, place)} />
       ))}
       <p className="small muted">
         <Level election={election} />

@@ -7,6 +7,7 @@ import { saveFile } from '../../ui/saveFile';
 import { useSentence } from './Sentences';
 import { type QuestionFacts, sheetOf } from './sheet';
 import { summarize } from './summary';
+import { unopenedIn } from './Unopened';
 import { useInvalid } from './useInvalid';
 import { useRuleName } from './useRuleName';
 
@@ -23,6 +24,7 @@ export function SheetButton({ election, result }: { election: Election; result: 
     if (!contest || !definition) return [];
     const summary = summarize(contest, definition);
     const { quorum_percent: percent, quorum_of: of } = definition.thresholds;
+    const unopened = unopenedIn(result, place);
     const quorum = percent > 0 ? contest.verdict?.quorum : undefined;
     return [
       [t('columns.rule'), [ruleName(definition), definition.by_head && t('columns.byHead')].filter(Boolean).join(' · ')],
@@ -34,6 +36,7 @@ export function SheetButton({ election, result }: { election: Election; result: 
       [t('columns.quorumWeight'), of === 'weight' ? quorum : undefined],
       [t('columns.paper'), contest.paper?.ballots],
       [t('columns.tellers'), contest.paper ? formatList(contest.paper.tellers, region) : undefined],
+      [t('columns.unopened'), unopened?.effect && `${t('unopened.count', { count: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`],
     ];
   };
 

@@ -4,6 +4,7 @@ import { isMixed } from 'voting-sdk/api/secrecy';
 import type { Election, ElectionResult } from 'voting-sdk/api/types';
 import { secrecyQuery } from '../../services/secrecy';
 import { invalidIn } from './explain';
+import { unopenedIn } from './Unopened';
 
 /** Returns each contest's invalid ballots. Only paper and secret rankings can have any: nobody can check them before the count. */
 export function useInvalid(election: Election, result: ElectionResult): number[] {
@@ -11,6 +12,8 @@ export function useInvalid(election: Election, result: ElectionResult): number[]
   return currentContests(election).map((rules, place) => {
     const counted = result.contests[place];
     const withPaper = counted?.paper && invalidIn(counted, rules);
-    return withPaper ?? data?.mixes.find(({ contest }) => contest === place)?.invalid ?? 0;
+    // The count has sealed ballots among the invalid ones.
+    if (withPaper !== undefined) return withPaper - (unopenedIn(result, place)?.weight ?? 0);
+    return data?.mixes.find(({ contest }) => contest === place)?.invalid ?? 0;
   });
 }

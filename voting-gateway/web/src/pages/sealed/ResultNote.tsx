@@ -15,7 +15,7 @@ export function ResultNote({ election, sealing, final }: ResultNoteProps) {
   const { phase, voted } = election;
   const given = sealing.trustees.filter(({ decrypted }) => decrypted).length;
   const isDecrypted = sealing.decrypted || given >= sealing.threshold;
-  if (final && !hasTrustees(election)) return null;
+  if (final && (given === 0 || !hasTrustees(election))) return null;
   if (final) return <p className="small muted">{t('result.finalNote', { names: namesOf(sealing, ({ decrypted }) => decrypted) })}</p>;
   if (hasTooFew(election)) return <Notice tone="warning" title={t('counting.title')}>{t('counting.tooFew', { voted, min: sealing.min_ballots })}</Notice>;
   if (phase === 'closed') {

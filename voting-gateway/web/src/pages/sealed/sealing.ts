@@ -32,9 +32,9 @@ export const awaited = (sealing: Sealing): string => namesOf(sealing, ({ number 
 /** Whether the election is sealed and not yet counted. */
 export const isHidden = ({ sealing, phase }: Pick<Election, 'sealing' | 'phase'>): boolean => sealing !== undefined && !isCounted(phase);
 
-/** Whether a closed sealed election has too few ballots for its sums to be decrypted. */
-export const hasTooFew = ({ sealing, phase, voted }: Pick<Election, 'sealing' | 'phase' | 'voted'>): boolean =>
-  sealing !== undefined && phase === 'closed' && voted < sealing.min_ballots;
+/** Whether a closed sealed election has too few ballots for a result. Paper ballots may yet give it one. */
+export const hasTooFew = ({ sealing, phase, voted, awaits_paper: awaitsPaper }: Pick<Election, 'sealing' | 'phase' | 'voted' | 'awaits_paper'>): boolean =>
+  sealing !== undefined && phase === 'closed' && voted < sealing.min_ballots && !awaitsPaper && !sealing.decrypted;
 
 /** Whether some trustees have not made their keys yet. */
 export const hasAwaited = ({ trustees }: Sealing): boolean => trustees.some(({ awaited }) => awaited);

@@ -91,7 +91,7 @@ function sentences({ contests, sealing }: Election, { signers, authorities: all,
     ...(sealed ? [t('found.tests', { count: tests })] : []),
     ...mixes.map(({ contest, mixers }) => t('found.mixes', { title: contests[contest]?.title ?? '', mixes: mixers.length })),
     ...(ballots > 0 && (totals || !isMixed) ? [t(paper?.counted && totals ? 'found.sumsWithPaper' : 'found.sums')] : []),
-    ...(sealed && ledger.phase !== 'open' ? [decryption] : []),
+    ...(sealed && ledger.phase !== 'open' && !paper?.isAlone ? [decryption] : []),
     // A bundle has only the digest of a vote's report, and the browser cannot compute that for rankings and lists.
     ...(totals && !ledger.vote?.result?.some(({ isDecided }) => !isDecided) ? [t('found.result')] : []),
     ...(totals ? [t(compared ? 'found.compared' : 'found.notCompared')] : []),

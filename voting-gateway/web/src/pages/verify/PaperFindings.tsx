@@ -6,7 +6,8 @@ import { Notice } from '../../ui/Notice';
 
 export function PaperFindings({ election, paper }: { election: Election; paper: PaperSummary }) {
   const t = useTranslations('verify.paper');
-  const { marked, isSettled, counted, replaced, setAside, contests } = paper;
+  const { marked, isSettled, counted, replaced, setAside, contests, unopened = [], uncounted = [] } = paper;
+  const titleOf = (contest: number): string => election.contests[contest]?.title ?? '';
   if (!isSettled) return <p>{t('unsettled', { count: marked })}</p>;
   return (
     <Notice tone="info" title={t('title', { count: counted })}>
@@ -14,13 +15,19 @@ export function PaperFindings({ election, paper }: { election: Election; paper: 
       {replaced > 0 && <p>{t('replaced', { count: replaced })}</p>}
       {setAside > 0 && <p>{t('setAside', { count: setAside })}</p>}
       {contests.map(({ contest, ballots: count, tellers }) => {
-        const title = election.contests[contest]?.title ?? '';
+        const title = titleOf(contest);
         return (
           <p key={contest}>
             {tellers ? t('agreed', { title, count, first: tellers[0], second: tellers[1] }) : t('awaited', { title, count })}
           </p>
         );
       })}
+      {unopened.map(({ contest, ballots: count }) => (
+        <p key={contest}>{t('unopened', { title: titleOf(contest), count })}</p>
+      ))}
+      {uncounted.map(({ contest, ballots: count }) => (
+        <p key={contest}>{t('uncounted', { title: titleOf(contest), count })}</p>
+      ))}
     </Notice>
   );
 }

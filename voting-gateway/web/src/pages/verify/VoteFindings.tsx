@@ -22,6 +22,7 @@ export function VoteFacts({ vote }: { vote: VoteSummary }) {
   const t = useTranslations('verify.votes');
   const { phase, isSecret, isPrepared, call, voted, byProxy, paper, result } = vote;
   const members = ({ voters, weight }: Members): string => t(weight === voters ? 'members' : 'weighed', { voters, weight });
+  const ofPaper = useTranslations('verify.paper');
   const needed = ({ voters, weight }: Members): string =>
     [voters > 0 && t('members', { voters }), weight > 0 && t('weight', { weight })].filter(Boolean).join(', ');
   const stage = phase === 'cancelled' ? 'cancelled' : !call ? 'notCalled' : phase === 'open' ? 'open' : 'uncounted';
@@ -42,6 +43,11 @@ export function VoteFacts({ vote }: { vote: VoteSummary }) {
           t(stage)}
         {paper?.contests.map(
           ({ contest, tellers }) => tellers && <p key={contest}>{t('tellers', { first: tellers[0], second: tellers[1] })}</p>,
+        )}
+        {(['unopened', 'uncounted'] as const).flatMap((kind) =>
+          (paper?.[kind] ?? []).map(({ contest, ballots: count }) => (
+            <p key={`${kind} ${contest}`}>{ofPaper(kind, { title: result?.[contest]?.title ?? vote.title, count })}</p>
+          )),
         )}
       </dd>
     </dl>

@@ -10,6 +10,7 @@ import { Loaded, LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import type { Meeting, MeetingMember } from '../../meeting/api';
+import { ProxyWarnings } from '../../meeting/ProxyWarnings';
 import { useMeeting } from '../../meeting/useMeeting';
 import { AdminProblem } from '../AdminProblem';
 import { Attendance } from './Attendance';
@@ -123,6 +124,7 @@ function Row({ id, member }: { id: string; member: MeetingMember }) {
           {t(direction)}
         </Button>
       </div>
+      <ProxyWarnings warnings={passing.data?.status === status ? passing.data.warnings : []} />
       {passing.error && <AdminProblem error={passing.error} />}
     </li>
   );

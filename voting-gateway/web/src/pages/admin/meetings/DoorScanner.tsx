@@ -6,6 +6,7 @@ import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
 import type { MeetingMember } from '../../meeting/api';
+import { ProxyWarnings } from '../../meeting/ProxyWarnings';
 import { Camera, hasCamera } from '../../paper/Camera';
 import { takeCode } from '../../paper/codeField';
 import { PaperProblem } from '../../paper/PaperProblem';
@@ -95,8 +96,11 @@ function ScanOutcome({ outcome }: Pick<Scan, 'outcome'>) {
   const { member } = outcome;
   const isIn = member.status === 'present';
   return (
-    <Notice tone={isIn ? 'success' : 'info'} title={t(isIn ? 'done.check-in' : 'done.check-out', { name: nameOf(member) })}>
-      {member.holds > 0 && <p>{t('holds', { count: member.holds })}</p>}
-    </Notice>
+    <>
+      <Notice tone={isIn ? 'success' : 'info'} title={t(isIn ? 'done.check-in' : 'done.check-out', { name: nameOf(member) })}>
+        {member.holds > 0 && <p>{t('holds', { count: member.holds })}</p>}
+      </Notice>
+      <ProxyWarnings warnings={member.warnings} />
+    </>
   );
 }

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { Loaded } from '../../../ui/Loaded';
 import { toast } from '../../../ui/toasts';
+import { ProxyWarnings } from '../../meeting/ProxyWarnings';
 import { AdminProblem } from '../AdminProblem';
 import { Fold } from '../fields';
 import { votersQuery } from '../service';
@@ -35,7 +36,7 @@ export function Proxies({ id, isChangeable = true }: { id: string; isChangeable?
   const t = useTranslations('admin.meetings.proxies');
   const query = useQuery({ ...proxiesQuery(id), refetchInterval: isChangeable && POLL_MS });
   const revoking = useSetProxy(id);
-  const granted = query.data?.flatMap((member) => (member.holder ? [{ member, holder: member.holder }] : [])) ?? [];
+  const granted = query.data?.members.flatMap((member) => (member.holder ? [{ member, holder: member.holder }] : [])) ?? [];
   return (
     <section className="stack" aria-labelledby="proxy-list">
       <h2 id="proxy-list" className="h3">
@@ -46,6 +47,7 @@ export function Proxies({ id, isChangeable = true }: { id: string; isChangeable?
           <WrittenProxy id={id} />
         </Fold>
       )}
+      <ProxyWarnings warnings={query.data?.warnings} />
       {revoking.error && <AdminProblem error={revoking.error} />}
       <Loaded query={query} blocks={1}>
         {() =>

@@ -86,7 +86,7 @@ export const passDoor = (id: string, direction: Direction, body: Schemas['DoorRe
 export const proxiesQuery = (id: string) =>
   queryOptions({
     queryKey: ['voters', id, 'proxies'],
-    queryFn: confirmedAtFirst(async () => (await responseBody(api.GET('/elections/{id}/proxies', path(id)))).members),
+    queryFn: confirmedAtFirst(() => responseBody(api.GET('/elections/{id}/proxies', path(id)))),
     staleTime: 0,
   });
 

@@ -5,6 +5,7 @@ import '../../../styles/vote.css';
 import type { Election } from 'voting-sdk/api/types';
 import { isDue, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { useAccount } from '../../../session';
+import { ProxyWarnings } from '../ProxyWarnings';
 import { Ballots } from './Ballots';
 import { standingNews } from './news';
 import { ProxyPanel } from './ProxyPanel';
@@ -33,11 +34,14 @@ function Own({ election, brief, accountId }: Props & { accountId: string }) {
   const count = mandatesIn(standing, election.id).filter((mandate) => mandate.for !== undefined && isDue(mandate)).length;
   if (election.phase !== 'open' || (count === 0 && election.hasVoted)) return null;
   return (
-    <p className="no-print">
-      <Link href={`/app/elections/${election.id}`}>
-        {count > 0 ? t('due', { count }) : standing.holder ? t('held', { name: standing.holder }) : t('appoint')}
-      </Link>
-    </p>
+    <>
+      <ProxyWarnings warnings={standing.warnings} />
+      <p className="no-print">
+        <Link href={`/app/elections/${election.id}`}>
+          {count > 0 ? t('due', { count }) : standing.holder ? t('held', { name: standing.holder }) : t('appoint')}
+        </Link>
+      </p>
+    </>
   );
 }
 

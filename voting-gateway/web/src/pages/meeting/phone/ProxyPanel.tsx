@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import type { Holder, Standing } from 'voting-sdk/meeting/standing';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
+import { ProxyWarnings } from '../ProxyWarnings';
 import { Fold, Refusal } from './parts';
 import { keyOf, type Seat, useRefresh } from './seat';
 
@@ -13,7 +14,7 @@ const MIN_LETTERS = 2;
 
 export function ProxyPanel({
   seat,
-  standing: { holder, holds },
+  standing: { holder, holds, warnings },
   isMeeting,
 }: {
   seat: Seat;
@@ -36,6 +37,7 @@ export function ProxyPanel({
       <h2 id={id} ref={heading} tabIndex={-1} className="h3 outcome">
         {t('title')}
       </h2>
+      <ProxyWarnings warnings={warnings} />
       {holds.length > 0 && <p>{t('holds', { count: holds.length, names: holds.map(({ name }) => name).join(', ') })}</p>}
       {holder === undefined ? (
         <Fold title={t('appoint')}>

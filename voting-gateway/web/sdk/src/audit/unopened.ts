@@ -1,0 +1,24 @@
+/** Tests whether online ballots that stay sealed could have changed what the paper decides (docs/SPEC.md, section 22.6). */
+import { seatsOf } from './decide.js';
+import type { ElectionReplay } from './election.js';
+import { decisionOf } from './result.js';
+import type { Sums } from './selection.js';
+
+/** Withholds a contest if they could. `sums` include the paper. Rankings and lists are not counted again, so they stay as they are. */
+export function withheldIfDecisive(replay: ElectionReplay, sums: Sums, at: number): Sums {
+  const [unopened, contest] = [replay.unopenedIn(at), replay.rules?.contests[at]];
+  if (!unopened || !contest) return sums;
+  const seats = (tally: Sums): string => {
+    const decision = decisionOf(replay, tally, at);
+    return decision ? sums.options.map((_, option) => seatsOf(decision, option)).join() : '';
+  };
+  const most = unopened.weight * BigInt(Math.max(contest.max_score, 1));
+  const allFor = (one: number | null): Sums => ({
+    ...sums,
+    options: sums.options.map((votes, option) => (option === one ? votes + most : votes)),
+    invalid: (sums.invalid ?? 0n) - unopened.weight,
+  });
+  const standing = [...sums.options.keys()].filter((option) => !contest.withdrawn.includes(option));
+  const counted = seats(sums);
+  return [null, ...standing].every((one) => seats(allFor(one)) === counted) ? sums : { ...sums, isWithheld: true };
+}
