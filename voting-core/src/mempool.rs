@@ -232,7 +232,7 @@ impl Mempool {
             if chosen.len() >= max_entries || bytes + size > max_bytes {
                 break;
             }
-            if let Ok(applied) = draft.try_apply(entry) {
+            if let Ok(applied) = draft.try_admit(entry) {
                 bytes += size;
                 chosen.push(Arc::clone(entry));
                 effects.push(applied);

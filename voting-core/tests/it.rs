@@ -4,6 +4,7 @@
 mod adoption;
 mod archives;
 mod board_peers;
+mod breaches;
 mod chains;
 mod codec_properties;
 mod common;

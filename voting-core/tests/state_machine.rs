@@ -468,7 +468,7 @@ fn cases() -> Vec<Case> {
 }
 
 /// Variants that have a test of their own below, with the reason why they are not in the table.
-const APART: [&str; 16] = [
+const APART: [&str; 17] = [
     "Meeting",  // tests/meetings.rs
     "Audience", // questions and paper: tests/statutes.rs
     "Paper",
@@ -484,6 +484,7 @@ const APART: [&str; 16] = [
     "EpochEnds",
     "TooManyElections",  // takes 100,000 elections
     "ClosedInThisBlock", // takes two entries in one block
+    "Breach",            // only for new blocks: tests/breaches.rs
     "Tally",             // cannot be provoked at all
 ];
 

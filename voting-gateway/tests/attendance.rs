@@ -390,6 +390,25 @@ async fn a_run_off_keeps_the_rule_on_proxies_and_the_proxies() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn members_who_grant_and_revoke_in_turn_do_not_get_round_the_cap() {
+    let election = Hall::election(4, json!({"most_held": 1})).await;
+    ok(election.office("open", json!({})).await);
+    let meeting = Hall::meeting(4, json!({"proxies": {"most_held": 1}})).await;
+    let (id, ahead) = (election.id.clone(), meeting.call(json!({"when": "ahead"})).await);
+    for (hall, vote) in [(election, id), (meeting, ahead)] {
+        let ann = hall.member(0).await;
+        ok(hall.proxy(1, Some(0)).await);
+        ok(hall.cast(&vote, &ann, 1, 0).await);
+        ok(hall.proxy(1, None).await);
+        assert_eq!(code(hall.proxy(2, Some(0)).await), "proxy_cap");
+        ok(hall.cast(&vote, &hall.member(1).await, 0, 1).await);
+        ok(hall.proxy(2, Some(0)).await);
+        ok(hall.cast(&vote, &ann, 2, 0).await);
+        hall.gateway.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn without_proxies_a_high_sequence_is_the_voters_own() {
     let hall = Hall::election(2, Value::Null).await;
     ok(hall.office("open", json!({})).await);

@@ -87,3 +87,18 @@ async fn before_the_publication_the_questions_are_changed_instead() {
     assert_eq!((status, &problem["code"]), (409, &json!("wrong_phase")), "{problem}");
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_answer_cannot_be_withdrawn() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let motion = json!({"title": "Buy a boat", "motion": true});
+    let question = json!({"title": "Paint it?", "method": "plurality", "options": [{"name": "Yes"}, {"name": "No"}]});
+    let id = gateway.open(&admin, |new| (new["candidates"], new["contests"]) = (Value::Null, json!([motion, question]))).await;
+    for contest in [0, 1] {
+        let request = json!({"contest": contest, "option": 1, "reason": "A mistake"});
+        let (status, refused) = gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), request).await;
+        assert_eq!((status, &refused["code"]), (422, &json!("not_a_candidate")), "{refused}");
+    }
+    gateway.stop().await;
+}

@@ -345,6 +345,7 @@ impl Driver {
             if let Err(reason) = &result {
                 info!(%hash, %reason, "a proposed block is not valid");
             }
+            let timely = timely && !propose::has_breach(&shared, &hash);
             let _ = sender.send(Event::Validated { block: hash, valid: result.is_ok(), timely }).await; // the driver has stopped
         });
     }

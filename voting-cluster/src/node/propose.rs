@@ -207,6 +207,12 @@ pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<
     Ok(())
 }
 
+/// Whether a validated block contains a [`Breach`](voting_core::state::Breach). Like the time, that costs the block this authority's
+/// vote but never its validity, because authorities that run an older program may make it final.
+pub(super) fn has_breach(shared: &Shared, block: &BlockHash) -> bool {
+    shared.tree.lock().candidate(block).is_some_and(|candidate| candidate.tip.state.ends_with_breach())
+}
+
 /// Whether a block's timestamp is neither in the future nor older than the longest view. This depends on the local clock, so it
 /// affects this authority's vote but never validity.
 pub(super) fn looks_timely(shared: &Shared, timestamp: Timestamp) -> bool {

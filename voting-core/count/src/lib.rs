@@ -29,6 +29,7 @@
 //! a reproducible [`Lot`] decides.
 
 mod amount;
+mod answer;
 mod ballot_box;
 mod ballots;
 mod compatibility;

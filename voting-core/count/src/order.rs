@@ -49,7 +49,7 @@ impl Order {
     }
 }
 
-fn stands_for_nobody(name: &str) -> bool {
+pub(crate) fn stands_for_nobody(name: &str) -> bool {
     let name = name.to_lowercase();
     NOBODY.iter().any(|beginning| name.starts_with(beginning))
 }

@@ -7,6 +7,7 @@ mod archived;
 mod attendance;
 mod audiences;
 mod ballots;
+mod breaches;
 mod counting;
 mod duties;
 mod paper;
@@ -24,6 +25,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use archived::{ArchivedElection, ArchivedVersion2};
+pub(super) use breaches::charter_breach;
 pub use duties::{Duty, DutyError};
 pub use paper_alone::StrandedPaper;
 pub use records::{ActRecord, CountedBallot, RollExtension, VoterRecord, Withdrawal};
@@ -31,6 +33,7 @@ pub use restore::Restore;
 pub(super) use votes::Surroundings;
 
 use self::audiences::Headcounts;
+use self::breaches::Watch;
 use super::sealed::{self, SealedState};
 use super::{Attendance, PaperState, Position, Refusal, VoteState};
 use crate::codec::Canonical;
@@ -73,6 +76,7 @@ pub struct ElectionState {
     /// The audiences of the certified voters who are in any, until the election is finished.
     memberships: Records<Pseudonym, u32>,
     headcounts: Headcounts,
+    watch: Watch,
     paper: Option<PaperState>,
     attendance: Attendance,
     /// The votes of a meeting.
@@ -147,6 +151,7 @@ impl ElectionState {
             keys: Records::default(),
             memberships: Records::default(),
             headcounts: Headcounts::default(),
+            watch: Watch::default(),
             paper: None,
             attendance: Attendance::default(),
             votes: Arc::default(),

@@ -1,5 +1,6 @@
 //! The state of a whole chain. Applies blocks, and passes each entry to its election or to the rules for authorities.
 
+mod breaches;
 mod changes;
 mod elections;
 
@@ -10,7 +11,7 @@ use std::time::Duration;
 use imbl::OrdMap;
 use thiserror::Error;
 
-use super::{ElectionState, EntryEffect, Position, Refusal};
+use super::{Breach, ElectionState, EntryEffect, Position, Refusal};
 use crate::ballot::Ballot;
 use crate::block::BlockHeader;
 use crate::chains::AddedChain;
@@ -152,6 +153,8 @@ pub struct LedgerState {
     elections: OrdMap<ElectionId, Arc<ElectionState>>,
     /// The latest leader preference, and the entry that requested it.
     preferred: Option<(Preference, EntryHash, Position)>,
+    /// The height of the last block with a breach.
+    last_breach: Option<Height>,
     /// Where each block moves the batches of records that it fills.
     disk: Option<Disk>,
 }
@@ -175,6 +178,7 @@ impl LedgerState {
             timestamp: genesis.founded_at,
             elections: OrdMap::new(),
             preferred: None,
+            last_breach: None,
             disk: None,
         }
     }
@@ -373,7 +377,7 @@ impl LedgerState {
         let timestamp = time.max(self.timestamp.saturating_add(Duration::from_millis(1)));
         let context = BlockContext { height: self.height.next(), parent, timestamp, view: View(0) }; // the view does not affect validity
         match self.begin(context) {
-            Ok(mut draft) => draft.try_apply(entry).map(|_| ()),
+            Ok(mut draft) => draft.try_admit(entry).map(|_| ()),
             Err(_) => Ok(()), // only at `Timestamp::MAX`; the proposer will get the error
         }
     }
@@ -535,17 +539,36 @@ pub struct BlockDraft {
 }
 
 impl BlockDraft {
+    /// Like [`BlockDraft::try_apply`], for a new block: it also refuses a [`Breach`].
+    ///
+    /// # Errors
+    /// The [`Refusal`] of the entry.
+    pub fn try_admit(&mut self, entry: &VerifiedEntry) -> Result<EntryEffect, Refusal> {
+        match self.state.breach_of(entry.entry()) {
+            // Any other refusal comes first: the entry may only be early, and no breach once it is due.
+            Some(breach) => self.clone().apply_as(entry, None).and(Err(breach.into())),
+            None => self.apply_as(entry, None),
+        }
+    }
+
     /// Applies the next entry; a refused entry leaves the draft as it was.
     ///
     /// # Errors
     /// The [`Refusal`] of the entry.
     pub fn try_apply(&mut self, entry: &VerifiedEntry) -> Result<EntryEffect, Refusal> {
+        self.apply_as(entry, self.state.breach_of(entry.entry()))
+    }
+
+    fn apply_as(&mut self, entry: &VerifiedEntry, breach: Option<Breach>) -> Result<EntryEffect, Refusal> {
         let position = Position { height: self.state.height, index: self.next_index };
         let applied = self.dispatch(entry, position)?;
         self.next_index += 1;
         if let Some(election) = entry.entry().election() {
             self.changed.insert(election);
             self.state.extend_meeting_log(election, entry.hash());
+            if let Some(breach) = breach {
+                self.state.record_breach(election, breach, position);
+            }
         }
         Ok(applied)
     }

@@ -7,8 +7,11 @@
 //! ```text
 //!  state ──begin(context)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
 //! ```
+//!
+//! Whoever builds a new block uses [`BlockDraft::try_admit`], which also refuses a [`Breach`].
 
 mod attendance;
+mod breach;
 mod effect;
 mod election;
 mod ledger;
@@ -20,6 +23,7 @@ mod sealed;
 mod vote;
 
 pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
+pub use breach::{Breach, ImpossibleFigures, RecordedBreach};
 pub use effect::EntryEffect;
 pub use election::{
     ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, VoterRecord,

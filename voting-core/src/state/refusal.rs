@@ -18,7 +18,7 @@ use crate::preference::MAX_PREFERRED_VIEWS;
 use crate::sealed::ceremony::{CeremonyPhase, CeremonyRefusal};
 use crate::sealed::mix::{MAX_MIXED_BALLOTS, MixRefusal};
 use crate::sealed::{BallotRefusal, DecryptionError, OpeningError, PartialRefusal, Point, SealedElectionError, SumError};
-use crate::state::{MAX_CHALLENGES, Position};
+use crate::state::{Breach, MAX_CHALLENGES, Position};
 use crate::tally::TallyError;
 use crate::text::TextError;
 use crate::time::Timestamp;
@@ -478,6 +478,9 @@ pub enum Refusal {
     /// The entry does not fit a meeting, one of its votes, or the election's proxies.
     #[error(transparent)]
     Meeting(#[from] MeetingRefusal),
+    /// The entry is valid, but must not go into a new block.
+    #[error(transparent)]
+    Breach(#[from] Breach),
 }
 
 impl Refusal {
@@ -621,6 +624,7 @@ impl Refusal {
             Self::Audience(refusal) => refusal.code(),
             Self::Paper(refusal) => refusal.code(),
             Self::Meeting(refusal) => refusal.code(),
+            Self::Breach(breach) => breach.code(),
         }
     }
 }

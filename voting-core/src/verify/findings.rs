@@ -1,13 +1,13 @@
-//! A verifier's report together with the restores of the election's ledger.
+//! A verifier's report together with the restores and the breaches in the election's ledger.
 
 use serde::{Serialize, Serializer};
 
 use super::{CheckResult, Failure, Report, Summary};
-use crate::state::{ElectionState, Restore};
+use crate::state::{ElectionState, RecordedBreach, Restore};
 
-/// Everything to tell about a bundle. A restore fails no check, but whoever relies on the result should know of it.
+/// Everything to tell about a bundle. A restore or a breach fails no check, but whoever relies on the result should know of it.
 ///
-/// In JSON this is the [`Report`], whose summary also has `restores` if there are any.
+/// In JSON this is the [`Report`], whose summary also has `restores` and `breaches` if there are any.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Findings {
@@ -15,13 +15,16 @@ pub struct Findings {
     pub report: Report,
     /// The restores of the ledger during the election, in order. Empty if a check failed.
     pub restores: Vec<Restore>,
+    /// The entries that no new block could contain, in order. Empty if a check failed.
+    pub breaches: Vec<RecordedBreach>,
 }
 
 impl Findings {
     /// Combines the two results of [`verify_election`](super::verify_election).
     #[must_use]
     pub fn new(report: Report, election: Option<&ElectionState>) -> Self {
-        Self { report, restores: election.map(|election| election.restores().to_vec()).unwrap_or_default() }
+        let (restores, breaches) = election.map(|election| (election.restores(), election.breaches())).unwrap_or_default();
+        Self { report, restores: restores.to_vec(), breaches: breaches.to_vec() }
     }
 }
 
@@ -38,6 +41,8 @@ struct SummaryJson<'a> {
     summary: &'a Summary,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     restores: Vec<RestoreJson>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    breaches: &'a [RecordedBreach],
 }
 
 #[derive(Serialize)]
@@ -56,7 +61,8 @@ impl Serialize for Findings {
             may_have_lost_ballots: restore.may_have_lost_ballots(),
             notice: restore.to_string(),
         });
-        let summary = summary.as_ref().map(|summary| SummaryJson { summary, restores: restores.collect() });
+        let summary =
+            summary.as_ref().map(|summary| SummaryJson { summary, restores: restores.collect(), breaches: &self.breaches });
         ReportJson { checks, summary, failure: failure.as_ref() }.serialize(serializer)
     }
 }

@@ -12,7 +12,8 @@
 //! describe any network. Even a dishonest quorum cannot produce a valid bundle in which a ballot breaks the rules, is missing
 //! from its election's digest, or is counted wrongly.
 //!
-//! A bundle cannot show what a server lost before it was restored. [`Findings`] lists the restores that the election records.
+//! A bundle cannot show what a server lost before it was restored. [`Findings`] lists the restores that the election records, and
+//! its [breaches](crate::state::Breach).
 //!
 //! Checks 2–4, 8, 9, 12, 13 and 15 apply only to sealed elections.
 

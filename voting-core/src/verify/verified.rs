@@ -1,7 +1,7 @@
 //! Verification in one call.
 
 use super::{Failure, Options, Summary, Verified, check::Checklist, one_by_one, run};
-use crate::state::Restore;
+use crate::state::{RecordedBreach, Restore};
 
 /// What a bundle that passed every check proves.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -11,6 +11,8 @@ pub struct VerifiedBundle {
     pub summary: Summary,
     /// The restores of the ledger during the election, in order. A restore may have lost ballots, which no check can show.
     pub restores: Vec<Restore>,
+    /// The entries that no new block could contain, in order. The result stands, but may not be what voters chose.
+    pub breaches: Vec<RecordedBreach>,
 }
 
 /// Verifies a bundle in memory, on this thread: every signature, every ballot and the count.
@@ -23,5 +25,5 @@ pub struct VerifiedBundle {
 pub fn verify(bundle: impl AsRef<[u8]>) -> Result<VerifiedBundle, Failure> {
     let Verified { summary, election, .. } =
         run(bundle.as_ref(), &Options::default(), None, &one_by_one, &mut |_| {}, &mut Checklist::default())?;
-    Ok(VerifiedBundle { summary, restores: election.restores().to_vec() })
+    Ok(VerifiedBundle { summary, restores: election.restores().to_vec(), breaches: election.breaches().to_vec() })
 }

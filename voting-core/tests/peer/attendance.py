@@ -19,6 +19,11 @@ class Proxy(NamedTuple):
     holder: bytes
 
 
+def are_within_caps(held: int, weight: int, rules: Fields, roll_weight: int) -> bool:
+    caps = [held <= rules["most_held"], rules["most_percent"] is None or 100 * weight <= rules["most_percent"] * roll_weight]
+    return held <= HELD_MAX and (any(caps) if rules["either"] else all(caps))
+
+
 class Attendance:
     def __init__(self) -> None:
         self.present: set[bytes] = set()
@@ -56,13 +61,12 @@ class Attendance:
         self.unsigned += step["signed"] is None
 
     def check_caps(self, holder: bytes, rules: Fields, entitlements: dict[bytes, int], roll_weight: int) -> None:
-        held = [member for member, proxy in self.proxies.items() if proxy.holder == holder]
+        held = self.held_by(holder)
         weight = sum(weight_of(entitlements[member]) for member in [holder, *held])
-        caps = [
-            len(held) <= rules["most_held"],
-            rules["most_percent"] is None or 100 * weight <= rules["most_percent"] * roll_weight,
-        ]
-        refuse_unless(len(held) <= HELD_MAX and (any(caps) if rules["either"] else all(caps)), "proxy_cap")
+        refuse_unless(are_within_caps(len(held), weight, rules, roll_weight), "proxy_cap")
+
+    def held_by(self, holder: bytes) -> set[bytes]:
+        return {member for member, proxy in self.proxies.items() if proxy.holder == holder}
 
     def meets(self, quorum: Fields, entitlements: dict[bytes, int], roll: Headcount) -> bool:
         members = self.attendees() if quorum["counts_proxies"] else self.present

@@ -49,10 +49,10 @@ class Ceremony:
     def replay(record: Fields) -> "Ceremony":
         ceremony = Ceremony(record["setup"])
         for kind, signed in record["events"]:
-            if kind == "close":
-                ceremony.close()
-            else:
+            if kind != "close":
                 ceremony.receive(signed)
+            elif ceremony.phase != "done":
+                ceremony.close()
         return ceremony
 
     def receive(self, signed: Fields) -> None:

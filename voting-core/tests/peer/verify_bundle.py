@@ -12,6 +12,7 @@ import argparse
 import sys
 
 import ed25519
+from breaches import Watch
 from encoding import (
     BUNDLE_BLOCK, CHALLENGE, CLOSING, ENTRY, ENTRY_LIMIT, EPOCH, GENESIS, HEADER, OFFICER_ACT, BALLOT, CERTIFICATION, OPENING,
     TRUSTEE_ACT, KEY_REPLACEMENT, MEMBERS_STEP, Malformed, U16, decode, digest, leaf, merkle_root, node, parts, tagged,
@@ -100,6 +101,7 @@ class Verifier:
         self.last_is_certified = False
         # By election, and then by the pseudonym for which the ballot was cast.
         self.one_per_voter = {}
+        self.watches, self.breaches = {}, []
 
     def run(self, file):
         frames = Frames(file)
@@ -197,6 +199,9 @@ class Verifier:
             self.state.apply((kind, signed), parts(ENTRY.tag, encoded))
         except Refused as refused:
             raise Failed(check_of(kind, refused.code), f"{at}: {refused.code}") from None
+        election = self.state.votes.get(said["election"], self.state)
+        if rule := self.watches.setdefault(election.id, Watch(election, self.state)).breach_of((kind, signed)):
+            self.breaches.append((rule, self.state.height))
         if kind in IN_MANIFEST and said["election"] == self.election_id:
             self.counts[IN_MANIFEST[kind]] += 1
         if kind == "cast":
@@ -380,6 +385,8 @@ def main():
         print(f"The bundle holds: {verifier.state.voted} voted, the election is {verifier.state.phase}.")
         print_paper(verifier.state)
         print_votes(verifier.state)
+        for rule, height in verifier.breaches:
+            print(f"Breach: {rule} in block {height}.")
         print(f"Level of secrecy: {verifier.state.charter.level()}.")
     return 0 if failure is None else 1
 

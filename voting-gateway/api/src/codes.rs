@@ -213,6 +213,7 @@ codes! {
     CloseNotLater = "close_not_later", 422, "the new end is invalid, or not later than the current one";
     Cancelled = "cancelled", 409, "the election was cancelled: it has no result";
     InvalidReason = "invalid_reason", 422, "the reason is empty or too long";
+    NotACandidate = "not_a_candidate", 422, "only a candidate can be withdrawn, not an answer such as Against or None of these";
     TooFewStand = "too_few_stand", 422, "too few options would remain in the contest; cancel the election instead";
     ResultsHidden = "results_hidden", 403, "the caller may not see the results yet",
         detail: "results are shown to those who have voted, and to everyone once they are published";
@@ -397,6 +398,7 @@ codes! {
     NotCalled = "not_called", 409, "the vote must be put to the meeting first";
     VotesUnfinished = "votes_unfinished", 409, "every vote of the meeting must be published or cancelled first";
     NotPresent = "not_present", 403, "the member was neither present nor represented when the vote was opened";
+    ProxyBallots = "proxy_ballots", 409, "this voter has already voted for as many members as the rules allow";
     NotTheHolder = "not_the_holder", 403, "this voter does not hold that proxy";
     VotedInPerson = "voted_in_person", 409, "the member has voted in person";
 

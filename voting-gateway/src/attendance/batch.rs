@@ -132,7 +132,7 @@ impl Queues {
             heights.mark_unchanged();
             let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
             let steps = steps_of(&election, batch);
-            let verdicts = election.sift_attendance(&steps);
+            let verdicts = self.sift(&election, &steps);
             let accepted = steps.iter().zip(&verdicts).filter(|(_, verdict)| verdict.is_ok());
             match self.act(id, accepted.map(|(step, _)| *step).collect()).await {
                 Ok(()) => return Ok(steps.iter().zip(verdicts).map(|(step, verdict)| outcome(&election, step, verdict)).collect()),
@@ -142,6 +142,12 @@ impl Queues {
             }
         }
         unreachable!("the last attempt returns")
+    }
+
+    fn sift(&self, election: &ElectionState, steps: &[AttendanceStep]) -> Vec<Result<(), Refusal>> {
+        let state = self.ledgers.chains().of(election.id()).replica.state();
+        let votes: Vec<_> = state.votes_of(election).map(Arc::as_ref).collect();
+        election.sift_attendance_beside(steps, &votes)
     }
 
     async fn act(&self, id: ElectionId, steps: Vec<AttendanceStep>) -> Result<(), Problem> {

@@ -50,7 +50,8 @@ impl Meetings {
         let mut charter = earlier.charter();
         charter.definition.id = self.elections.repetition_id(earlier.id()).ok_or(Code::NoRunOff)?;
         for (contest, counted) in charter.definition.contests.iter_mut().zip(&earlier.rules().contests) {
-            contest.withdrawn.clone_from(&counted.withdrawn);
+            // An answer that an older program let somebody withdraw is back on the ballot.
+            contest.withdrawn = counted.withdrawn.iter().copied().filter(|option| !counted.is_answer(*option)).collect();
         }
         Ok(charter)
     }

@@ -25,7 +25,9 @@ impl Reader {
         let mut recorded: Vec<Vote> = Vec::new();
         for (vote, call) in &called {
             let earlier = vote.terms().vote().and_then(|term| term.follows);
-            let follows = called.iter().position(|(other, _)| Some(other.id()) == earlier);
+            let follows = called
+                .iter()
+                .position(|(other, _)| Some(other.id()) == earlier && other.is_repeated_by(vote.definition(), vote.terms()));
             // A repeat or a run-off is set up during the meeting, but its subject is as old as that of the first round.
             let is_from_floor = match follows.and_then(|at| recorded.get(at)) {
                 Some(first) => first.is_from_floor,

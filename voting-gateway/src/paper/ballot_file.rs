@@ -2,7 +2,7 @@
 //!
 //! Paper can be marked in ways that the pages do not allow. A ballot counts as far as its order is clear: skipped ranks close up, a
 //! second mention is ignored, and it ends before a rank that is shared against the rules, or after the most that may be ranked. If
-//! too little is left, it is invalid.
+//! too little is left, it is invalid. So is a blank ballot where the question allows none.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -58,7 +58,7 @@ fn add_up(contest: &Contest, ballots: impl Iterator<Item = (Ranking, u64)>) -> (
     for (marked, weight) in ballots.filter(|(_, weight)| *weight > 0) {
         let add = |sum: &mut u64| *sum = sum.saturating_add(weight);
         let (ranking, is_shortened) = clear_part(contest, &marked);
-        if ranking.is_empty() && !is_shortened {
+        if ranking.is_empty() && !is_shortened && contest.allow_blank {
             add(&mut blank);
         } else if ranking.is_empty() || Selection::Ranking(ranking.clone()).check(contest).is_err() {
             add(&mut invalid);
@@ -145,6 +145,12 @@ mod tests {
         let (figures, shortened) = add_up(&chair(), marked.into_iter().map(|tiers| (Ranking::from_tiers(tiers), 1)));
         assert_eq!((figures.valid, figures.blank, figures.invalid, shortened), (2, 1, 1, 1));
         assert_eq!(figures.rankings, [(Ranking::strict([2]), 1), (Ranking::strict([2, 0]), 1)]);
+    }
+
+    #[test]
+    fn a_blank_ballot_is_invalid_where_none_is_allowed() {
+        let (figures, _) = add_up(&Contest { allow_blank: false, ..chair() }, [(Ranking::strict([]), 2)].into_iter());
+        assert_eq!((figures.blank, figures.invalid), (0, 2));
     }
 
     #[test]

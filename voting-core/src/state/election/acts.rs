@@ -223,7 +223,8 @@ impl ElectionState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_withdrawal(&self, contest: u16, option: u16) -> Result<(), Refusal> {
-        self.rules_without(contest, option).map(|_| ())
+        self.rules_without(contest, option)?;
+        self.withdrawal_breach(contest, option).map_or(Ok(()), |breach| Err(breach.into()))
     }
 
     /// Returns the rules with one more option withdrawn. Until the close, enough options must remain for a valid ballot.

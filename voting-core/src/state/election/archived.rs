@@ -6,6 +6,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::audiences::Headcounts;
+use super::breaches::Watch;
 use super::{ActRecord, ElectionState, Restore, RollExtension, Withdrawal};
 use crate::count::Outcome;
 use crate::crypto::PublicKey;
@@ -51,6 +52,7 @@ macro_rules! archived_election {
                     format: 1,
                     memberships: Records::default(),
                     headcounts: Headcounts::default(),
+                    watch: Watch::default(),
                     paper: None,
                     attendance: Attendance::default(),
                     votes: Arc::default(),
@@ -173,6 +175,7 @@ impl ElectionState {
         self.keys.freeze();
         self.memberships = Records::default();
         self.vote.iter_mut().for_each(|vote| vote.attendance = Attendance::default());
+        self.end_watch();
         self.ballots.freeze();
         self.entries.freeze();
         if let Some(sealed) = &mut self.sealed {

@@ -31,8 +31,29 @@ impl ElectionState {
     /// Judges each step as if the acceptable ones before it had been taken. Those can then go into one act.
     #[must_use]
     pub fn sift_attendance(&self, steps: &[AttendanceStep]) -> Vec<Result<(), Refusal>> {
-        let mut attendance = self.attendance.clone();
-        let judge = |step| self.check_attendance_phase().and_then(|()| self.take_step(&mut attendance, step, self.closes_at));
+        self.sift_attendance_beside(steps, &[])
+    }
+
+    /// Like [`ElectionState::sift_attendance`], for a meeting with these `votes`.
+    ///
+    /// Both also refuse a proxy that its holder could not use, because ballots that they cast under ended proxies fill their caps.
+    /// A block would accept that grant and refuse the ballot, but by then it is too late for the member to choose another holder.
+    #[must_use]
+    pub fn sift_attendance_beside(&self, steps: &[AttendanceStep], votes: &[&Self]) -> Vec<Result<(), Refusal>> {
+        let ahead = votes.iter().copied().filter(|vote| vote.phase == Phase::Open && !vote.is_called());
+        let (affected, mut attendance): (Vec<_>, _) = (ahead.chain([self]).collect(), self.attendance.clone());
+        let judge = |step: &AttendanceStep| -> Result<(), Refusal> {
+            self.check_attendance_phase()?;
+            let mut after = attendance.clone();
+            self.take_step(&mut after, step, self.closes_at)?;
+            if let AttendanceChange::Grant { holder } = step.change
+                && affected.iter().any(|election| election.has_no_room_for(self, &after, holder))
+            {
+                return Err(MeetingRefusal::Cap.into());
+            }
+            attendance = after;
+            Ok(())
+        };
         steps.iter().map(judge).collect()
     }
 

@@ -68,6 +68,7 @@ impl ElectionState {
             self.check_large_enough(sizes)?;
         }
         (self.headcounts.sizes, self.headcounts.roll_size_then) = (sizes.to_vec(), self.roll_size);
+        self.note_audiences_counted();
         Ok(())
     }
 

@@ -19,7 +19,18 @@ impl ElectionState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_ballot(&self, ballot: &Ballot) -> Result<(), Refusal> {
-        self.check_cast(ballot, ballot.hash(), None).map(|_| ())
+        self.check_new_ballot(ballot, ballot.hash(), None)
+    }
+
+    /// Checks a ballot for a new block, except for its proofs.
+    pub(in crate::state) fn check_new_ballot(
+        &self,
+        ballot: &Ballot,
+        hash: BallotHash,
+        meeting: Option<&Self>,
+    ) -> Result<(), Refusal> {
+        self.check_cast(ballot, hash, meeting)?;
+        self.proxy_breach(meeting.unwrap_or(self), ballot).map_or(Ok(()), |breach| Err(breach.into()))
     }
 
     /// Verifies the proofs of a sealed ballot, which takes milliseconds. Does nothing in an open election.
@@ -50,7 +61,7 @@ impl ElectionState {
 
     pub(in crate::state) fn check_entry_in(&self, entry: &VerifiedEntry, meeting: Option<&Self>) -> Result<(), Refusal> {
         let (Entry::Cast(signed), Some(hash)) = (entry.entry(), entry.ballot_hash()) else { return Ok(()) };
-        self.check_cast(&signed.ballot, hash, meeting)?;
+        self.check_new_ballot(&signed.ballot, hash, meeting)?;
         self.check_entry_seal(entry)
     }
 
@@ -78,6 +89,7 @@ impl ElectionState {
             self.voted += 1;
             self.headcounts.add_ballot(&self.terms, entitlement);
         }
+        self.note_who_cast(voter, ballot, meeting);
         self.extend_log(entry.hash());
         let replaced = replaced.map(|old| old.hash);
         self.voters.replace(voter, VoterRecord { counted: Some(counted), ..record });

@@ -28,9 +28,7 @@ impl LedgerState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_ballot(&self, ballot: &Ballot) -> Result<(), Refusal> {
-        self.known(ballot.election)?
-            .check_cast(ballot, ballot.hash(), self.meeting_above(ballot.election).map(Arc::as_ref))
-            .map(|_| ())
+        self.known(ballot.election)?.check_new_ballot(ballot, ballot.hash(), self.meeting_above(ballot.election).map(Arc::as_ref))
     }
 
     /// Like [`ElectionState::check_entry`], but also for a meeting's vote.
