@@ -57,6 +57,8 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_proxies", "proxies must be allowed from the start, with --proxies"),
     ("inquorate", "check more members in; `voting meetings show MEETING` says how many are needed"),
     ("not_present", NOT_PRESENT),
+    ("not_a_candidate", "to drop the whole question, cancel the election or the vote, and hold it again"),
+    ("proxy_ballots", "the member can vote in person, or choose another holder"),
     ("proxy_cap", "choose another holder"),
     (
         "proxy_in_use",

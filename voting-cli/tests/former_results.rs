@@ -1,13 +1,47 @@
-//! `voting verify` on a result that an earlier version certified wrongly.
+//! `voting verify` on results that an earlier version certified wrongly.
+
+use serde_json::json;
 
 use crate::support::{Person, nobody};
 
+fn vector(name: &str) -> String {
+    format!("{}/../voting-core/tests/vectors/bundles/{name}.bundle", env!("CARGO_MANIFEST_DIR"))
+}
+
+fn verify(name: &str) -> String {
+    Person::at(&nobody()).run(&["verify", &vector(name)]).exits(0).stdout
+}
+
 #[test]
 fn a_missed_quorum_of_nothing_is_pointed_out_and_stands() {
-    let verify = |name: &str| {
-        let bundle = format!("{}/../voting-core/tests/vectors/bundles/{name}.bundle", env!("CARGO_MANIFEST_DIR"));
-        Person::at(&nobody()).run(&["verify", &bundle]).exits(0).stdout
-    };
     assert!(verify("zero-quorum-by-weight-as-formerly-certified").contains("as earlier versions did by mistake"));
     assert!(!verify("zero-quorum-by-weight").contains("by mistake"));
+}
+
+#[test]
+fn breaches_are_pointed_out_and_the_result_stands() {
+    let text = verify("breaches");
+    for said in [
+        "The motion is carried.",
+        "WARNING: the ledger has 7 entries",
+        "the answer “Against” was withdrawn from “Motion 2”",
+        "had voted for 3 members",
+        "Vote 2: Chair (by name, from the floor)",
+    ] {
+        assert!(text.contains(said), "{said}: {text}");
+    }
+    assert!(!verify("proxies").contains("WARNING"));
+    let breaches = &Person::at(&nobody()).json(&["verify", &vector("breaches")])["summary"]["breaches"];
+    assert_eq!((&breaches[1]["rule"], breaches.as_array().unwrap().len()), (&json!("answer_withdrawn"), 7));
+}
+
+#[test]
+fn each_vote_has_its_withdrawals_restores_lots_and_fingerprint() {
+    let (text, shown) = (verify("breaches"), Person::at(&nobody()).json(&["verify", &vector("breaches")]));
+    let (motion, chair) = (&shown["votes"][0], &shown["votes"][1]);
+    assert_eq!((&motion["withdrawals"][0]["reason"], &chair["restores"][0]["waited"]), (&json!("A mistake"), &json!(false)));
+    let fingerprint = format!("Result fingerprint: {}", chair["report_digest"].as_str().unwrap());
+    for said in ["Against was left out of the count", "The server was restored", "A tie was decided by lot between", &fingerprint] {
+        assert!(text.contains(said), "{said}: {text}");
+    }
 }

@@ -1,5 +1,6 @@
 //! `voting verify`: checks a bundle offline, on all cores, and trusts no server.
 
+mod history;
 mod meeting;
 mod paper;
 
@@ -14,11 +15,12 @@ use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
 use voting_core::bundle::BundleReader;
 use voting_core::election::{BallotForm, Contest, Phase};
-use voting_core::state::{ElectionState, Restore, RollExtension, Withdrawal};
+use voting_core::state::{ElectionState, Restore};
 use voting_core::tally::{ContestReport, ElectionReport, OptionResult};
 use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summary};
 use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
+use self::history::{describe_breaches, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
 use self::paper::PaperPart;
 use crate::advice::invalid_receipt;
@@ -27,7 +29,7 @@ use crate::context::Context;
 use crate::decision::{ContestSummary, Electorate};
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, pluralize, sanitize, table};
+use crate::output::{fields, sanitize, table};
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -39,6 +41,9 @@ use crate::state;
 /// printed for you to compare. The command also checks that the bundle contains the ballots signed on this machine,
 /// and says if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
 /// many there are, and names the tellers who counted them.
+///
+/// It lists withdrawals, late voters and lots. It also warns of anything that earlier versions accepted and this one would refuse,
+/// such as a motion whose Against was withdrawn. That fails no check: the certified result stands.
 ///
 /// For a meeting, the command replays who was entitled in each vote, its quorum and its majority. It also says how many check-ins
 /// and proxies the members signed, and how many rest on the officer's word.
@@ -92,7 +97,6 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let findings = Findings::new(report, election.as_deref());
     let secrecy = election.as_ref().map(|election| election.definition().secrecy.level().into());
     let paper = election.as_deref().and_then(PaperPart::of);
-    let withheld = |election: &ElectionState| (0..election.rules().contests.len()).filter(|at| election.is_withheld(*at)).collect();
     let shown = Shown {
         findings: &findings,
         secrecy,
@@ -120,6 +124,11 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         context.out.note(describe_own(ballot, finding, summary)?);
     }
     Ok(())
+}
+
+/// Returns the indices of the contests whose result is withheld.
+fn withheld(election: &ElectionState) -> Vec<usize> {
+    (0..election.rules().contests.len()).filter(|at| election.is_withheld(*at)).collect()
 }
 
 fn open(path: &Path) -> Result<Result<BundleReader<BufReader<File>>, voting_core::bundle::ReadBundleError>> {
@@ -218,6 +227,11 @@ fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> St
     });
     let options = table(["option", "votes", "decided by", ""], rows);
     let mut text = format!("\n{}, recounted here by {}\n{options}\n{}", contest.title, contest.method, summary.lines());
+    if !contest.decided_by_lot.is_empty() {
+        let tied = contest.options.iter().filter(|option| contest.decided_by_lot.contains(&option.option));
+        let names: Vec<_> = tied.map(|option| sanitize(&option.name)).collect();
+        text.push_str(&format!("A tie was decided by lot between {}.\n", names.join(", ")));
+    }
     if summary.rules.thresholds.quorum_percent == 0 && contest.verdict.is_some_and(|verdict| !verdict.is_quorate()) {
         text.push_str(
             "This contest has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
@@ -262,17 +276,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
         .iter()
         .map(|authority| [authority.name.clone(), authority.fingerprint.clone(), authority.signatures.to_string()]);
     text.push_str(&format!("\n{}\n", table(["authority", "fingerprint of its key", "signatures"], rows)));
-    for RollExtension { voters, reason, timestamp, .. } in &summary.roll_extensions {
-        let voters = pluralize(*voters, "voter was", "voters were");
-        text.push_str(&format!("\n{voters} added after the election was announced, at {timestamp}: {}\n", sanitize(reason)));
-    }
-    for Withdrawal { contest, option, reason, timestamp, .. } in &summary.withdrawals {
-        let name = election.and_then(|election| election.definition().option_name(*contest, *option)).unwrap_or("?");
-        text.push_str(&format!("\n{} was left out of the count at {timestamp}: {}\n", sanitize(name), sanitize(reason)));
-    }
-    for restore in election.map_or(&[][..], ElectionState::restores) {
-        text.push_str(&format!("\n{restore}\n"));
-    }
+    text.extend(election.map(describe_history));
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }
@@ -280,14 +284,16 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     text.push_str(&describe_votes(votes));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
     text.push_str("\nEvery check holds.\n");
+    text.extend(election.map(|election| describe_breaches(election.breaches())));
     text
 }
 
-/// Formats the recounted contests of an election or a vote, and its paper ballots.
+/// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
 fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState) -> String {
     let contests = report.into_iter().flat_map(|report| &report.contests).zip(&election.rules().contests).enumerate();
     let mut text: String =
         contests.map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election))).collect();
+    text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text
 }

@@ -54,6 +54,11 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
         .line("meetings ask Spring --title Chair --candidate Ada --candidate Bob --candidate Cyd --majority simple --later")
         .exits(0);
     admin.line("meetings ask Spring --title Unused --motion --later").exits(0).says("not open yet");
+    let translated = admin.path("translated.json");
+    let languages = json!({"original": "en", "translations": [{"language": "fr", "title": "Bateau"}]});
+    let file = json!({"title": "Boat", "contests": [{"title": "Boat", "motion": true}], "languages": languages});
+    fs::write(&translated, file.to_string()).unwrap();
+    admin.line(&format!("meetings ask Spring --later --file {}", translated.display())).exits(2).says("cannot have translations");
     admin.line("meetings announce Spring").exits(0).says("scheduled");
     admin.line("meetings list").exits(0).says("Spring");
     admin.line("elections show Spring").exits(2).says("voting meetings show");

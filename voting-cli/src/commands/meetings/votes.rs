@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use serde::Serialize;
-use voting_client::api::{self, NewCharter, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, VoteObstacle, VoteTime};
+use voting_client::api::{
+    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteObstacle, VoteTime,
+};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
 use voting_core::election::{Phase, RevoteRule};
@@ -132,6 +134,13 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
         return Err(CliError::usage("a vote has no description, trustees or proxies of its own", next));
     }
+    if notes.languages.is_some() {
+        let next = "take `languages` out of the file, and put the wording in each language into the question's `text`";
+        return Err(CliError::usage("a meeting's vote cannot have translations", next));
+    }
+    for field in ignored_fields(&election) {
+        context.out.warn(format!("`{field}` is ignored: it does not apply to a meeting's vote"));
+    }
     let vote = NewVote {
         title: Some(election.title),
         contests: election.contests.unwrap_or_default(),
@@ -146,6 +155,17 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
         None => meeting.ask(new).await?.show().await?,
     };
     print(&meeting, &vote, context)
+}
+
+/// Names the fields of an election's file that mean nothing for a vote, which the chair opens and closes.
+fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> {
+    let given = [
+        ("start_date", !election.start_date.is_empty()),
+        ("end_date", !election.end_date.is_empty()),
+        ("timing", election.timing == Some(TimingRule::Fixed)),
+        ("results", election.results.is_some()),
+    ];
+    given.into_iter().filter_map(|(field, is_given)| is_given.then_some(field))
 }
 
 pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {

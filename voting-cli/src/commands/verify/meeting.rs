@@ -5,12 +5,13 @@ use std::sync::Arc;
 use serde::Serialize;
 use voting_client::api::QuorumStatus;
 use voting_core::election::{Headcount, Phase};
-use voting_core::state::{ElectionState, VoteState};
+use voting_core::state::{Breach, ElectionState, Restore, VoteState, Withdrawal};
 use voting_core::tally::ElectionReport;
-use voting_core::{ElectionId, Timestamp};
+use voting_core::{Canonical as _, Digest, ElectionId, Timestamp};
 
-use super::describe_outcome;
+use super::history::describe_history;
 use super::paper::PaperPart;
+use super::{describe_outcome, withheld};
 use crate::meeting::{describe_kind, describe_members, describe_quorum};
 use crate::output::{fields, pluralize};
 use crate::question::conditions;
@@ -37,7 +38,15 @@ pub(super) struct VotePart<'a> {
     voted: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     cancel_reason: Option<&'a str>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    withdrawals: &'a [Withdrawal],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    restores: &'a [Restore],
     report: Option<&'a ElectionReport>,
+    report_digest: Option<Digest>,
+    /// The indices of the contests whose result is withheld.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    withheld: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
     #[serde(skip)]
@@ -92,17 +101,22 @@ impl<'a> VotePart<'a> {
                 met: call.quorum.is_met(),
             },
         });
+        let asks_another_question = vote.breaches().iter().any(|found| matches!(found.breach, Breach::OtherQuestion { .. }));
         Self {
             id: vote.id(),
             title: &vote.definition().title,
             phase: vote.phase(),
             secret: vote.definition().secrecy.trustees().is_some(),
             prepared: vote.vote().is_some_and(VoteState::is_prepared),
-            follows: vote.terms().vote().and_then(|of| of.follows),
+            follows: vote.terms().vote().and_then(|of| of.follows).filter(|_| !asks_another_question),
             call,
             voted: vote.voted(),
             cancel_reason: vote.cancel_reason(),
+            withdrawals: vote.withdrawals(),
+            restores: vote.restores(),
             report: vote.report().map(Arc::as_ref),
+            report_digest: vote.report().map(|report| report.digest()),
+            withheld: withheld(vote),
             paper: PaperPart::of(vote),
             state: vote,
         }
@@ -129,7 +143,7 @@ impl<'a> VotePart<'a> {
         }
         let heading =
             format!("Vote {number}: {} ({})", self.title, describe_kind(self.secret, self.prepared, self.follows.is_some()));
-        format!("\n{heading}\n{}{}", fields(&rows), describe_outcome(self.report, self.state))
+        format!("\n{heading}\n{}{}{}", fields(&rows), describe_history(self.state), describe_outcome(self.report, self.state))
     }
 }
 

@@ -1,0 +1,29 @@
+//! What happened during an election or a vote that fails no check, but that a reader of the result should know.
+
+use voting_core::state::{ElectionState, RecordedBreach, RollExtension, Withdrawal};
+
+use crate::output::{pluralize, sanitize};
+
+/// Formats the late voters, the withdrawals and the restores, each as a paragraph.
+pub(super) fn describe_history(election: &ElectionState) -> String {
+    let extensions = election.roll_extensions().iter().map(|RollExtension { voters, reason, timestamp, .. }| {
+        let voters = pluralize(*voters, "voter was", "voters were");
+        format!("{voters} added after the election was announced, at {timestamp}: {}", sanitize(reason))
+    });
+    let withdrawals = election.withdrawals().iter().map(|Withdrawal { contest, option, reason, timestamp, .. }| {
+        let name = election.definition().option_name(*contest, *option).unwrap_or("?");
+        format!("{} was left out of the count at {timestamp}: {}", sanitize(name), sanitize(reason))
+    });
+    let restores = election.restores().iter().map(ToString::to_string);
+    extensions.chain(withdrawals).chain(restores).map(|paragraph| format!("\n{paragraph}\n")).collect()
+}
+
+/// Formats the warning about breaches. It is empty if there are none.
+pub(super) fn describe_breaches(breaches: &[RecordedBreach]) -> String {
+    if breaches.is_empty() {
+        return String::new();
+    }
+    let entries = pluralize(breaches.len() as u64, "entry", "entries");
+    let list: String = breaches.iter().map(|breach| format!("- {}\n", sanitize(&breach.to_string()))).collect();
+    format!("\nWARNING: the ledger has {entries} that this version would refuse. A certified result stands all the same.\n{list}")
+}
