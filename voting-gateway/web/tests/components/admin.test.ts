@@ -47,6 +47,21 @@ it('copies the link for voters once the election is published', async () => {
   expect(await navigator.clipboard.readText()).toBe(`${location.origin}/app/elections/${id}`);
 });
 
+it('offers to withdraw candidates, but no answers', async () => {
+  const motion = { title: 'Buy a boat', motion: true };
+  const chair = { title: 'Chair', method: 'plurality', options: [{ name: 'Ada' }, { name: 'Bob' }, { name: 'None of these' }] };
+  await visit(`/app/admin/${await openElection('Only a motion', { contests: [motion] })}`);
+  await heading('Only a motion');
+  expect(allByRole('button', 'Somebody has withdrawn or died')).toHaveLength(0);
+  await visit(`/app/admin/${await openElection('Motion and chair', { contests: [motion, chair] })}`);
+  await press('Somebody has withdrawn or died');
+  await sees('Who can no longer be elected?');
+  expect([...document.querySelectorAll('dialog option')].map(({ textContent }) => textContent)).toEqual([
+    'Ada (Chair)',
+    'Bob (Chair)',
+  ]);
+});
+
 it('cancels with a reason that everyone reads', async () => {
   const id = await openElection('To be cancelled');
   const reason = 'The list of candidates was wrong.';

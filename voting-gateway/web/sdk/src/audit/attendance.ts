@@ -84,11 +84,13 @@ export class Attendance {
     require(holder !== member, 'attendance', 'proxy_self');
     require(this.grantors.length < MAX_PROXIES, 'attendance', 'too_many_steps');
     member.proxy = { number: this.grantors.push(member), holder };
-    const { size } = holder.holds.add(member);
-    const weight = [holder, ...holder.holds].reduce((sum, { entitlement }) => sum + weightOf(entitlement), 0n);
-    const areFew = size <= rules.most_held;
-    const areLight = rules.most_percent === null || 100n * weight <= BigInt(rules.most_percent) * rollWeight;
-    require(size <= MAX_HELD && (rules.either ? areFew || areLight : areFew && areLight), 'attendance', 'proxy_cap');
+    require(areWithinCaps(holder, [...holder.holds.add(member)], rules, rollWeight), 'attendance', 'proxy_cap');
+  }
+
+  /** Whether a holder who has voted for these members is beyond the caps, because some of the proxies have ended. */
+  exceedsCaps(pseudonym: string, votedFor: Iterable<string>, rules: ProxyRules, rollWeight: bigint): boolean {
+    const [holder, members] = [this.memberOf(pseudonym), [...votedFor].map((member) => this.memberOf(member))];
+    return !members.every((member) => holder.holds.has(member)) && !areWithinCaps(holder, members, rules, rollWeight);
   }
 
   private memberOf(pseudonym: string): Member {
@@ -105,6 +107,13 @@ export class Attendance {
     this.members.set(pseudonym, member);
     return member;
   }
+}
+
+function areWithinCaps(holder: Member, members: readonly Member[], rules: ProxyRules, rollWeight: bigint): boolean {
+  const weight = [holder, ...members].reduce((sum, { entitlement }) => sum + weightOf(entitlement), 0n);
+  const areFew = members.length <= rules.most_held;
+  const areLight = rules.most_percent === null || 100n * weight <= BigInt(rules.most_percent) * rollWeight;
+  return members.length <= MAX_HELD && (rules.either ? areFew || areLight : areFew && areLight);
 }
 
 /** Counts the attendees for the quorum of a meeting with this roll. */

@@ -274,6 +274,8 @@ export function formatOfEntry(bytes: Uint8Array): Format {
   try {
     const entry = decodeEntry(bytes);
     const defined = entry.kind === 'act' && charterIn(entry.content.act);
+    // A vote's translations do not raise the version of its meeting's bundle.
+    if (defined && defined.terms.vote) return 3;
     return defined && formatOf(defined) > 2 ? formatOf(defined) : 2;
   } catch (error) {
     // The replay names the entry.

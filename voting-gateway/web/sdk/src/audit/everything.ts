@@ -15,6 +15,7 @@ import { type FetchBytes, type Checkpoint, type Entries, readCheckpoint, readEnt
 import { type Bundle, readBundle } from './bundle.js';
 import type { ElectionReplay } from './election.js';
 import { type Check, Fault, require } from './fault.js';
+import { type History, historyOf } from './history.js';
 import { ballotsIn, codeIn, replayLedger } from './ledger.js';
 import type { MeetingReplay } from './meeting.js';
 import { type MixedContest, verifyMixes } from './mixes.js';
@@ -67,7 +68,7 @@ export interface AuditSummary {
   ledger: LedgerSummary | null;
 }
 
-export interface LedgerSummary {
+export interface LedgerSummary extends History {
   phase: string;
   blocks: number;
   voters: number;
@@ -173,6 +174,7 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
     ...statutesSummary(replay),
     ...attendanceSummary(isVote ? replay.meeting : replay, replay),
     ...(isVote ? { vote: voteSummary(replay, certified) } : replay.isMeeting && { votes }),
+    ...historyOf(replay, bundle.closing.report),
     tests: replay.challenged.size,
     parts,
     totals: certified?.map((sums, at) => totalsOf(sums, replay.unopenedIn(at)?.weight ?? 0n)) ?? null,

@@ -8,6 +8,7 @@ import { type Act, type AttendanceStep, charterIn, type Entry, electionOf } from
 import { require } from './fault.js';
 import { proxyOf, requireReplaces } from './proxies.js';
 import { VoteReplay } from './vote.js';
+import { Watch } from './watch.js';
 
 const MAX_VOTES = 1_000;
 const MAX_MEMBERS = 100_000n;
@@ -17,6 +18,7 @@ const MAX_REPLACEMENTS = 200;
 /** The election of a bundle. Only a meeting has votes, and only an election with the terms for it has attendance. */
 export class MeetingReplay extends ElectionReplay {
   readonly attendance = new Attendance(this.pseudonyms);
+  readonly watch: Watch = new Watch(this, this);
   /** In the order of their first definitions. */
   readonly votes = new Map<string, VoteReplay>();
 
@@ -53,6 +55,7 @@ export class MeetingReplay extends ElectionReplay {
       (this.votes.get(id) ?? this.addVote(id)).apply(entry, entryHash);
       this.extendLog(entryHash);
     }
+    (this.votes.get(id) ?? this).watch.note(entry, this.place?.height ?? 0n);
   }
 
   private addVote(id: string): VoteReplay {

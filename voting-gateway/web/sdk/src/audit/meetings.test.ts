@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
+import { ANSWERS, isAnswer } from '../ballot/answers.js';
 import { hex } from '../ballot/codec.js';
 import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { statutesOf } from '../ballot/statutes.js';
@@ -17,6 +18,7 @@ import { decodeEntry } from './entries.js';
 import { verifyEverything, verifyResult } from './everything.js';
 import { Fault } from './fault.js';
 import { digestOf, digestOfParts } from './hashing.js';
+import { historyOf } from './history.js';
 import { ballotsIn, checkVotesAreHome, replayLedger } from './ledger.js';
 import { MeetingReplay } from './meeting.js';
 import { definitionOf, pseudonymOf, voterSeed, World } from './testing.js';
@@ -102,6 +104,34 @@ describe('meeting.bundle', () => {
       expect(() => readBundle(bytes)).toThrow('version');
     }
   });
+});
+
+describe('breaches.bundle', () => {
+  const bundle = readBundle(read('breaches'));
+
+  it('holds, and has the breaches that the library finds', async () => {
+    const { breaches = [] } = historyOf((await verified(bundle)).meeting, null);
+    expect(breaches.map(({ rule }) => rule).join(' ')).toBe(
+      'proxy_ballots answer_withdrawn audience_weight other_question impossible_figures translated_vote late_close',
+    );
+    expect(breaches[1]).toMatchObject({ title: 'Motion 2', name: 'Against' });
+  });
+
+  it('shows each vote’s withdrawals, restores and lots', async () => {
+    const [motion, chair] = (await verified(bundle)).votes;
+    expect(motion?.incidents).toEqual([{ kind: 'withdrawal', name: 'Against', reason: 'A mistake' }]);
+    expect(chair?.incidents).toEqual([
+      { kind: 'restore', mayHaveLostBallots: true },
+      { kind: 'lot', title: 'Chair', names: 'Ada, Bob' },
+    ]);
+  });
+});
+
+it('takes the published names for answers, and no others', () => {
+  const { words, beginnings } = vectors<Record<'words' | 'beginnings', string[]>>('answers.json');
+  const names = [...words, ...beginnings, 'NEIN!', 'Nora'];
+  expect(names.filter((name) => !isAnswer({ options: [{ name }] }, 0))).toEqual(['Nora']);
+  expect(words).toEqual(expect.arrayContaining(ANSWERS));
 });
 
 it('proxies.bundle counts a member in place of their holder', async () => {

@@ -13,6 +13,7 @@ import type { Act, Entry, PaperStep } from './entries.js';
 import { require } from './fault.js';
 import { proxyOf, requireReplaces } from './proxies.js';
 import { requireMixable } from './terms.js';
+import { Watch } from './watch.js';
 
 const ACTS_OF_THE_MEETING: readonly Act['do'][] = [
   'roll',
@@ -27,6 +28,7 @@ const ACTS_OF_THE_MEETING: readonly Act['do'][] = [
 export interface Meeting extends ElectionReplay {
   readonly attendance: Attendance;
   readonly votes: ReadonlyMap<string, VoteReplay>;
+  readonly watch: Watch;
   memberFor(ballot: BallotContent, about: About): Voter;
 }
 
@@ -51,6 +53,7 @@ export class VoteReplay extends ElectionReplay {
   /** Whether the vote was worded before the meeting opened. */
   isPrepared = false;
   call: Call | null = null;
+  readonly watch: Watch;
   /** The attendees at the call, until the vote is finished. */
   private attendees = new Map<string, Attendee>();
 
@@ -59,6 +62,7 @@ export class VoteReplay extends ElectionReplay {
     ...election: ConstructorParameters<typeof ElectionReplay>
   ) {
     super(...election);
+    this.watch = new Watch(this, meeting);
   }
 
   override apply(entry: Entry, entryHash: string): void {

@@ -1,8 +1,9 @@
 /** What a verification says about attendance, proxies and the votes of a meeting (docs/SPEC.md, section 23). */
 import { questionOf } from '../ballot/statutes.js';
 import type { Headcount } from './audiences.js';
-import { seatsOf } from './decide.js';
+import { seatsOf, UNDECIDED } from './decide.js';
 import type { ElectionReplay } from './election.js';
+import { type History, incidentsOf } from './history.js';
 import { countByProxy } from './proxies.js';
 import { decisionOf } from './result.js';
 import type { Sums } from './selection.js';
@@ -31,7 +32,7 @@ export interface ContestOutcome {
   isDecided: boolean;
 }
 
-export interface VoteSummary {
+export interface VoteSummary extends Pick<History, 'incidents'> {
   id: string;
   title: string;
   phase: string;
@@ -74,6 +75,7 @@ export function voteSummary(vote: VoteReplay, tally: readonly Sums[] | null): Vo
     voted: vote.voted.length,
     byProxy: countByProxy(vote),
     ...(paper && { paper }),
+    ...incidentsOf(vote, tally && { contests: tally.map((sums, at) => decisionOf(vote, sums, at) ?? UNDECIDED) }),
     result: tally?.map((sums, at) => outcomeOf(vote, sums, at)) ?? null,
   };
 }

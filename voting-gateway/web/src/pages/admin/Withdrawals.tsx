@@ -4,6 +4,7 @@ import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, WithdrawalRequest } from 'voting-sdk/api/types';
 import { currentContests } from 'voting-sdk/api/elections';
+import { isAnswer } from 'voting-sdk/ballot/answers';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
@@ -13,22 +14,38 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { answerWithdrawal, requestWithdrawal, withdrawalsQuery } from './service';
 
+/** Returns the options that can be withdrawn. An answer such as "Against" cannot. */
+function candidatesOf(election: Election): { value: string; label: string }[] {
+  const contests = currentContests(election);
+  return contests.flatMap((contest, at) =>
+    contest.options.flatMap(({ name }, option) =>
+      contest.withdrawn.includes(option) || isAnswer(contest, option)
+        ? []
+        : [{ value: `${at}-${option}`, label: contests.length > 1 ? `${name} (${contest.title})` : name }],
+    ),
+  );
+}
+
 /** The pending requests, and the button for a new one. */
 export function Withdrawals({ election }: { election: Election }) {
   const t = useTranslations('admin.withdrawals');
   const [isAsking, setIsAsking] = useState(false);
   const { data } = useQuery(withdrawalsQuery(election.id));
   const waiting = data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
+  const hasCandidates = candidatesOf(election).length > 0;
+  if (!hasCandidates && waiting.length === 0) return null;
   return (
     <section className="stack" aria-label={t('title')}>
       {waiting.map((request) => (
         <PendingRequest key={request.number} id={election.id} request={request} />
       ))}
-      <div>
-        <Button variant="quiet" onClick={() => setIsAsking(true)}>
-          {t('ask')}
-        </Button>
-      </div>
+      {hasCandidates && (
+        <div>
+          <Button variant="quiet" onClick={() => setIsAsking(true)}>
+            {t('ask')}
+          </Button>
+        </div>
+      )}
       {isAsking && <RequestDialog election={election} onLeave={() => setIsAsking(false)} />}
     </section>
   );
@@ -95,12 +112,7 @@ function RequestDialog({ election, onLeave }: { election: Election; onLeave: () 
   const t = useTranslations('admin');
   const refresh = useRefresh(election.id);
   const reasonInput = useRef<HTMLInputElement>(null);
-  const contests = currentContests(election);
-  const standing = contests.flatMap(({ title, options, withdrawn }, contest) =>
-    options.flatMap(({ name }, option) =>
-      withdrawn.includes(option) ? [] : [{ value: `${contest}-${option}`, label: contests.length > 1 ? `${name} (${title})` : name }],
-    ),
-  );
+  const standing = candidatesOf(election);
   const [chosen, setChosen] = useState(standing[0]?.value ?? '');
   const [reason, setReason] = useState('');
   const [isMissing, setIsMissing] = useState(false);

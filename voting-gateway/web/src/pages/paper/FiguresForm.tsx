@@ -44,7 +44,7 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
   const hasOneMark = form === 'marks' && contest.max === 1;
   const figure = (key: string | number): number => Number(typed[key] ?? '');
   const votes = contest.options.map((_, option) => figure(option));
-  const rest = { blank: figure('blank'), invalid: figure('invalid') };
+  const rest = { blank: contest.allow_blank ? figure('blank') : 0, invalid: figure('invalid') };
   const figures: Figures =
     form === 'ranking'
       ? { ...rest, valid: sum(rankings.map((ranking) => ranking.weight)), rankings }
@@ -82,8 +82,8 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
           {form !== 'ranking' &&
             contest.options.map(({ name }, option) => !contest.withdrawn.includes(option) && field(option, name))}
           {form !== 'ranking' && !hasOneMark && field('valid', t('valid'), t('validHint'))}
-          {field('blank', t(contest.motion ? 'abstentions' : 'blank'))}
-          {field('invalid', t('invalid'))}
+          {contest.allow_blank && field('blank', t(contest.motion ? 'abstentions' : 'blank'))}
+          {field('invalid', t('invalid'), contest.allow_blank ? undefined : t('invalidHint'))}
         </div>
         <p>{t('total', { total, weight })}</p>
         <div>

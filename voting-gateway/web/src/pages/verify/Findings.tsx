@@ -9,6 +9,7 @@ import { formatNumber } from '../../ui/format';
 import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
+import { Breaches, Incidents } from './History';
 import { PaperFindings } from './PaperFindings';
 import { MeetingFindings, VoteFacts } from './VoteFindings';
 
@@ -32,6 +33,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
   const title = ledger === null ? t('hashesOnly.title') : t(ledger.totals || ledger.phase === 'published' ? 'holds' : 'holdsBefore');
   return (
     <>
+      {ledger?.breaches && <Breaches breaches={ledger.breaches} />}
       <Notice tone="success" title={title}>
         <p role="status">{t('took', { seconds: formatNumber(Math.round(seconds * 10) / 10, locale) })}</p>
         {ledger === null && <p>{t('hashesOnly.body')}</p>}
@@ -45,6 +47,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
           </li>
         ))}
       </ul>
+      <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
       {ledger?.votes && <MeetingFindings votes={ledger.votes} />}
       {ledger?.vote && <VoteFacts vote={ledger.vote} />}

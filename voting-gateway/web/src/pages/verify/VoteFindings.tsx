@@ -4,6 +4,7 @@ import type { ContestOutcome, Members, VoteSummary } from 'voting-sdk/audit/vote
 import { Link } from 'wouter';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
+import { Incidents } from './History';
 
 export function MeetingFindings({ votes }: { votes: VoteSummary[] }) {
   return (
@@ -49,6 +50,7 @@ export function VoteFacts({ vote }: { vote: VoteSummary }) {
             <p key={`${kind} ${contest}`}>{ofPaper(kind, { title: result?.[contest]?.title ?? vote.title, count })}</p>
           )),
         )}
+        <Incidents incidents={vote.incidents} />
       </dd>
     </dl>
   );

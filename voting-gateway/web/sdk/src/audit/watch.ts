@@ -1,0 +1,166 @@
+/** Notes what fails no check, but what a verifier must show: breaches, withdrawals, late voters and restores (docs/SPEC.md, 25). */
+import { isOver } from '../api/phases.js';
+import { isAnswer } from '../ballot/answers.js';
+import type { BallotContent } from '../ballot/ballot.js';
+import type { DefinedContest } from '../ballot/definition.js';
+import { questionOf } from '../ballot/statutes.js';
+import { Ceremony } from '../sealing/ceremony/index.js';
+import type { Charter } from '../sealing/charter.js';
+import type { Attendance } from './attendance.js';
+import type { Headcount } from './audiences.js';
+import type { About, ElectionReplay, Voter } from './election.js';
+import { type Act, charterIn, type Entry, type PaperFigures } from './entries.js';
+import { proxyOf } from './proxies.js';
+
+/** A valid entry that no new block could contain. */
+export interface Breach {
+  rule:
+    | 'proxy_ballots'
+    | 'answer_withdrawn'
+    | 'audience_weight'
+    | 'impossible_figures'
+    | 'other_question'
+    | 'translated_vote'
+    | 'late_close';
+  /** The title of the question that it is about, or else that of the election or vote. */
+  title: string;
+  /** The answer or the audience, if it is about one. */
+  name?: string;
+  height: number;
+}
+
+export type Incident =
+  | { kind: 'withdrawal'; name: string; reason: string }
+  | { kind: 'extension'; voters: number; reason: string }
+  | { kind: 'restore'; mayHaveLostBallots: boolean }
+  | { kind: 'lot'; title: string; names: string };
+
+/** What a watch needs of a meeting, or of an election that is its own. */
+interface Meeting extends ElectionReplay {
+  readonly attendance: Attendance;
+  readonly votes: ReadonlyMap<string, ElectionReplay>;
+  memberFor(ballot: BallotContent, about: About): Voter;
+}
+
+type Found = Pick<Breach, 'rule'> & Partial<Pick<Breach, 'title' | 'name'>>;
+
+/** Watches an election, a meeting or one of its votes. */
+export class Watch {
+  readonly breaches: Breach[] = [];
+  readonly incidents: Incident[] = [];
+  /** The holder who cast each member's counted ballot, unless the member did. */
+  private readonly holders = new Map<string, string>();
+  private readonly votedFor = new Map<string, Set<string>>();
+  private extendedBy = 0n;
+  /** The audiences, and the roll's public weight, when they were last counted. */
+  private counted: { sizes: readonly Headcount[]; weight: bigint } = { sizes: [], weight: 0n };
+
+  constructor(
+    private readonly replay: ElectionReplay,
+    private readonly meeting: Meeting,
+  ) {}
+
+  /** Looks at an entry that has just been applied. */
+  note(entry: Entry, height: bigint): void {
+    const found = entry.kind === 'cast' ? this.inBallot(entry.content) : entry.kind === 'act' && this.inAct(entry.content.act);
+    if (found) this.breaches.push({ title: this.replay.defined.title, ...found, height: Number(height) });
+  }
+
+  private inBallot(ballot: BallotContent): Found | null {
+    const { meeting, holders, votedFor } = this;
+    const { proxies } = meeting.terms;
+    if (!proxies) return null;
+    const member = meeting.memberFor(ballot, { ballot: '' }).pseudonym;
+    const holder = proxyOf(ballot.sequence) > 0 ? meeting.voters.get(ballot.voter)?.pseudonym : undefined;
+    if (holders.get(member) === holder) return null;
+    votedFor.get(holders.get(member) ?? '')?.delete(member);
+    holders.delete(member);
+    if (holder === undefined) return null;
+    const members = (votedFor.get(holder) ?? new Set<string>()).add(member);
+    holders.set(member, holder);
+    votedFor.set(holder, members);
+    return meeting.attendance.exceedsCaps(holder, members, proxies, meeting.rollWeight ?? 0n) ? { rule: 'proxy_ballots' } : null;
+  }
+
+  private inAct(act: Act): Found | null {
+    const { replay } = this;
+    switch (act.do) {
+      case 'withdraw':
+        return this.inWithdrawal(act.gone.contest, act.gone.option, act.gone.reason);
+      case 'extend roll':
+        this.extendedBy += act.by.weight;
+        if (act.by.voters > 0n) this.incidents.push({ kind: 'extension', voters: Number(act.by.voters), reason: act.by.reason });
+        return null;
+      case 'restore':
+        this.incidents.push({ kind: 'restore', mayHaveLostBallots: !act.from.waited && !isOver(replay.phase) });
+        return null;
+      case 'count audiences':
+        return this.inSizes(act.sizes);
+      case 'advance':
+        return act.to === 'open' ? this.inWeights(() => false) : null;
+      case 'paper': {
+        const { step } = act;
+        return step !== 'settle' && 'teller' in step ? inFigures(step.figures, replay.defined.contests[step.contest]) : null;
+      }
+      case 'open vote':
+        return inCharter(act.vote.charter) ?? this.inRepeat(act.vote.charter);
+      default:
+        return charterIn(act) && inCharter(replay.charter);
+    }
+  }
+
+  private inWithdrawal(at: number, option: number, reason: string): Found | null {
+    const { title = '', options = [] } = this.replay.defined.contests[at] ?? {};
+    const name = options[option]?.name ?? '';
+    this.incidents.push({ kind: 'withdrawal', name, reason });
+    return isAnswer({ options, ...questionOf(this.replay.terms, at) }, option) ? { rule: 'answer_withdrawn', title, name } : null;
+  }
+
+  private inSizes(sizes: readonly Headcount[]): Found | null {
+    const [before, weight] = [this.counted, this.replay.rollWeight ?? this.extendedBy];
+    const gained = weight > before.weight ? weight - before.weight : 0n;
+    this.counted = { sizes, weight };
+    return this.inWeights((now, at) => this.replay.phase === 'open' && now > (before.sizes[at]?.weight ?? 0n) + gained);
+  }
+
+  private inWeights(hasGainedTooMuch: (weight: bigint, audience: number) => boolean): Found | null {
+    const { audiences, rollWeight } = this.replay;
+    const at = audiences.sizes.findIndex(({ weight }, index) => weight > (rollWeight ?? weight) || hasGainedTooMuch(weight, index));
+    return at < 0 ? null : { rule: 'audience_weight', name: audiences.names[at] ?? '' };
+  }
+
+  private inRepeat(charter: Charter): Found | null {
+    const earlier = this.meeting.votes.get(charter.terms.vote?.follows ?? '');
+    if (!earlier) return null;
+    const asked = questionsOf(earlier.charter);
+    const isRepeat = questionsOf(charter).every((again) =>
+      asked.some(({ wording, options }) => wording === again.wording && again.options.every((one) => options.includes(one))),
+    );
+    return isRepeat ? null : { rule: 'other_question' };
+  }
+}
+
+function inCharter({ definition, terms }: Charter): Found | null {
+  const motion = definition.contests.find(({ withdrawn }, at) => withdrawn.length > 0 && questionOf(terms, at).motion);
+  if (motion) return { rule: 'answer_withdrawn', title: motion.title, name: motion.options[motion.withdrawn[0] ?? 0]?.name ?? '' };
+  if (terms.vote && terms.languages) return { rule: 'translated_vote' };
+  const { sharedKey } = terms;
+  const isLate = sharedKey?.events.at(-1) === 'close' && Ceremony.replay(sharedKey).record.events.length < sharedKey.events.length;
+  return isLate ? { rule: 'late_close' } : null;
+}
+
+function inFigures({ valid, blank, votes }: PaperFigures, contest: DefinedContest | undefined): Found | null {
+  if (!contest) return null;
+  const areImpossible =
+    (blank > 0n && !contest.allow_blank) ||
+    contest.withdrawn.some((option) => (votes[option] ?? 0n) > 0n) ||
+    votes.reduce((sum, figure) => sum + figure, 0n) > valid * BigInt(contest.max * Math.max(contest.max_score, 1));
+  return areImpossible ? { rule: 'impossible_figures', title: contest.title } : null;
+}
+
+function questionsOf({ definition, terms }: Charter): { wording: string; options: string[] }[] {
+  return definition.contests.map(({ title, options }, at) => {
+    const { motion, text, attachments } = questionOf(terms, at);
+    return { wording: JSON.stringify([title, motion, text, attachments]), options: options.map((one) => JSON.stringify(one)) };
+  });
+}
