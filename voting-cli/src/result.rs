@@ -66,6 +66,10 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
         if !contest.decided_by_lot.is_empty() && matches!(contest.decision, None | Some(Decision::Elected)) {
             text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(", ")));
         }
+        for tie in contest.ties.iter().filter(|tie| tie.by == "more-votes" && tie.purpose == "election") {
+            let (tied, picked) = (names(contest, &tie.options).join(", "), names(contest, &tie.picked).join(", "));
+            text.push_str(&format!("{tied} were tied for the last seat; more votes decided for {picked}\n"));
+        }
         text.push('\n');
     }
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
@@ -207,6 +211,9 @@ mod tests {
         result.result.is_final = true;
         let text = result_text(&result, &rules, &[], &UnopenedNotes::default());
         assert!(text.contains("elected") && text.contains("by lot between Ada, Bob"), "{text}");
+        let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
+        result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
+        assert!(result_text(&result, &rules, &[]).contains("Ada, Bob were tied for the last seat; more votes decided for Bob"));
         result.result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = result_text(&result, &rules, &[], &UnopenedNotes::default());
         assert!(missed.contains("nobody is elected") && !missed.contains("by lot"), "{missed}");

@@ -1,11 +1,12 @@
 //! Count methods: pure functions from ballots to an [`Outcome`]. They live in the crate [`voting_count`].
 
 pub use voting_count::{
-    Amount, BallotForm, Borda, Comparison, CountMethodId, DHondt, EarlierStages, Equals, FlaggedMajority, Gaps, InstantRunoff, Lot,
-    MAX_DENOMINATOR, Majority, MajorityBase, MajorityError, MeekStv, Method, MostVotes, Outcome, Overvote, Pairs, ParseAmountError,
-    Participation, Profile, QuorumOf, RankedMethod, RankedPairs, RequiredMajority, Roll, Round, RulesError, STATUTES, SainteLague,
-    Schulze, ScottishStv, Setting, SettingValueError, Settings, SettingsError, SkippedRanks, Statute, Step, SumMethod, Sums,
-    Thresholds, Tie, TieBreak, TiePurpose, Ties, UnknownMethod, Unranked, Verdict, WigmStv, asks_a_question, count_methods, share,
+    Amount, BallotForm, Borda, Comparison, CountMethodId, DHondt, EarlierStages, Equals, FlaggedMajority, Gaps, InstantRunoff,
+    ListTie, Lot, MAX_DENOMINATOR, Majority, MajorityBase, MajorityError, MeekStv, Method, MostVotes, Outcome, Overvote, Pairs,
+    ParseAmountError, Participation, Profile, QuorumOf, RankedMethod, RankedPairs, RequiredMajority, Roll, Round, RulesError,
+    STATUTES, SainteLague, Schulze, ScottishStv, Setting, SettingValueError, Settings, SettingsError, SkippedRanks, Statute, Step,
+    SumMethod, Sums, Thresholds, Tie, TieBreak, TiePurpose, Ties, UnknownMethod, Unranked, Verdict, WigmStv, asks_a_question,
+    count_methods, share,
 };
 
 #[allow(deprecated, reason = "released path")]

@@ -67,3 +67,28 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
     assert!(status / 100 == 4 && problem["detail"].as_str().unwrap().contains("de, en"), "{problem}");
     assert_eq!(gateway.get(&format!("{path}?time_zone=Vienna"), None).await.0, status);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let contests = json!([{"title": "Council", "method": "dhondt", "seats": 2, "options": [{"name": "Red"}, {"name": "Blue"}]}]);
+    let id = gateway
+        .open(&admin, |new| {
+            new.as_object_mut().unwrap().remove("candidates");
+            new["contests"] = contests;
+        })
+        .await;
+    // Bob has two votes, so Blue's second average equals Red's first.
+    for (list, name) in (0..).zip(["alice", "bob"]) {
+        let key = key_of(list + 1);
+        gateway.certify(&id, &gateway.login(name).await, &key).await;
+        assert_eq!(gateway.cast(&id, &gateway.ballot(&id, &key, 1, vec![Selection::Marks(vec![list as u16])]).await).await.0, 201);
+    }
+    assert_eq!(gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await.1["phase"], "published");
+    let contest = &gateway.get(&format!("/elections/{id}/results"), None).await.1["contests"][0];
+    let tie = json!({"round": 1, "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes"});
+    assert_eq!((&contest["ties"], &contest["decided_by_lot"]), (&json!([tie]), &json!([])));
+    let text = pdf_text(&gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
+    assert_has(&text, &["Red and Blue were tied for the last seat", "in favour of Blue."]);
+}

@@ -18,7 +18,7 @@ pub struct Outcome {
     pub rounds: Vec<Round>,
     /// The pairwise comparisons, if the method makes them.
     pub pairs: Option<Pairs>,
-    /// Every tie, in the order in which it was decided.
+    /// Every tie, in the order in which it was decided, except the [ties between lists](Self::list_ties) that more votes broke.
     pub ties: Vec<Tie>,
 }
 

@@ -353,7 +353,7 @@ pub enum TieBreak {
     Lot,
     /// An order that was drawn beforehand.
     Order,
-    /// The totals of an earlier step.
+    /// The totals of an earlier step. For lists, these are their votes before any division.
     EarlierStep,
     /// Nothing: none of the tied options wins.
     Nothing,

@@ -11,7 +11,7 @@ use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
-use voting_core::count::{Amount, Outcome, Pairs, Round, Step, Tie, TieBreak, Verdict, share};
+use voting_core::count::{Amount, Outcome, Pairs, Round, Step, Tie, TieBreak, TiePurpose, Verdict, share};
 use voting_core::election::{Headcount, Phase};
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
@@ -279,7 +279,7 @@ fn contest(election: &ElectionState, place: usize, report: &ContestReport, outco
         decided_by_lot: report.decided_by_lot.clone(),
         rounds: outcome.iter().flat_map(|outcome| &outcome.rounds).map(round).collect(),
         pairs: outcome.and_then(|outcome| Some(pairs_model(outcome.pairs.as_ref()?, outcome.seats.len()))),
-        ties: outcome.iter().flat_map(|outcome| &outcome.ties).map(tie).collect(),
+        ties: outcome.map(|outcome| ties(outcome, report)).unwrap_or_default(),
         verdict: report.verdict.as_ref().and_then(verdict),
         decision: outcome.map(|_| report.decision().into()),
         share_of: share_of.and_then(|base| base.try_into().ok()),
@@ -312,6 +312,21 @@ fn round(round: &Round) -> RoundModel {
         keep: round.keep.iter().map(Amount::to_string).collect(),
         elected: round.elected.clone(),
     }
+}
+
+/// Returns the ties that the outcome records, and those between lists that more votes broke, in the order of the count.
+fn ties(outcome: &Outcome, report: &ContestReport) -> Vec<TieModel> {
+    let by_votes = outcome.list_ties(report.method).into_iter().map(|tie| TieModel {
+        round: tie.round,
+        purpose: word(if tie.decides_a_seat() { TiePurpose::Election } else { TiePurpose::Order }),
+        options: tie.options,
+        picked: tie.picked,
+        by: "more-votes".to_owned(),
+        decided_in: None,
+    });
+    let mut ties: Vec<TieModel> = by_votes.chain(outcome.ties.iter().map(tie)).collect();
+    ties.sort_by_key(|tie| tie.round);
+    ties
 }
 
 fn tie(tie: &Tie) -> TieModel {

@@ -165,7 +165,13 @@ fn ties(outcome: &Outcome, rules: &Contest, decision: Decision, order: &[u16]) -
         let picked = if winners.is_empty() { &tie.picked } else { &winners };
         Some(Tie { between: rows(&tie.options, order), picked: rows(picked, order), purpose, by })
     });
-    described.collect()
+    let by_votes = outcome.list_ties(rules.method).into_iter().filter(count::ListTie::decides_a_seat).map(|tie| Tie {
+        between: rows(&tie.options, order),
+        picked: rows(&tie.picked, order),
+        purpose: Purpose::Precedence,
+        by: TieBreak::EarlierStep,
+    });
+    described.chain(by_votes).collect()
 }
 
 /// Finds options in the table, which lists them in this order.

@@ -133,6 +133,10 @@ impl Words<'_> {
         let by = match tie.by {
             TieBreak::Lot => "tie.byLot",
             TieBreak::Order => "tie.byOrder",
+            TieBreak::EarlierStep if question.kind == Kind::Lists => {
+                let (names, picked) = (self.names(question, &tie.between), self.names(question, &tie.picked));
+                return self.texts.fill("tie.lists", &[("names", &names), ("picked", &picked)]);
+            }
             TieBreak::EarlierStep => "tie.byEarlierStep",
             TieBreak::Nothing => return format!("{between} {}", self.texts.text("tie.fails")),
         };

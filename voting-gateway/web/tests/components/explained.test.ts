@@ -32,6 +32,14 @@ it('says that an earlier step decided who was excluded', async () => {
   ]);
 });
 
+it('reports a tie between lists that more votes broke', async () => {
+  const { ties, decided_by_lot: drawn } = await openResult('dhondt', { candidates: 2, seats: 2 }, ['4 1', '2 2']);
+  expect([ties, drawn]).toEqual([[{ round: 1, purpose: 'election', options: [0, 1], picked: [0], by: 'more-votes' }], []]);
+  expect(await linesOf('How the tie was broken')).toEqual([
+    'Step 2: Ada and Ben were tied for the next seat. It went to Ada. Their averages were equal, and a list with more votes comes first.',
+  ]);
+});
+
 it('tells ties about surpluses, exclusions and the mere order apart', async () => {
   // Ada and Ben reach the quota with equal surpluses. Cleo and Dan then tie for last place.
   const { ties = [] } = await openResult('scottish-stv', { candidates: 5, seats: 3 }, ['6 1 5', '6 2 5', '2 3', '2 4', '3 5']);

@@ -8910,7 +8910,7 @@ export interface components {
          * @description A tie, and how it was decided.
          */
         TieModel: {
-            /** @description The tie-breaker: earlier-round, lot or order. The value fails means that no tied option wins. */
+            /** @description The tie-breaker: earlier-round, lot, order, or more-votes between lists. The value fails means that no tied option wins. */
             by: string;
             /**
              * Format: uint32

@@ -30,7 +30,7 @@ export function TiesView({ contest, definition, ties, nameOf }: TiesViewProps) {
       ...(round === null ? [] : [t('round', { round })]),
       t(kindOf(contest, tie), { names: names(tie.options), picked: names(picked), count: picked.length }),
       ...narrowed,
-      tie.by === 'earlier-round' ? t('byRound', { round: (tie.decided_in ?? 0) + 1 }) : t(tie.by === 'order' ? 'byOrder' : 'byLot'),
+      tie.by === 'earlier-round' ? t('byRound', { round: (tie.decided_in ?? 0) + 1 }) : t(tie.by === 'more-votes' ? 'byVotes' : tie.by === 'order' ? 'byOrder' : 'byLot'),
     ].join(' ');
   };
   return (
