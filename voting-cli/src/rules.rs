@@ -5,7 +5,7 @@
 use clap::ValueEnum;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use voting_ballot_files::BallotFile;
-use voting_ballot_files::ballots::{Repeated, WriteIns};
+use voting_ballot_files::ballots::{Best, Repeated, WriteIns};
 use voting_core::count::{
     EarlierStages, MajorityBase, Overvote, QuorumOf, STATUTES, Setting, Settings, SkippedRanks, Statute, Ties, Unranked,
 };
@@ -210,6 +210,13 @@ choices!(RepeatedChoice for Repeated {
     Ignore,
     /// End the ballot at the later rank
     Exhaust
+});
+
+choices!(BestChoice for Best {
+    /// 1 is the first choice
+    Lowest,
+    /// Higher numbers are better
+    Highest
 });
 
 choices!(WriteInsChoice for WriteIns {

@@ -406,6 +406,18 @@ fn any_majority_is_applied_at_its_boundary_and_named() {
 }
 
 #[test]
+fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
+    let person = person();
+    let hall = write(&person, "hall.csv", "Motion\nSell\nKeep\nKeep\n");
+    let motion = format!("count {hall} --method plurality --motion");
+    person.line(&motion).exits(2).says("`Keep` or `Sell`").says("--for");
+    person.line(&format!("{motion} --for Sell")).exits(0).says("`Sell` as for the motion").says("The motion is rejected.");
+    let poll = write(&person, "poll.csv", "Ada,Bob\n5,3\n4,5\n5,2\n");
+    person.line(&format!("count {poll} --method schulze")).exits(2).says("--best highest");
+    assert_eq!(elected(&report(&person, &poll, &["--method", "schulze", "--best", "highest"])), ["Ada"]);
+}
+
+#[test]
 fn the_seats_of_reopened_nominations_are_vacant_in_every_report() {
     let person = person();
     let file = write(&person, "board.blt", "4 3\n30 1 0\n60 4 0\n6 2 0\n4 3 0\n0\nAda\nBob\nCyd\nRON\nBoard\n");

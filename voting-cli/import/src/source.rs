@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use voting_ballot_files::ballots::{Ballots, Setting};
+use voting_ballot_files::ballots::{Ballots, Best, Setting};
 use voting_ballot_files::blt::BltBallot;
 use voting_ballot_files::{BallotFile, Source};
 use voting_client::error::StorageError;
@@ -38,6 +38,8 @@ pub struct PaperBallots {
     excludes_pools: bool,
     /// Whether ballots end where they rank a candidate twice.
     ends_at_repeats: bool,
+    /// Whether higher numbers are better ranks.
+    is_reversed: bool,
     /// Candidates that have withdrawn, by name.
     withdrawn: Vec<String>,
     /// Hash of the file.
@@ -101,6 +103,7 @@ impl PaperBallots {
             only_write_ins,
             excludes_pools: !pools.is_empty(),
             ends_at_repeats: file.said.iter().any(|(setting, _)| *setting == Setting::Repeated),
+            is_reversed: file.said.iter().any(|(setting, value)| *setting == Setting::Best && value == Best::Highest.name()),
             withdrawn: file.withdrawn.iter().filter_map(named).collect(),
             contest,
             settings,
@@ -155,6 +158,7 @@ impl PaperBallots {
         rules.extend(tie_order.iter().map(|place| format!(" tie {place}")));
         rules.extend(self.excludes_pools.then_some(" write-ins exclude"));
         rules.extend(self.ends_at_repeats.then_some(" repeated exhaust"));
+        rules.extend(self.is_reversed.then_some(" best highest"));
         let rules = Digest::of_parts("voting/import-rules/v1", &[rules.as_bytes()]);
         let (limit, seats) = (self.limit.unwrap_or(u64::MAX).to_le_bytes(), self.contest.seats.to_le_bytes());
         Digest::of_parts("voting/import/v1", &[&self.digest.0, &title.0, &rules.0, &limit, &seats])

@@ -44,6 +44,18 @@ pub(super) fn with_options(advice: &Advice) -> String {
         }
         Advice::CountAsNoOpinion => "--unranked no-opinion leaves them out of its comparisons".into(),
         Advice::KeepWriteIns => "--write-ins keep lets them stand as a candidate".into(),
+        Advice::ChooseContestOrApproval => "choose one with --contest; if they are candidates, say --method approval".into(),
+        Advice::SayWhichIsFor(answers) if answers.len() == 1 => {
+            "name it with --for, or give both answers with --candidates, starting with the one for the motion".into()
+        }
+        Advice::SayWhichIsFor(answers) => format!("name the answer that supports the motion with --for: {}", listed(answers)),
+        Advice::NameBothAnswers => "give both answers with --candidates, starting with the one for the motion".into(),
+        Advice::SayWhichIsBest => {
+            "say --best highest if higher numbers are better, or --best lowest if 1 is the first choice".into()
+        }
+        Advice::ReverseRanks => "if higher numbers are better, say --best highest".into(),
+        Advice::LeaveOutBest => "leave --best out".into(),
+        Advice::EndAtRepeats => "the later rank is ignored, unless --repeated exhaust ends the ballot there".into(),
         other => other.to_string(),
     }
 }
@@ -58,6 +70,7 @@ impl From<FileCountError> for CliError {
             FileCountError::Doubt { .. } => {
                 "name the columns that have candidates with --candidate-columns, or the candidates with --candidates".into()
             }
+            FileCountError::Motion(ref error) => with_options(&error.advice),
             FileCountError::NoRounds(_) => "choose another --output, such as json".into(),
             _ => error.remedy(),
         };
@@ -85,7 +98,7 @@ fn remedy(error: &RulesError) -> String {
         RulesError::Seats { most, .. } => format!("choose --seats from 1 to {most}"),
         RulesError::NoThresholds(_) => format!("leave --majority and --quorum out, or choose --method {}", alternatives(&methods)),
         RulesError::Reopen(_) => "leave --reopen out, or choose a --method for candidates".into(),
-        RulesError::Motion => "say --method plurality, and leave abstentions blank in the file; or leave --motion out".into(),
+        RulesError::Motion => "say --method plurality and --seats 1".into(),
         RulesError::RollUnknown => "give the number with --roll N".into(),
         RulesError::RollTooSmall { .. } => "correct --roll, or the file".into(),
         RulesError::RollWeightUnknown => "give the total with --roll-weight N".into(),

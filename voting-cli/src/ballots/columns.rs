@@ -1,7 +1,10 @@
 //! Options that describe the layout of a ballot file.
 
 use voting_ballot_files::ReadOptions;
+use voting_ballot_files::ballots::Meanings;
 use voting_count::CountMethodId;
+
+use crate::rules::BestChoice;
 
 /// Hints for reading a ballot file.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -25,6 +28,9 @@ pub(crate) struct Columns {
     /// The contest to count, if the file contains several
     #[arg(long, value_name = "QUESTION")]
     contest: Option<String>,
+    /// Which of the numbers beside the candidates is the best [default: lowest, unless the file looks otherwise]
+    #[arg(long, value_enum, value_name = "NUMBER")]
+    best: Option<BestChoice>,
 }
 
 impl Columns {
@@ -39,6 +45,10 @@ impl Columns {
             contest: self.contest.clone(),
             one_by_one: false,
         }
+    }
+
+    pub(crate) fn meanings(&self) -> Meanings {
+        Meanings::default().with_best(self.best.map(Into::into))
     }
 }
 

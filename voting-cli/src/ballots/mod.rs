@@ -6,7 +6,7 @@ mod columns;
 use std::io;
 use std::path::Path;
 
-use voting_ballot_files::ballots::Reason;
+use voting_ballot_files::ballots::{Meanings, Reason};
 use voting_ballot_files::{OpenError, ReadError, ReadOptions, Source};
 
 use crate::exit::{CliError, Result};
@@ -17,9 +17,12 @@ pub(crate) use self::advice::note_text;
 pub(crate) use self::columns::Columns;
 
 /// Reads a file and reports the detected format. `-` is standard input.
-pub(crate) fn read(path: &Path, reading: &ReadOptions, out: &Output) -> Result<Source> {
-    let read =
-        if path == Path::new("-") { Source::from_reader(path, io::stdin().lock(), reading) } else { Source::open(path, reading) };
+pub(crate) fn read(path: &Path, reading: &ReadOptions, meanings: &Meanings, out: &Output) -> Result<Source> {
+    let read = if path == Path::new("-") {
+        Source::from_reader_with(path, io::stdin().lock(), reading, meanings)
+    } else {
+        Source::open_with(path, reading, meanings)
+    };
     match read {
         Ok(source) => {
             out.note(format!("{} is read as {}", path.display(), source.file.describe_format()));

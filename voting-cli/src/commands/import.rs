@@ -81,7 +81,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let out = context.out;
     let method = args.settings.method(args.method).unwrap_or(CountMethodId::Plurality);
     let rules = Rules { seats: args.seats, ..args.settings.on_paper(method, args.paper) };
-    let mut source = ballots::read(&args.file, &ReadOptions { one_by_one: true, ..args.columns.reading(method) }, &out)?;
+    let reading = ReadOptions { one_by_one: true, ..args.columns.reading(method) };
+    let mut source = ballots::read(&args.file, &reading, &args.columns.meanings(), &out)?;
     source.file = args.marks.apply_to(source.file);
     source.file.notes_for_count().iter().for_each(|note| out.note(ballots::note_text(note)));
     let ballots = to_cast(source, &args.file, args.limit, &rules)?;
@@ -241,7 +242,8 @@ mod tests {
     fn error_of(text: &str, rules: &Rules) -> String {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), text).unwrap();
-        let source = ballots::read(file.path(), &Columns::default().reading(rules.method), &Output::new(Format::Table, true, 0));
+        let (columns, out) = (Columns::default(), Output::new(Format::Table, true, 0));
+        let source = ballots::read(file.path(), &columns.reading(rules.method), &columns.meanings(), &out);
         source.and_then(|source| to_cast(source, file.path(), None, rules)).unwrap_err().what
     }
 

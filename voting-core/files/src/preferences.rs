@@ -1,4 +1,4 @@
-//! Builds rankings from candidate numbers, checking that each exists and occurs once.
+//! Builds rankings from candidate numbers, checking that each exists and counts once.
 
 use voting_count::ranking::RankingWriter;
 
@@ -12,11 +12,13 @@ pub(crate) struct Preferences {
     ranking: RankingWriter,
     /// The rank that is being read.
     tier: Vec<u16>,
+    /// Whether that rank names a candidate who has a better one.
+    is_repeated: bool,
 }
 
 impl Preferences {
     pub(crate) fn new(candidates: usize) -> Self {
-        Self { seen: vec![0; candidates], stamp: 0, ranking: RankingWriter::default(), tier: Vec::new() }
+        Self { seen: vec![0; candidates], stamp: 0, ranking: RankingWriter::default(), tier: Vec::new(), is_repeated: false }
     }
 
     /// Starts a new ballot.
@@ -24,6 +26,7 @@ impl Preferences {
         self.stamp += 1;
         self.ranking.clear();
         self.tier.clear();
+        self.is_repeated = false;
     }
 
     /// Returns a candidate's index, after checking that it exists and is new on this ballot.
@@ -45,6 +48,17 @@ impl Preferences {
         Ok(())
     }
 
+    /// Like [`Self::add`], but records a candidate who is already on the ballot as a repeat. Returns whether it was one.
+    pub(crate) fn add_or_repeat(&mut self, number: u64) -> Result<bool, BltReason> {
+        match self.add(number) {
+            Err(BltReason::Repeated(number)) => {
+                self.is_repeated |= !self.tier.contains(&(number - 1));
+                Ok(true)
+            }
+            added => added.map(|()| false),
+        }
+    }
+
     /// Appends a rank with one candidate.
     #[inline]
     pub(crate) fn next(&mut self, number: u64) -> Result<(), BltReason> {
@@ -55,6 +69,9 @@ impl Preferences {
 
     /// Ends the current rank, unless it is empty.
     pub(crate) fn end_rank(&mut self) {
+        if std::mem::take(&mut self.is_repeated) {
+            self.ranking.repeat();
+        }
         if !self.tier.is_empty() {
             self.ranking.rank(self.tier.drain(..));
         }

@@ -8,7 +8,7 @@ use sha2::{Digest as _, Sha256};
 use thiserror::Error;
 use voting_count::{BallotBox, Digest, Rules, RulesError, Settings, Ties};
 
-use crate::ballots::{self, Advice, BallotFile, Files as _, ReadError, ReadOptions, Reason, Setting};
+use crate::ballots::{self, Advice, BallotFile, Files as _, Meanings, ReadError, ReadOptions, Reason, Setting};
 use crate::folder::Folder;
 
 /// Enough for ten million lines that rank twenty candidates.
@@ -67,13 +67,21 @@ impl Source {
     /// # Errors
     /// [`OpenError`].
     pub fn open(path: impl AsRef<Path>, options: &ReadOptions) -> Result<Self, OpenError> {
+        Self::open_with(path, options, &Meanings::default())
+    }
+
+    /// Like [`Source::open`], for a user who says what the file's numbers mean.
+    ///
+    /// # Errors
+    /// [`OpenError`].
+    pub fn open_with(path: impl AsRef<Path>, options: &ReadOptions, meanings: &Meanings) -> Result<Self, OpenError> {
         let path = path.as_ref();
         let read = if path.is_dir() {
-            read_folder(path, options)
+            read_folder(path, options, meanings)
         } else {
             File::open(path).and_then(|file| match file.metadata()?.is_file() {
-                true => read_file(file, options),
-                false => read_pipe(file, options), // a pipe can be read only once
+                true => read_file(file, options, meanings),
+                false => read_pipe(file, options, meanings), // a pipe can be read only once
             })
         };
         Self::named(path, read)
@@ -84,7 +92,20 @@ impl Source {
     /// # Errors
     /// [`OpenError`].
     pub fn from_reader(path: impl AsRef<Path>, reader: impl Read, options: &ReadOptions) -> Result<Self, OpenError> {
-        Self::named(path.as_ref(), read_pipe(reader, options))
+        Self::from_reader_with(path, reader, options, &Meanings::default())
+    }
+
+    /// Like [`Source::from_reader`], for a user who says what the file's numbers mean.
+    ///
+    /// # Errors
+    /// [`OpenError`].
+    pub fn from_reader_with(
+        path: impl AsRef<Path>,
+        reader: impl Read,
+        options: &ReadOptions,
+        meanings: &Meanings,
+    ) -> Result<Self, OpenError> {
+        Self::named(path.as_ref(), read_pipe(reader, options, meanings))
     }
 
     fn named(path: &Path, read: io::Result<Outcome>) -> Result<Self, OpenError> {
@@ -131,31 +152,32 @@ impl From<&Source> for BallotBox {
 
 type Outcome = (Digest, Result<BallotFile, ReadError>);
 
-fn read_file(mut file: File, options: &ReadOptions) -> io::Result<Outcome> {
+fn read_file(mut file: File, options: &ReadOptions, meanings: &Meanings) -> io::Result<Outcome> {
     if file.metadata()?.len() > MAX_FILE_BYTES {
         return Ok((Digest::ZERO, Err(too_large()))); // fail before reading it
     }
     let Some(digest) = hash(&mut file)? else { return Ok((Digest::ZERO, Err(too_large()))) };
     file.seek(SeekFrom::Start(0))?;
-    Ok((digest, ballots::read(&mut file, options)))
+    Ok((digest, ballots::read_with(&mut file, options, meanings)))
 }
 
 /// A folder's digest is the SHA-256 of its file list in the format of `sha256sum`.
-fn read_folder(path: &Path, options: &ReadOptions) -> io::Result<Outcome> {
+fn read_folder(path: &Path, options: &ReadOptions, meanings: &Meanings) -> io::Result<Outcome> {
     let mut folder = Folder::new(path)?;
     let mut list = String::new();
     for name in folder.names()? {
         let Some(digest) = hash(&mut folder.open(&name)?)? else { return Ok((Digest::ZERO, Err(too_large()))) };
         list.push_str(&format!("{digest}  {name}\n"));
     }
-    Ok((Digest(Sha256::digest(&list).into()), ballots::read_files(&mut folder, options)))
+    let file = ballots::read_files(&mut folder, options).and_then(|file| ballots::check_meanings(&file, meanings).map(|()| file));
+    Ok((Digest(Sha256::digest(&list).into()), file))
 }
 
-fn read_pipe(file: impl Read, options: &ReadOptions) -> io::Result<Outcome> {
+fn read_pipe(file: impl Read, options: &ReadOptions, meanings: &Meanings) -> io::Result<Outcome> {
     let mut bytes = Vec::new();
     file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
     let Some(digest) = hash(&mut bytes.as_slice())? else { return Ok((Digest::ZERO, Err(too_large()))) };
-    Ok((digest, ballots::read(&mut Cursor::new(bytes), options)))
+    Ok((digest, ballots::read_with(&mut Cursor::new(bytes), options, meanings)))
 }
 
 fn too_large() -> ReadError {

@@ -131,8 +131,8 @@ fn numbers_in_csv_are_blt_without_zeros() {
     );
     assert_eq!((file.format, file.title.as_str(), file.seats), (Format::NumberedCsv, "Ward 1, North", Some(2)));
     assert_eq!(formatted(&file), ["10: Bob Moor", "12: Ada Lark", "88: Ada Lark > Cyd Reed > Bob Moor"]);
-    let error = refused("2,1,\n5,1,2,1,\n\"Candidate 1\",\"Ada\",\"\",\n\"Candidate 2\",\"Bob\",\"\",\n\"Ward\",\n");
-    assert_eq!((error.line, error.what.as_str()), (Some(2), "candidate 1 is ranked twice"));
+    let error = refused("2,1,\n5,1,3,\n\"Candidate 1\",\"Ada\",\"\",\n\"Candidate 2\",\"Bob\",\"\",\n\"Ward\",\n");
+    assert!(error.line == Some(2) && error.what.contains("no candidate 3"), "{error}");
 }
 
 #[test]

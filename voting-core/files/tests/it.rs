@@ -1,10 +1,12 @@
 //! All integration tests of this crate in one binary. Separate binaries would take longer to link than to run.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+mod any_wording;
 mod ballot_records;
 mod ballot_tables;
 mod ballot_texts;
 mod count_reports;
 mod dependencies;
 mod irregular_marks;
+mod meanings;
 mod one_call;

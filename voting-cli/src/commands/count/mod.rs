@@ -14,13 +14,10 @@ use crate::naming::find_listed_option;
 use crate::output::{Format, sanitize};
 use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs, TiesChoice, methods};
 
-/// Answers that oppose a motion, in lower case.
-const AGAINST: [&str; 10] = ["against", "no", "nay", "opposed", "reject", "nein", "dagegen", "non", "contre", "en contra"];
-
 /// Count a file of ballots, by any method, without a server
 ///
 /// The file can be a table (CSV, Excel, LibreOffice) from a form, a voting machine or a person; BLT; PrefLib; cast vote records;
-/// or rankings such as `4: Ada > Bob`. `-` is standard input. The first line on standard error names the detected format. The
+/// or rankings such as `4: Ada > Bob`. `-` is standard input. Standard error says how its words and numbers were read. The
 /// report shows every step, every tie and how it was broken, and all you need to repeat the count: the file's hash, the method
 /// and the seed for lots.
 #[derive(Debug, clap::Args)]
@@ -32,7 +29,9 @@ Examples:
   voting count answers.xlsx --method instant-runoff --rank-columns 'Favourite,Runner-up'
   voting count mayor.csv --rules maine
   voting count motion.csv --method plurality --majority two-thirds --quorum 50 --roll 240
-  voting count statutes.csv --method plurality --motion --candidates For,Against --majority 3/4
+  voting count statutes.csv --method plurality --motion --majority 3/4
+  voting count hall.csv --method plurality --motion --for Sell
+  voting count poll.csv --method schulze --best highest
   voting count board.blt --method meek-stv --reopen 'Re-open nominations'
   voting count shares.csv --method plurality --majority absolute --weighted --roll-weight 10000
   voting count lists.blt --method dhondt --seats 12 --seed 'drawn in public: 4 8 15 16 23 42'
@@ -58,7 +57,7 @@ Fields of --output json:
   decision   elected, no_quorum, no_majority, tied or no_votes
   share_of   the votes that equal 100%
   elected    names, in order of election
-  carried    with --motion: true or false
+  carried    with --motion: true or false. The options are then for and against, in this order
   vacant_seats
              with --reopen: the seats that it won. It is never among the elected
   write_ins  if any: names of the pooled write-ins that were excluded first; in options they are
@@ -74,6 +73,9 @@ Fields of --output json:
     pairs    preferences and paths (64-bit numbers, a against b at a·n+b); locked (winner, loser)
     ties[]   round, purpose, options, picked, and by, whose kind is lot, order, fails or
              earlier-round (round)
+  list_ties[]
+             if any: equal averages of lists, where more votes come first: round, options, picked,
+             and decides_a_seat
   command    repeats the count")]
 pub(crate) struct Args {
     /// The file of ballots
@@ -96,9 +98,12 @@ pub(crate) struct Args {
     /// The option that means "re-open nominations". The seats that it wins stay vacant
     #[arg(long, value_name = "NAME")]
     reopen: Option<String>,
-    /// Count a motion, and say whether it is carried. The first of its two options means "for"; blank ballots abstain
+    /// Count a motion, and say whether it is carried. Words such as Yes and No are recognised; blank ballots abstain
     #[arg(long, conflicts_with_all = ["reopen", "ties"])]
     motion: bool,
+    /// The answer that supports the motion, if the file has other words than those like Yes and No
+    #[arg(long = "for", value_name = "ANSWER", requires = "motion", allow_hyphen_values = true)]
+    in_favour: Option<String>,
     #[command(flatten)]
     majority: MajorityArgs,
     /// Percentage of the roll that must have voted (plurality, approval and score)
@@ -148,8 +153,11 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
             "say --majority-of entitled, and give their number with --roll",
         ));
     }
-    let mut source = ballots::read(&args.file, &args.columns.reading(method), &context.out)?;
+    let mut source = ballots::read(&args.file, &args.columns.reading(method), &args.columns.meanings(), &context.out)?;
     source.file = args.marks.apply_to(source.file);
+    if let Some(answer) = &args.in_favour {
+        source.file = source.file.with_for(answer);
+    }
     let thresholds = Thresholds { quorum_percent: args.quorum, ..Thresholds::default() }.with_quorum_of(args.quorum_of.into());
     let mut rules = Rules {
         seats: args.seats,
@@ -164,15 +172,14 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         title: args.title,
         ..args.settings.on_paper(method, args.paper)
     };
+    if args.motion {
+        rules.thresholds = rules.thresholds.as_motion();
+    }
     let source = source.settle_doubts(&rules)?;
     // Only now are the options' indices final.
     if let Some(name) = &args.reopen {
         let options = Contest::new(source.name.as_str(), method, &source.file.candidates);
         rules.thresholds = rules.thresholds.with_reopen(find_listed_option(&options, name)?);
-    }
-    if args.motion {
-        check_first_is_for(&source.file.candidates)?;
-        rules.thresholds = rules.thresholds.as_motion();
     }
     source.file.notes_for_count().iter().for_each(|note| context.out.note(ballots::note_text(note)));
     let counted = source.count(&rules)?;
@@ -187,15 +194,4 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     context.out.result(&json!({ "file": path, "title": counted.title(), "elected": counted.elected() }), || {
         format!("{} is written: {}", path.display(), counted.elected_line())
     })
-}
-
-/// Refuses a motion whose file happens to name the votes against first: the report would state the opposite of the decision.
-fn check_first_is_for(options: &[String]) -> Result<()> {
-    match options.first().filter(|first| AGAINST.contains(&first.to_lowercase().as_str())) {
-        Some(first) => Err(CliError::usage(
-            format!("the first option of a motion means \"for\", but the file has `{first}` first"),
-            "give their order with --candidates, such as --candidates For,Against",
-        )),
-        None => Ok(()),
-    }
 }

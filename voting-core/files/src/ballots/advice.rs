@@ -53,6 +53,20 @@ pub enum Advice {
     CountAsNoOpinion,
     /// Keep pooled write-ins in the count, as if they were one candidate.
     KeepWriteIns,
+    /// Choose one of the questions that the problem names, or count by approval if they are candidates.
+    ChooseContestOrApproval,
+    /// Say which of these answers is the vote for a motion.
+    SayWhichIsFor(Vec<String>),
+    /// List the two answers of a motion as its candidates, the one for it first.
+    NameBothAnswers,
+    /// Say whether the lowest or the highest number is the best.
+    SayWhichIsBest,
+    /// Say that the highest number is the best, if that is what the voters meant.
+    ReverseRanks,
+    /// Do not say which number is the best.
+    LeaveOutBest,
+    /// End ballots where they rank a candidate twice, if the rules say so.
+    EndAtRepeats,
 }
 
 impl fmt::Display for Advice {
@@ -81,6 +95,13 @@ impl fmt::Display for Advice {
             Self::CandidatesOrRanks(columns) => write!(f, "say whether these are candidates or ranks: {}", listed(columns)),
             Self::CountAsNoOpinion => f.write_str("counting that as no opinion leaves them out of its comparisons"),
             Self::KeepWriteIns => f.write_str("keeping write-ins lets them stand as a candidate"),
+            Self::ChooseContestOrApproval => f.write_str("choose one, or count by approval if they are candidates"),
+            Self::SayWhichIsFor(answers) => write!(f, "say which answer is the vote for the motion: {}", listed(answers)),
+            Self::NameBothAnswers => f.write_str("list both answers as candidates, starting with the one for the motion"),
+            Self::SayWhichIsBest => f.write_str("say whether the lowest or the highest number is the best"),
+            Self::ReverseRanks => f.write_str("if higher numbers are better, say that the highest is the best"),
+            Self::LeaveOutBest => f.write_str("do not say which number is the best"),
+            Self::EndAtRepeats => f.write_str("the later rank is ignored, unless the rules end the ballot there"),
         }
     }
 }

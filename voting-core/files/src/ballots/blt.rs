@@ -6,6 +6,7 @@ use voting_count::MAX_OPTIONS;
 
 use super::candidate_list::apply_candidate_list;
 use super::collector::RankingCollector;
+use super::irregular::repeats_note;
 use super::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Reason, Setting, preflib};
 use crate::blt::{self, BltError, BltReason, Fault};
 
@@ -56,7 +57,7 @@ pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<Ball
         seats: Some(parsed.seats),
         withdrawn: parsed.withdrawn,
         tie_order: parsed.tie_order,
-        notes: parsed.notes.into_iter().map(Note).collect(),
+        notes: parsed.notes.into_iter().map(Note).chain(parsed.repeat.map(|line| repeats_note(line as u64))).collect(),
         ..BallotFile::new(Format::Blt, candidates, Ballots::Rankings(collector.ballots()), lines)
     };
     apply_candidate_list(file, &options.candidates)

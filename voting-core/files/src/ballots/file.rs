@@ -77,6 +77,11 @@ impl BallotFile {
         }
     }
 
+    /// Returns what the user has said about a setting.
+    pub(crate) fn said(&self, wanted: Setting) -> Option<&str> {
+        self.said.iter().find(|(setting, _)| *setting == wanted).map(|(_, value)| value.as_str())
+    }
+
     /// Removes these candidates. Later preferences move up.
     #[must_use]
     pub fn without(mut self, options: &[u16]) -> Self {
@@ -190,7 +195,8 @@ pub struct Note(pub String);
 
 impl Note {
     /// All advice that a note may end with.
-    const ADVICE: [Advice; 3] = [Advice::MergeNames, Advice::CountAsNoOpinion, Advice::KeepWriteIns];
+    const ADVICE: [Advice; 5] =
+        [Advice::MergeNames, Advice::CountAsNoOpinion, Advice::KeepWriteIns, Advice::ReverseRanks, Advice::EndAtRepeats];
 
     pub(super) fn with_advice(observation: impl fmt::Display, advice: &Advice) -> Self {
         debug_assert!(Self::ADVICE.contains(advice), "`parts` finds it again");

@@ -11,6 +11,8 @@ use crate::table::{EncodingDetector, TableError, XML, is_packed};
 const CHUNK_BYTES: usize = 64 * 1024;
 /// Longest line in line-based formats.
 const MAX_LINE_BYTES: usize = 1024 * 1024;
+/// Text has at most one control character in this many bytes. Compressed data has one in ten.
+const BYTES_PER_STRAY_CONTROL: usize = 16;
 
 /// A file that can be read several times.
 pub(super) trait File: Read + Seek {}
@@ -95,6 +97,16 @@ pub(super) fn decode_error(error: TableError) -> ReadError {
         TableError::NotText => ReadError::new(Reason::Unknown, "this file is neither text nor a workbook", next),
         other => ReadError::new(Reason::Wrong, other, next),
     }
+}
+
+/// The error for a control character in this chunk. Many of them mean that the file is not text at all.
+fn control_character(byte: u8, chunk: &[u8]) -> ReadError {
+    let controls = chunk.iter().filter(|byte| **byte < b' ' && !byte.is_ascii_whitespace()).count();
+    if controls * BYTES_PER_STRAY_CONTROL > chunk.len() {
+        return decode_error(TableError::NotText);
+    }
+    let what = format_args!("there is an invisible control character, U+{byte:04X}");
+    ReadError::new(Reason::Wrong, what, "delete it, or type the line again")
 }
 
 /// A reader that decodes and normalizes text.
@@ -182,7 +194,7 @@ impl<'a> Text<'a> {
                 b'\r' => b'\n',
                 0x0b | 0x0c => b' ',
                 other if is_plain(&other) => other,
-                _ => return Err(io::Error::other(decode_error(TableError::NotText).at(self.line))),
+                _ => return Err(io::Error::other(control_character(byte, &self.clean).at(self.line))),
             };
             self.line += u64::from(byte == b'\n');
             self.clean[kept] = byte;

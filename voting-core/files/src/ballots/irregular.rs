@@ -100,7 +100,7 @@ impl BallotFile {
     }
 
     fn has(&self, wanted: Setting) -> bool {
-        self.said.iter().any(|(setting, _)| *setting == wanted)
+        self.said(wanted).is_some()
     }
 }
 
@@ -118,6 +118,11 @@ fn is_pool(name: &str) -> bool {
 pub(super) fn is_redacted(text: &str) -> bool {
     let first = text.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
     first.is_some_and(|word| word.eq_ignore_ascii_case("redacted"))
+}
+
+/// The note on a file that numbers its candidates and repeats one, first in this line.
+pub(super) fn repeats_note(line: u64) -> Note {
+    Note::with_advice(format_args!("some ballots rank a candidate twice, the first in line {line}"), &Advice::EndAtRepeats)
 }
 
 /// The note on redacted ballots, which is followed by their number.

@@ -10,13 +10,18 @@
 
 mod abif;
 mod advice;
+mod answers;
 mod blt;
 mod candidate_list;
 mod collector;
 mod error;
 mod file;
+mod foreign;
 mod input;
 mod irregular;
+mod meanings;
+#[cfg(feature = "reports")]
+mod motion;
 mod names;
 mod numbered_csv;
 mod options;
@@ -32,11 +37,14 @@ pub use advice::{Advice, listed};
 pub use error::{ReadError, Reason};
 pub use file::{BallotFile, Doubt, Format, Note};
 pub use irregular::{Repeated, WriteIns};
+pub use meanings::{Best, Meanings};
 pub use options::{ReadOptions, Setting};
 pub use records::{Files, read_files};
 pub use text_error::BallotFileError;
 pub use voting_count::Ballots;
 
+#[cfg(feature = "reports")]
+pub(crate) use answers::{Side, side_among};
 use input::Input;
 
 /// A text format's detector and reader.
@@ -55,44 +63,46 @@ const TEXT_FORMATS: [TextFormat; 4] = [
 /// # Errors
 /// [`ReadError`] with the position, the problem and advice.
 pub fn read(file: &mut (impl Read + Seek), options: &ReadOptions) -> Result<BallotFile, ReadError> {
+    read_with(file, options, &Meanings::default())
+}
+
+/// Like [`read`], for a user who says what the file's numbers mean.
+///
+/// # Errors
+/// [`ReadError`] with the position, the problem and advice.
+pub fn read_with(file: &mut (impl Read + Seek), options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut input = Input::open(file)?;
-    let mut file = detect_and_read(&mut input, options)?;
+    let mut file = detect_and_read(&mut input, options, meanings.best)?;
+    check_meanings(&file, meanings)?;
     if let Some(encoding) = input.assumed {
         file.notes.push(Note(format!("read as {encoding}; if names look wrong, save the file in UTF-8")));
     }
-    Ok(BallotFile { said: options.to_arguments(), ..file })
+    let best = meanings.best.map(|best| (Setting::Best, best.name().to_owned()));
+    Ok(BallotFile { said: options.to_arguments().into_iter().chain(best).collect(), ..file })
 }
 
-fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions) -> Result<BallotFile, ReadError> {
+/// Refuses a meaning that had no effect, because the user expects another count than they would get.
+pub(crate) fn check_meanings(file: &BallotFile, meanings: &Meanings) -> Result<(), ReadError> {
+    let has_numbers = matches!(file.format, Format::CsvCandidates | Format::CsvScores | Format::CsvLines);
+    if meanings.best == Some(Best::Highest) && !has_numbers {
+        let what = "the highest number cannot be the best, because this file has no numbers beside its candidates";
+        return Err(ReadError::new(Reason::Ambiguous(Setting::Best), what, Advice::LeaveOutBest).with_format(file.format));
+    }
+    Ok(())
+}
+
+fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
     if let Some(records) = records::read(input, options)? {
         return Ok(records);
     }
     if input.is_packed() {
         let mut bytes = Vec::new();
         input.bytes()?.read_to_end(&mut bytes)?;
-        return table::read_workbook(&bytes, options);
+        return table::read_workbook(&bytes, options, best);
     }
     let head = input.head()?;
     match TEXT_FORMATS.iter().find(|(detect, _)| detect(&head)) {
         Some((_, read)) => read(&mut input.text()?, options),
-        None if head.trim_start().starts_with(['{', '[']) => {
-            let what = "this is JSON, but not in a known ballot format";
-            Err(ReadError::new(
-                Reason::Unknown,
-                what,
-                "save the ballots as CSV or BLT, or as cast vote records in the Common Data Format",
-            ))
-        }
-        None if is_json_after_comments(&head) => {
-            Err(ReadError::new(Reason::Unknown, "this is JSON with other text before it", "delete the lines around the JSON"))
-        }
-        None => table::read_text(input, options),
+        None => foreign::refusal(&head).map_or_else(|| table::read_text(input, options, best), Err),
     }
-}
-
-/// Detects JSON after comments or a code fence. Read as a table, its lines would become candidates.
-fn is_json_after_comments(head: &str) -> bool {
-    let is_remark = |line: &&str| line.is_empty() || ["//", "/*", "*", "#", "```"].iter().any(|mark| line.starts_with(mark));
-    let mut signs = head.lines().map(str::trim).skip_while(is_remark).flat_map(str::chars).filter(|sign| !sign.is_whitespace());
-    matches!((signs.next(), signs.next()), (Some('{'), Some('"')) | (Some('['), Some('{' | '[')))
 }

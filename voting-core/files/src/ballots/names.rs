@@ -8,6 +8,7 @@ use unicode_normalization::UnicodeNormalization as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
+use super::answers::side;
 use super::{Advice, Note, ReadError, Reason, Setting};
 
 /// Most spellings stored for one file.
@@ -35,7 +36,7 @@ struct Spelling {
     ballots: u64,
     /// The first line with it.
     line: u64,
-    /// Whether it was matched to a listed name that differs by one letter.
+    /// Whether it was matched to a listed name that differs by one letter, or by markup.
     is_guessed: bool,
 }
 
@@ -114,9 +115,11 @@ impl Names {
         self.by_key.len()
     }
 
-    /// Returns the listed candidate whose name differs by one letter, if there is exactly one.
+    /// Returns the listed candidate whose name differs by one letter or by markup, if there is exactly one.
     fn unique_near_match(&self, key: &str) -> Option<u16> {
-        let mut alike = self.by_key.iter().filter(|(other, _)| differ_by_one_letter(key, other)).map(|(_, place)| *place);
+        let bare = without_markup(key);
+        let alike = self.by_key.iter().filter(|(other, _)| **other == bare || differ_by_one_letter(key, other));
+        let mut alike = alike.map(|(_, place)| *place);
         alike.next().filter(|_| alike.next().is_none())
     }
 
@@ -163,7 +166,8 @@ impl Names {
         let notes = others.iter().take(MAX_NOTES).map(|(text, Spelling { place, line, ballots, .. })| {
             Note(match place.and_then(|place| listed.get(usize::from(place))) {
                 Some(DisplayName { name, .. }) => {
-                    format!("line {line}: `{text}` differs by one letter from `{name}`, and counts for them ({ballots})")
+                    let by = if without_markup(&key(text)) == key(name) { "only in formatting" } else { "by one letter" };
+                    format!("line {line}: `{text}` differs {by} from `{name}`, and counts for them ({ballots})")
                 }
                 None => format!("line {line}: `{text}` is not on the list of candidates, and counts for nobody ({ballots})"),
             })
@@ -174,10 +178,13 @@ impl Names {
 
     /// Returns notes on similar names that may be one candidate.
     fn alike(&self, display_names: &[DisplayName]) -> Vec<Note> {
-        let mut keys: Vec<(&String, u16)> = self.by_key.iter().map(|(key, place)| (key, *place)).collect();
-        keys.sort_unstable();
+        let mut keys: Vec<_> = self.by_key.iter().map(|(key, place)| ((without_markup(key), side(key)), *place)).collect();
+        keys.sort_unstable_by(|((one, _), first), ((other, _), second)| (one, first).cmp(&(other, second)));
         let pairs = keys.iter().enumerate().flat_map(|(at, one)| keys.iter().skip(at + 1).map(move |other| (one, other)));
-        let alike = pairs.filter(|((one, _), (other, _))| differ_by_one_letter(one, other)).filter_map(|((_, one), (_, other))| {
+        let alike = pairs.filter(|(((one, says), _), ((other, also), _))| {
+            one == other || differ_by_one_letter(one, other) || (says.is_some() && says == also)
+        });
+        let alike = alike.filter_map(|(((_, says), one), (_, other))| {
             let [one, other] = [one, other].map(|place| display_names.get(usize::from(*place)));
             let (one, other) = (one?, other?);
             if one.line == 0 && other.line == 0 {
@@ -185,7 +192,10 @@ impl Names {
             }
             let [one, other] = [one, other]
                 .map(|DisplayName { name, line }| if *line == 0 { format!("`{name}`") } else { format!("`{name}` (line {line})") });
-            Some(Note::with_advice(format_args!("{one} and {other} are nearly the same name"), &Advice::MergeNames))
+            Some(match says {
+                Some(_) => Note(format!("{one} and {other} seem to be the same answer, but only a motion adds them up")),
+                None => Note::with_advice(format_args!("{one} and {other} are nearly the same name"), &Advice::MergeNames),
+            })
         });
         alike.take(MAX_NOTES).collect()
     }
@@ -202,6 +212,15 @@ struct DisplayName {
 fn key(tidied: &str) -> String {
     let key: String = distinct_part(tidied).nfkc().filter(|c| *c != '.').flat_map(char::to_lowercase).collect();
     if key.trim().is_empty() { tidied.to_owned() } else { key }
+}
+
+/// Strips from a key the Markdown and HTML that come along when a name is copied from a page: `**ada**`, `<b>ada</b>&nbsp;`.
+fn without_markup(key: &str) -> String {
+    let mut parts = key.split('<');
+    let mut bare = parts.next().unwrap_or_default().to_owned();
+    parts.for_each(|part| bare.push_str(part.split_once('>').map_or(part, |(_, text)| text)));
+    let bare = bare.replace("&nbsp;", " ").replace("&nbsp", " ").replace("&amp;", "&").replace(['*', '_', '`', '~'], "");
+    if bare.trim().is_empty() { key.to_owned() } else { tidied(&bare).into_owned() }
 }
 
 /// Whether two keys differ by one substituted, missing or transposed letter.

@@ -17,6 +17,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 use super::candidate_list::apply_candidate_list;
 use super::collector::RankingCollector;
 use super::input::Lines;
+use super::irregular::repeats_note;
 use super::{BallotFile, Ballots, Format, ReadError, ReadOptions, Reason};
 use crate::blt::clip;
 use crate::preferences::Preferences;
@@ -70,7 +71,7 @@ pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<Ball
         text.parse::<u64>().map_err(|_| ReadError::wrong(line, format_args!("`{}` is not a number", clip(text))))
     };
     let mut collector = RankingCollector::new(options.one_by_one);
-    let (mut size, mut names, mut title) = (None, Vec::new(), String::new());
+    let (mut size, mut names, mut title, mut repeat) = (None, Vec::new(), String::new(), None);
     while let Some((line, text)) = lines.next()? {
         if text.is_empty() {
             continue;
@@ -93,7 +94,10 @@ pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<Ball
             let count = number(numbers.next().unwrap_or_default(), line)?;
             preferences.begin();
             for candidate in numbers {
-                preferences.next(number(candidate, line)?).map_err(|reason| ReadError::wrong(line, reason))?;
+                if preferences.add_or_repeat(number(candidate, line)?).map_err(|reason| ReadError::wrong(line, reason))? {
+                    repeat.get_or_insert(line);
+                }
+                preferences.end_rank();
             }
             collector.add(count, preferences.ranking()).map_err(|error| error.at(line))?;
         } else if names.len() < candidates.0 {
@@ -115,6 +119,7 @@ pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<Ball
         return Err(missing("the file ends before all candidates have a name"));
     }
     let (lines, ballots) = (collector.lines(), Ballots::Rankings(collector.ballots()));
-    let file = BallotFile { title, seats: Some(seats), ..BallotFile::new(Format::NumberedCsv, names, ballots, lines) };
+    let notes = repeat.map(repeats_note).into_iter().collect();
+    let file = BallotFile { title, notes, seats: Some(seats), ..BallotFile::new(Format::NumberedCsv, names, ballots, lines) };
     apply_candidate_list(file, &options.candidates)
 }

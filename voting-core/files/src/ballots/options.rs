@@ -49,7 +49,7 @@ impl ReadOptions {
     }
 }
 
-/// An option of the user: a field of [`ReadOptions`], which resolves an ambiguity, or a rule for irregular marks.
+/// An option of the user: one that resolves an ambiguity, or a rule for irregular marks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Setting {
@@ -71,6 +71,10 @@ pub enum Setting {
     WriteIns,
     /// [`BallotFile::with_repeated`](super::BallotFile::with_repeated).
     Repeated,
+    /// [`Meanings::best`](super::Meanings::best).
+    Best,
+    /// The answer that is the vote for a motion: `BallotFile::with_for`.
+    For,
 }
 
 impl Setting {
@@ -87,6 +91,8 @@ impl Setting {
             Self::Contest => "contest",
             Self::WriteIns => "write-ins",
             Self::Repeated => "repeated",
+            Self::Best => "best",
+            Self::For => "for",
         }
     }
 }

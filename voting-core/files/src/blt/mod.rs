@@ -64,14 +64,14 @@ pub(crate) fn clip(text: &str) -> String {
 }
 
 impl Blt {
-    /// Reads a file.
+    /// Reads a file. A ballot that ranks a candidate twice is an error here; the module `ballots` has rules for it.
     ///
     /// # Errors
     /// [`BltError`] naming line, column and rule.
     pub fn parse(bytes: &[u8]) -> Result<Self, BltError> {
         let mut text = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
         let (mut ballots, mut total) = (Vec::new(), 0_u64);
-        let parsed = parse::parse(&mut text, &[], &mut |count, ranking| {
+        let parsed = parse::parse_strictly(&mut text, &mut |count, ranking| {
             total = total.checked_add(count).filter(|_| ballots.len() < MAX_BALLOT_LINES).ok_or(BltReason::TooManyBallots)?;
             ballots.push(BltBallot { count, ranking: ranking.ranking() });
             Ok(())

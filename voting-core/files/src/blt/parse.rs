@@ -33,10 +33,22 @@ pub(crate) struct Parsed {
     pub(crate) tie_order: Vec<u16>,
     /// Warnings about skipped or assumed content.
     pub(crate) notes: Vec<String>,
+    /// The line of the first ballot that ranks a candidate twice.
+    pub(crate) repeat: Option<usize>,
 }
 
 /// Parses a file. `listed` holds the user's candidates, if any, which help to distinguish names from parties.
+#[cfg(feature = "tables")]
 pub(crate) fn parse(text: &mut dyn BufRead, listed: &[String], add: &mut OnBallot<'_>) -> Result<Parsed, Fault> {
+    parse_as(text, listed, true, add)
+}
+
+/// Parses a file in which no ballot may rank a candidate twice.
+pub(super) fn parse_strictly(text: &mut dyn BufRead, add: &mut OnBallot<'_>) -> Result<Parsed, Fault> {
+    parse_as(text, &[], false, add)
+}
+
+fn parse_as(text: &mut dyn BufRead, listed: &[String], takes_repeats: bool, add: &mut OnBallot<'_>) -> Result<Parsed, Fault> {
     let mut scanner = Scanner { text, line: 1, column: 1 };
     let mut word = Word::default();
     let (candidates, seats, first) = head(&mut scanner, &mut word)?;
@@ -49,6 +61,7 @@ pub(crate) fn parse(text: &mut dyn BufRead, listed: &[String], add: &mut OnBallo
         candidates,
         first,
         skipped: None,
+        takes_repeats,
         parsed: Parsed { seats, ..Parsed::default() },
     };
     parser.detect_layout()?;
@@ -88,6 +101,7 @@ struct Parser<'a> {
     first: usize,
     /// The first line with a 0 for a skipped rank.
     skipped: Option<usize>,
+    takes_repeats: bool,
     parsed: Parsed,
 }
 
@@ -275,6 +289,7 @@ impl Parser<'_> {
             return Ok(None);
         }
         self.preferences.begin();
+        let first_line = self.word.line;
         let (in_line, mut is_equal, mut zero) = (self.layout != Layout::Free, false, None);
         while self.scanner.read(&mut self.word, in_line)? {
             let text = self.word.text()?;
@@ -295,8 +310,14 @@ impl Parser<'_> {
                     for part in text.trim_end_matches('=').split('=') {
                         if !part.is_empty() || offset > 0 {
                             let place = self.place(part, offset)?;
-                            let added = self.preferences.add(u64::from(place) + 1);
-                            added.map_err(|reason| self.word.error(offset, reason))?;
+                            let added = self.preferences.add_or_repeat(u64::from(place) + 1);
+                            if added.map_err(|reason| self.word.error(offset, reason))? {
+                                // Across lines, it is more likely that a missing 0 has joined two ballots.
+                                if !self.takes_repeats || self.word.line != first_line {
+                                    return Err(self.word.error(offset, BltReason::Repeated(place + 1)).into());
+                                }
+                                self.parsed.repeat.get_or_insert(first_line);
+                            }
                         }
                         offset += part.len() + 1;
                     }

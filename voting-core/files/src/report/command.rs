@@ -5,6 +5,7 @@ use voting_count::{
 };
 
 use super::{FileCount, Seed};
+use crate::ballots::{self, Side, side_among};
 
 /// The shell-quoted words of a command line.
 struct Command(Vec<String>);
@@ -105,6 +106,9 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     // Without weights, a quorum of the weight equals a quorum of the voters.
     let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
     command.thresholds(effective, contest.method.default_ties(contest.options.iter().map(|option| &option.name)));
+    let side = |option: u16| side_among(name(&option)?, contest.options.iter().map(|option| option.name.as_str()));
+    let is_evident = (side(0), side(1)) == (Some(Side::For), Some(Side::Against));
+    command.optional(ballots::Setting::For.name(), name(&0).filter(|_| thresholds.is_motion() && !is_evident));
     command.optional("reopen", thresholds.reopen().as_ref().and_then(name));
     let is_of_roll =
         thresholds.required().is_some_and(|required| matches!(required.base(), MajorityBase::Entitled | MajorityBase::Present));

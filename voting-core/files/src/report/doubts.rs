@@ -1,14 +1,27 @@
 //! Resolves columns that may or may not be candidates by counting both ways. If the winners differ, the user must decide.
 
+use voting_count::{Ballots, CountMethodId};
+
 use super::{FileCount, FileCountError, Result, Rules, Source};
 use crate::ballots::{BallotFile, Note};
 
 impl Source {
-    /// Resolves the file's doubts by keeping or removing the doubtful candidates.
+    /// Resolves the file's doubts by keeping or removing the doubtful candidates. For a motion, it leaves two options: for, and
+    /// then against.
     ///
     /// # Errors
-    /// [`FileCountError`] if the choice changes the winners.
+    /// [`FileCountError`] if the choice changes the winners, or if [it is unknown](BallotFile::with_for) which answer means for.
     pub fn settle_doubts(self, rules: &Rules) -> Result<Self> {
+        let source = self.settle_columns(rules)?;
+        let has_marks = rules.method == CountMethodId::Plurality && matches!(source.file.ballots, Ballots::Rankings(_));
+        if !(rules.thresholds.is_motion() && has_marks) {
+            return Ok(source);
+        }
+        let file = source.file.into_motion().map_err(|error| FileCountError::Motion(Box::new(error)))?;
+        Ok(Self { file, ..source })
+    }
+
+    fn settle_columns(self, rules: &Rules) -> Result<Self> {
         if self.file.doubts.is_empty() {
             return Ok(self);
         }

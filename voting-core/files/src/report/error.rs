@@ -3,7 +3,7 @@
 use thiserror::Error;
 use voting_count::{CountMethodId, RulesError};
 
-use crate::ballots::Format;
+use crate::ballots::{Format, ReadError};
 
 /// Why a file was not counted, or its report not written.
 ///
@@ -32,6 +32,9 @@ pub enum FileCountError {
         /// The winners if they are not.
         without: Vec<String>,
     },
+    /// The file does not show which of its answers are for and against a motion.
+    #[error(transparent)]
+    Motion(Box<ReadError>),
     /// RCTab's format cannot show this method's rounds.
     #[error("{0} has no rounds that transfer one candidate's votes at a time")]
     NoRounds(CountMethodId),
@@ -48,6 +51,7 @@ impl FileCountError {
     pub fn remedy(&self) -> String {
         let remedy = match self {
             Self::Rules(error) => return error.remedy(),
+            Self::Motion(error) => return error.advice.to_string(),
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
             Self::Doubt { .. } => "name the columns that have candidates, or list the candidates",
             Self::NoRounds(_) => "choose another kind of report",

@@ -353,8 +353,7 @@ fn matrix(counted: &FileCount, title: &str, values: &[u64]) -> String {
 }
 
 fn ties(counted: &FileCount) -> String {
-    let ties: String =
-        counted.outcome.ties.iter().map(|tie| format!("<li>{}</li>\n", escape(&phrases::tie(counted, tie)))).collect();
+    let ties: String = phrases::ties(counted).iter().map(|tie| format!("<li>{}</li>\n", escape(tie))).collect();
     let body = if ties.is_empty() { "<p>There was none.</p>\n".to_owned() } else { format!("<ul>\n{ties}</ul>\n") };
     format!("<h2>Ties</h2>\n{body}")
 }

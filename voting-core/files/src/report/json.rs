@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
-use voting_count::{Amount, Decision, Majority, Outcome, QuorumOf, RequiredMajority, Setting, Ties, Verdict};
+use voting_count::{Amount, Decision, ListTie, Majority, Outcome, QuorumOf, RequiredMajority, Setting, Ties, Verdict};
 
 use super::Seed;
 use super::file_count::{File, FileCount};
@@ -52,6 +52,9 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     verdict: Option<VerdictJson>,
     outcome: &'a Outcome,
+    /// The ties between lists that more votes broke.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    list_ties: Vec<Value>,
     command: String,
 }
 
@@ -152,10 +155,15 @@ pub(super) fn json(counted: &FileCount) -> Result<String> {
         options: (0u16..).zip(&counted.candidates).map(|(option, _)| line(option)).collect(),
         verdict: counted.verdict.map(judged),
         outcome: &counted.outcome,
+        list_ties: counted.outcome.list_ties(counted.method).iter().map(list_tie).collect(),
         command: command::to_repeat(counted),
     };
     let text = serde_json::to_string_pretty(&report);
     text.map(|text| text + "\n").map_err(|error| FileCountError::Json(error.to_string()))
+}
+
+fn list_tie(tie: &ListTie) -> Value {
+    json!({ "round": tie.round, "options": tie.options, "picked": tie.picked, "decides_a_seat": tie.decides_a_seat() })
 }
 
 /// Returns the settings with snake-case keys, and the tie order as a list of names.

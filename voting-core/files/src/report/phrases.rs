@@ -2,13 +2,13 @@
 
 use voting_count::text::pluralize;
 use voting_count::{
-    Amount, CountMethodId, Decision, EarlierStages, Majority, Overvote, QuorumOf, Settings, SkippedRanks, Step, Tie, TieBreak,
-    TiePurpose, Totals, Unranked, asks_a_question,
+    Amount, CountMethodId, Decision, EarlierStages, ListTie, Majority, Overvote, QuorumOf, Settings, SkippedRanks, Step, Tie,
+    TieBreak, TiePurpose, Totals, Unranked, asks_a_question,
 };
 
 use super::Seed;
 use super::file_count::FileCount;
-use crate::ballots::Setting;
+use crate::ballots::{Setting, Side, side_among};
 use crate::sheet::Standing;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
@@ -43,6 +43,9 @@ pub(super) fn heading(counted: &FileCount) -> Vec<(&'static str, String)> {
     ];
     rows.extend(settings_rows(counted));
     rows.extend([("seats", counted.seats.to_string()), (options(counted.method), standing.to_string())]);
+    if counted.thresholds.is_motion() {
+        rows.extend([("for", counted.name(0).to_owned()), ("against", counted.name(1).to_owned())]);
+    }
     let withdrawals = counted.withdrawals();
     if !withdrawals.is_empty() {
         rows.push(("withdrawn", names(counted, &withdrawals)));
@@ -175,8 +178,26 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
     }
 }
 
-/// Describes a tie and how it was broken.
-pub(super) fn tie(counted: &FileCount, tie: &Tie) -> String {
+/// Describes every tie and how it was broken, in the order of the count.
+pub(super) fn ties(counted: &FileCount) -> Vec<String> {
+    let by_votes = counted.outcome.list_ties(counted.method).into_iter().map(|found| (found.round, list_tie(counted, &found)));
+    let mut ties: Vec<_> = by_votes.chain(counted.outcome.ties.iter().map(|found| (found.round, tie(counted, found)))).collect();
+    ties.sort_by_key(|(round, _)| *round);
+    ties.into_iter().map(|(_, sentence)| sentence).collect()
+}
+
+fn list_tie(counted: &FileCount, tie: &ListTie) -> String {
+    let tied = format!("Seat {}: {} were tied with the same average", tie.round + 1, names(counted, &tie.options));
+    if !tie.decides_a_seat() {
+        return format!("{tied}; each got a seat for it.");
+    }
+    let (seats, picked) = (if tie.picked.len() == 1 { "seat" } else { "seats" }, names(counted, &tie.picked));
+    format!(
+        "{tied}; more votes come first, so the last {seats} went to {picked}. If your rules require a lot instead, it is still to be drawn."
+    )
+}
+
+fn tie(counted: &FileCount, tie: &Tie) -> String {
     let place = match (counted.has_transfers(), counted.method.is_list_method()) {
         (true, _) => format!("Stage {}: ", tie.round + 1),
         (_, true) => format!("Seat {}: ", tie.round + 1),
@@ -235,10 +256,20 @@ pub(super) fn status(counted: &FileCount, option: u16, standing: Option<Standing
     }
 }
 
-/// Describes the quorum and the majority, in one sentence each.
+/// Says what it means that an answer such as `No` is elected.
+fn answer(counted: &FileCount) -> Option<String> {
+    let side = |name: &str| side_among(name, counted.candidates.iter().map(String::as_str));
+    let sides: Vec<_> = counted.candidates.iter().map(|name| side(name)).collect();
+    let is_question = matches!(sides[..], [Some(one), Some(other)] if one != other) && !counted.thresholds.is_motion();
+    let winner = counted.name(counted.winners().next().filter(|_| is_question && counted.seats == 1)?);
+    let fate = if side(winner) == Some(Side::For) { "accepted" } else { "rejected" };
+    Some(format!("The answer is “{winner}”, so the proposal is {fate}."))
+}
+
+/// Describes the winning answer, the quorum and the majority, in one sentence each.
 pub(super) fn verdict(counted: &FileCount) -> Vec<String> {
-    let Some(verdict) = counted.verdict else { return Vec::new() };
-    let mut sentences = Vec::new();
+    let mut sentences = Vec::from_iter(answer(counted));
+    let Some(verdict) = counted.verdict else { return sentences };
     if counted.thresholds.quorum_percent > 0 {
         let reached = if verdict.is_quorate() { "reached" } else { "missed: nobody is elected" };
         let (percent, cast) = (counted.thresholds.quorum_percent, verdict.ballots);
@@ -301,6 +332,9 @@ fn settings_rows(counted: &FileCount) -> Vec<(&'static str, String)> {
     }
     if counted.read_options.iter().any(|(setting, _)| *setting == Setting::Repeated) {
         rows.push(("ranked twice", "the ballot ends there".to_owned()));
+    }
+    if let Some((_, best)) = counted.read_options.iter().find(|(setting, _)| *setting == Setting::Best) {
+        rows.push(("best number", format!("the {best}")));
     }
     if let Some(unranked) = unranked {
         rows.push(("not ranked", if *unranked == Unranked::Last { "last" } else { "no opinion" }.into()));

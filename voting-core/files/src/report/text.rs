@@ -26,7 +26,7 @@ pub(super) fn text(counted: &FileCount) -> String {
         section(&mut text, "Seats", &seats(counted));
     }
     section(&mut text, "Comparisons in pairs", &pairs(counted));
-    let ties: Vec<String> = counted.outcome.ties.iter().map(|tie| phrases::tie(counted, tie)).collect();
+    let ties = phrases::ties(counted);
     section(&mut text, "Ties", if ties.is_empty() { "None.".to_owned() } else { ties.join("\n") }.as_str());
     section(&mut text, "Count it again", &command::to_repeat(counted));
     let line = "_".repeat(30);

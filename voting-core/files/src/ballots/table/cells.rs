@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use unicode_normalization::UnicodeNormalization as _;
 
+use super::super::answers::{Side, side};
 use super::vocabulary::{Answer, answer, is_invisible, rank_in_words};
 
 /// The value of a cell in a candidate's column.
@@ -61,11 +62,9 @@ pub(super) fn mark(cell: &str) -> Mark {
         "-" | "–" | "—" | "." | "☐" => return Mark::Nothing,
         _ => {}
     }
-    match cell.to_lowercase().as_str() {
-        "yes" | "y" | "true" | "ja" | "oui" | "si" | "sí" | "sì" | "checked" | "selected" | "approve" | "approved" => {
-            return Mark::Tick;
-        }
-        "no" | "n" | "false" | "nein" | "non" | "nee" | "unchecked" | "not selected" => return Mark::Nothing,
+    match (side(cell), cell.to_lowercase().as_str()) {
+        (Some(Side::For), _) | (_, "checked" | "selected") => return Mark::Tick,
+        (Some(Side::Against), _) | (_, "unchecked" | "not selected") => return Mark::Nothing,
         _ => {}
     }
     match answer(cell) {

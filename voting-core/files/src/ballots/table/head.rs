@@ -4,13 +4,17 @@ use std::collections::HashSet;
 
 use voting_count::text::{text_of_cell, tidied};
 
+use super::super::answers::{are_opposites, side};
 use super::cells::{self, whole};
 use super::sheet::Row;
-use super::vocabulary::{Heading, folded, in_brackets};
-use crate::ballots::{ReadError, Setting};
+use super::vocabulary::{Answer, Heading, answer, folded, in_brackets, rank_in_words};
+use crate::ballots::{ReadError, Reason, Setting};
+use crate::blt::clip;
 
 /// Number of rows searched for headings.
 const MAX_HEADING_ROWS: usize = 30;
+/// Number of columns searched for votes that repeat. Every row is compared with every other, so this bounds the work.
+const MAX_COMPARED_COLUMNS: usize = 64;
 
 /// The headings of a table.
 #[derive(Debug, Clone)]
@@ -19,6 +23,8 @@ pub(super) struct Head {
     /// The last line of the headings; 0 if there are none.
     pub(super) line: u64,
     pub(super) kind: Kind,
+    /// Whether titles or other lines are passed over to reach the headings.
+    pub(super) has_lines_above: bool,
 }
 
 /// The style of a table's headings.
@@ -43,23 +49,22 @@ pub(super) struct Mark {
 }
 
 impl Head {
-    pub(super) fn of(rows: &[Row]) -> Result<Self, ReadError> {
+    /// `listed` holds the user's candidates, if any.
+    pub(super) fn of(rows: &[Row], listed: &[String]) -> Result<Self, ReadError> {
         let rows = rows.get(..MAX_HEADING_ROWS).unwrap_or(rows);
         if let Some(head) = dominion(rows).or_else(|| clear_ballot(rows)).or_else(|| qualtrics(rows)) {
             return Ok(head);
         }
         let widest = rows.iter().map(Row::filled).max().unwrap_or(0);
-        let names_columns = |row: &Row| row.filled() + 1 >= widest && (row.filled() > 1 || widest == 1);
-        let is_known = |cell: &str| {
-            !matches!(Heading::of(cell), Heading::Other | Heading::MaybeMetadata | Heading::BareNumber(_))
-                || in_brackets(cell).is_some()
-        };
-        if let Some(row) = rows.iter().find(|row| names_columns(row) && row.cells().any(|cell| !cell.is_empty() && is_known(cell)))
-        {
-            return Ok(Self::usual(row));
+        let top = Top::new(rows, widest);
+        if let Some(row) = rows.iter().find(|row| top.is_known_head(row)) {
+            return Ok(Self::usual(row, rows));
         }
-        if let Some(head) = headless(rows) {
+        if let Some(head) = headless(rows, listed) {
             return Ok(head);
+        }
+        if let Some(row) = top.below_title()? {
+            return Ok(Self::usual(row, rows));
         }
         let are_texts = |row: &Row| row.cells().all(|cell| whole(cell).is_none());
         // Take the last row of text before the first numbers, or the first row if there are no numbers.
@@ -69,8 +74,8 @@ impl Head {
         let are_ticks =
             |row: &Row| row.filled() > 1 && row.cells().all(|cell| cell.is_empty() || cells::mark(cell) == cells::Mark::Tick);
         let found = match numbers {
-            Some(_) => above.iter().rfind(|row| names_columns(row) && !are_ticks(row)),
-            None => above.iter().find(|row| names_columns(row)),
+            Some(_) => above.iter().take_while(|row| !top.has_votes(row)).filter(|row| top.is_wide(row) && !are_ticks(row)).last(),
+            None => above.iter().find(|row| top.is_wide(row)),
         };
         // Columns may be headed 1, 2, 3 if their cells hold names.
         let numbered = || {
@@ -79,7 +84,7 @@ impl Head {
             let first = rows.first().filter(|row| row.cells().enumerate().all(is_next))?;
             rows.iter().skip(1).any(|row| row.cells().skip(1).any(|cell| cell.contains(char::is_alphabetic))).then_some(first)
         };
-        found.or_else(numbered).map(Self::usual).ok_or_else(|| {
+        found.or_else(numbered).map(|row| Self::usual(row, rows)).ok_or_else(|| {
             let what = "the columns have no headings to say which candidate they belong to";
             ReadError::ambiguous(
                 Setting::CandidateColumns,
@@ -89,19 +94,111 @@ impl Head {
         })
     }
 
-    fn usual(row: &Row) -> Self {
-        Self { names: row.cells().map(|cell| tidied(text_of_cell(cell)).into_owned()).collect(), line: row.line, kind: Kind::Usual }
+    fn usual(row: &Row, rows: &[Row]) -> Self {
+        let names = row.cells().map(|cell| tidied(text_of_cell(cell)).into_owned()).collect();
+        Self { has_lines_above: rows.first().is_some_and(|first| first.line < row.line), ..Self::new(names, row.line, Kind::Usual) }
+    }
+
+    const fn new(names: Vec<String>, line: u64, kind: Kind) -> Self {
+        Self { names, line, kind, has_lines_above: false }
     }
 }
 
+/// The first rows of a table, among which the ballots begin.
+struct Top<'a> {
+    rows: &'a [Row],
+    /// The lines of the rows that are wide enough to name the columns. A title is not.
+    wide: Vec<u64>,
+}
+
+impl<'a> Top<'a> {
+    /// `widest` is the most filled cells in any row.
+    fn new(rows: &'a [Row], widest: usize) -> Self {
+        let is_wide = |row: &&Row| row.filled() + 1 >= widest && (row.filled() > 1 || widest == 1);
+        Self { rows, wide: rows.iter().filter(is_wide).map(|row| row.line).collect() }
+    }
+
+    fn is_wide(&self, row: &Row) -> bool {
+        self.wide.contains(&row.line)
+    }
+
+    /// The wide rows above this one.
+    fn above(&self, row: &Row) -> impl Iterator<Item = &Row> {
+        self.rows.iter().filter(|other| other.line < row.line && self.is_wide(other))
+    }
+
+    /// Whether a text occurs again in its column, as votes do. Headings recur only as a whole, at the top of each page.
+    fn recurs(&self, row: &Row, column: usize) -> bool {
+        let cell = row.cell(column);
+        let may_be_repeated = self.above(row).next().is_none() && side(cell).is_none();
+        let mut others = self.rows.iter().filter(|other| other.line > row.line || (other.line < row.line && self.is_wide(other)));
+        column < MAX_COMPARED_COLUMNS
+            && !cell.is_empty()
+            && whole(cell).is_none()
+            && others.any(|other| is_same_vote(cell, other.cell(column)) && !(may_be_repeated && other.cells().eq(row.cells())))
+    }
+
+    fn has_votes(&self, row: &Row) -> bool {
+        (0..MAX_COMPARED_COLUMNS).any(|column| self.recurs(row, column))
+    }
+
+    /// In a single column, a title is as wide as a heading. Returns the question that follows a title and an empty line.
+    fn below_title(&self) -> Result<Option<&'a Row>, ReadError> {
+        let [title, second, third, ..] = self.rows else { return Ok(None) };
+        let cell = second.cell(0);
+        let is_apart =
+            self.rows.iter().all(|row| row.width() == 1) && second.line > title.line + 1 && third.line == second.line + 1;
+        if !is_apart || cells::mark(cell) != cells::Mark::Other || self.recurs(second, 0) {
+            return Ok(None);
+        }
+        let what = format_args!("`{}` could be a heading or a vote", clip(cell));
+        let error = ReadError::new(Reason::Wrong, what, "start the file with its heading, and put the votes directly below");
+        if cell.ends_with('?') { Ok(Some(second)) } else { Err(error.at(second.line)) }
+    }
+
+    /// Whether a row has a typical heading, and is not a ballot that happens to contain such a word.
+    fn is_known_head(&self, row: &Row) -> bool {
+        let below = || self.rows.iter().filter(|other| other.line > row.line);
+        // `First choice` is a vote if other rows have such cells too, and a row above can be their headings.
+        let has_ranks = |other: &Row| other.line != row.line && other.cells().take(MAX_COMPARED_COLUMNS).any(is_rank);
+        let are_ranks_votes = self.above(row).next().is_some() && self.rows.iter().any(has_ranks);
+        let is_known = |(column, cell): (usize, &str)| {
+            let is_typical = !matches!(Heading::of(cell), Heading::Other | Heading::MaybeMetadata | Heading::BareNumber(_))
+                || in_brackets(cell).is_some();
+            // `No` and `N` are headings only above numbers.
+            let is_answer = side(cell).is_some() && !below().any(|other| whole(other.cell(column)).is_some());
+            !cell.is_empty() && is_typical && !is_answer && !(are_ranks_votes && is_rank(cell)) && !self.recurs(row, column)
+        };
+        let shares_numbers =
+            |other: &Row| row.cells().zip(other.cells()).any(|(one, other)| whole(one).and(whole(other)).is_some());
+        let is_among_numbers =
+            || self.above(row).next().is_some() && self.rows.iter().any(|other| other.line != row.line && shares_numbers(other));
+        self.is_wide(row)
+            && row.cells().enumerate().any(is_known)
+            && !self.above(row).any(|other| self.has_votes(other))
+            && !is_among_numbers()
+    }
+}
+
+fn is_rank(cell: &str) -> bool {
+    whole(cell).is_none() && rank_in_words(cell).is_some()
+}
+
+/// Whether two cells are votes of the same kind: equal, opposite answers, or both ranks in words.
+fn is_same_vote(one: &str, other: &str) -> bool {
+    one.eq_ignore_ascii_case(other) || are_opposites(one, other) || (is_rank(one) && is_rank(other))
+}
+
 /// Detects a table without headings: names with their totals, or a first row whose names recur below.
-fn headless(rows: &[Row]) -> Option<Head> {
+fn headless(rows: &[Row], listed: &[String]) -> Option<Head> {
     let (first, below) = rows.split_first()?;
     let names: HashSet<&str> = rows.iter().map(|row| row.cell(0)).collect();
-    let has_votes = |row: &Row| row.width() == 2 && row.cell(0).contains(char::is_alphabetic) && whole(row.cell(1)).is_some();
+    let is_name = |cell: &str| cell.contains(char::is_alphabetic) || side(cell).is_some();
+    let has_votes = |row: &Row| row.width() == 2 && is_name(row.cell(0)) && whole(row.cell(1)).is_some();
     if rows.len() > 1 && names.len() == rows.len() && rows.iter().all(has_votes) {
-        return Some(Head { names: vec!["candidate".to_owned(), "votes".to_owned()], line: 0, kind: Kind::Usual });
+        return Some(Head::new(vec!["candidate".to_owned(), "votes".to_owned()], 0, Kind::Usual));
     }
+    let has_words = below.iter().any(|row| side(row.cell(0)).is_some());
     let below: HashSet<String> = below.iter().flat_map(Row::cells).map(folded).collect();
     let (named, again) = first.cells().filter(|cell| !cell.is_empty()).fold((0, 0), |(named, again), cell| {
         let is_again = cell.contains(char::is_alphabetic) && below.contains(&folded(cell));
@@ -109,7 +206,16 @@ fn headless(rows: &[Row]) -> Option<Head> {
     });
     let widest = rows.iter().map(Row::width).max()?;
     let names = (1..=widest).map(|rank| rank.to_string()).collect();
-    (named > 0 && again * 2 >= named).then_some(Head { names, line: 0, kind: Kind::None })
+    let has_answer = first.cells().enumerate().any(|(column, cell)| {
+        let mut below = rows.iter().skip(1).map(|row| row.cell(column));
+        if answer(cell) == Some(Answer::NoOpinion) {
+            return below.any(|other| side(other).is_some());
+        }
+        side(cell).is_some() && below.any(|other| is_same_vote(cell, other))
+    });
+    let listed: HashSet<String> = listed.iter().map(|name| folded(name)).collect();
+    let is_listed = listed.contains(&folded(first.cell(0))) && !listed.is_disjoint(&below) && !has_words;
+    (has_answer || is_listed || (named > 0 && again * 2 >= named)).then_some(Head::new(names, 0, Kind::None))
 }
 
 /// Detects Dominion's three rows: contests, candidates with the rank in parentheses, and the names of the other columns.
@@ -134,11 +240,11 @@ fn dominion(rows: &[Row]) -> Option<Head> {
         })
     };
     let width = row.width().max(candidates.width());
-    Some(Head {
-        names: (0..width).map(|column| row.cell(column).to_owned()).collect(),
-        line: row.line,
-        kind: Kind::Grid((0..width).map(mark).collect()),
-    })
+    Some(Head::new(
+        (0..width).map(|column| row.cell(column).to_owned()).collect(),
+        row.line,
+        Kind::Grid((0..width).map(mark).collect()),
+    ))
 }
 
 /// The first number in a text.
@@ -161,7 +267,7 @@ fn clear_ballot(rows: &[Row]) -> Option<Head> {
     };
     let row = rows.iter().find(|row| row.cells().filter(|cell| mark(cell).is_some()).count() > 1)?;
     let names = row.cells().map(str::to_owned).collect();
-    Some(Head { names, line: row.line, kind: Kind::Grid(row.cells().map(mark).collect()) })
+    Some(Head::new(names, row.line, Kind::Grid(row.cells().map(mark).collect())))
 }
 
 /// Detects Qualtrics' three rows: codes, questions and import ids. The questions contain the names.
@@ -174,5 +280,5 @@ fn qualtrics(rows: &[Row]) -> Option<Head> {
         tidied(if says_all { code } else { question }).into_owned()
     };
     let names = (0..codes.width().max(questions.width())).map(name).collect();
-    Some(Head { names, line: rows.get(at)?.line, kind: Kind::Usual })
+    Some(Head::new(names, rows.get(at)?.line, Kind::Usual))
 }

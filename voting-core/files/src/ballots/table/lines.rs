@@ -2,14 +2,15 @@
 
 use indexmap::IndexMap;
 use voting_count::ranking::RankingWriter;
-use voting_count::{MAX_OPTIONS, MAX_SCORE};
+use voting_count::{BallotForm, MAX_OPTIONS, MAX_SCORE};
 
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::names::Names;
 use super::cells::{Mark, identity, mark};
+use super::direction::reverse;
 use super::vocabulary::answer;
 use super::{Row, Rows};
-use crate::ballots::{BallotFile, Ballots, Format, ReadError, ReadOptions, Reason};
+use crate::ballots::{Advice, BallotFile, Ballots, Best, Format, Note, ReadError, ReadOptions, Reason};
 use crate::blt::clip;
 
 /// Most lines of one ballot.
@@ -21,6 +22,8 @@ struct Collectors {
     scored: ScoreCollector,
     ranking: RankingWriter,
     has_scores: bool,
+    /// Whether higher numbers are better ranks.
+    is_reversed: bool,
 }
 
 /// A ballot's multiplicity, and its marks as (rank or score, candidate).
@@ -34,6 +37,9 @@ impl Collectors {
             scores.dedup_by_key(|(place, _)| *place);
             return self.scored.add(count, &scores);
         }
+        if self.is_reversed {
+            reverse(&mut marks);
+        }
         super::marks::write(&mut self.ranking, &mut marks);
         self.ranked.add(count, &self.ranking)
     }
@@ -44,10 +50,17 @@ pub(super) fn lines(
     rows: &mut Rows<'_, '_, '_>,
     (voter, rank, candidate, score): (Option<usize>, Option<usize>, usize, Option<usize>),
     options: &ReadOptions,
+    best: Option<Best>,
 ) -> Result<BallotFile, ReadError> {
     let mut names = Names::new(&options.candidates)?;
     let (ranked, scored) = (RankingCollector::new(options.one_by_one), ScoreCollector::new(options.one_by_one));
-    let mut ballots = Collectors { ranked, scored, ranking: RankingWriter::default(), has_scores: score.is_some() };
+    let is_ranked = options.method.is_some_and(|method| method.form() == BallotForm::Ranking);
+    let is_reversed = best == Some(Best::Highest);
+    let has_scores = score.is_some() && !(is_ranked && is_reversed);
+    if has_scores && best == Some(Best::Lowest) {
+        return Err(super::marks::scores_from_the_lowest());
+    }
+    let mut ballots = Collectors { ranked, scored, ranking: RankingWriter::default(), has_scores, is_reversed };
     // A ballot's rows may be scattered. If they are adjacent, only one ballot needs to stay open.
     let is_scattered = rows.survey.is_scattered;
     let mut open: IndexMap<String, Ballot> = IndexMap::new();
@@ -80,7 +93,12 @@ pub(super) fn lines(
         let lines = ballots.ranked.lines();
         BallotFile::new(Format::CsvLines, candidates.names, Ballots::Rankings(ballots.ranked.renumbered(&candidates.places)), lines)
     };
-    Ok(BallotFile { notes: candidates.notes, ..file })
+    let reading = match best {
+        _ if has_scores => None,
+        None => Some(Note::with_advice("1 is read as best", &Advice::ReverseRanks)),
+        Some(best) => Some(super::marks::best_note(best)),
+    };
+    Ok(BallotFile { notes: reading.into_iter().chain(candidates.notes).collect(), ..file })
 }
 
 /// The rank or score of a line.

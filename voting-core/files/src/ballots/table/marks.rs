@@ -9,11 +9,12 @@ use voting_count::{CountMethodId, MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES};
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::irregular::{REDACTED, is_redacted};
 use super::cells::{Mark, mark};
+use super::direction::{reverse, totals_in_a_row};
 use super::head;
 use super::plan::Column;
 use super::survey::Cells;
 use super::{Row, Rows};
-use crate::ballots::{Advice, BallotFile, Ballots, Doubt, Format, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::ballots::{Advice, BallotFile, Ballots, Best, Doubt, Format, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 
 /// The columns accepted as candidates.
@@ -25,9 +26,15 @@ struct CandidateColumns {
 }
 
 /// Reads a table with one column per candidate.
-pub(super) fn candidates(rows: &mut Rows<'_, '_, '_>, columns: &[Column], options: &ReadOptions) -> Result<BallotFile, ReadError> {
+pub(super) fn candidates(
+    rows: &mut Rows<'_, '_, '_>,
+    columns: &[Column],
+    options: &ReadOptions,
+    best: Option<Best>,
+) -> Result<BallotFile, ReadError> {
     let line = rows.plan.head_line.max(1);
-    let cells = rows.survey.cells(options, line)?;
+    let cells = rows.survey.cells(options, best, line)?;
+    let reading = reading(rows, columns, cells, options, best)?;
     let standing = select_candidates(rows, columns, options, matches!(cells, Cells::Ranks | Cells::RanksOrZero))?;
     let are_ticks = rows.survey.has_ticks && !rows.survey.has_numbers;
     let places = &standing.columns;
@@ -57,15 +64,19 @@ pub(super) fn candidates(rows: &mut Rows<'_, '_, '_>, columns: &[Column], option
     } else {
         let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
         let (mut ranks, mut has_no_opinions, mut has_gaps) = (Vec::new(), false, false);
+        let compares = options.method.is_some_and(CountMethodId::takes_no_opinion);
         rows.each(&mut |row, count| {
             ranks.clear();
             for (place, column) in (0u16..).zip(places) {
                 match mark(row.cell(*column)) {
+                    // A 0 gives no support, but in a comparison it still loses, which "no opinion" would not.
+                    Mark::Number(number) if cells == Cells::Reversed && (number > 0 || compares) => ranks.push((number, place)),
                     Mark::Number(0) if cells != Cells::Ranks => {}
                     Mark::Number(rank) if (1..=MAX_OPTIONS as u64).contains(&rank) => ranks.push((rank, place)),
                     Mark::Tick if are_ticks => ranks.push((1, place)),
                     Mark::NoOpinion => has_no_opinions = true,
                     Mark::Nothing => has_gaps = true,
+                    Mark::Other if are_ticks => return Err(wrong(row, *column, "is not known to mean yes or no")),
                     Mark::Number(_) | Mark::Tick | Mark::Other => {
                         let what = format_args!(
                             "is not a rank: a whole number from 1 to {MAX_OPTIONS}, or nothing; columns with names of candidates in them must be called rank1, rank2, …"
@@ -74,6 +85,9 @@ pub(super) fn candidates(rows: &mut Rows<'_, '_, '_>, columns: &[Column], option
                     }
                 }
             }
+            if cells == Cells::Reversed {
+                reverse(&mut ranks);
+            }
             ranking.clear();
             tiers(&mut ranks).for_each(|tier| ranking.rank(tier));
             ballots.add(count, &ranking)
@@ -81,14 +95,48 @@ pub(super) fn candidates(rows: &mut Rows<'_, '_, '_>, columns: &[Column], option
         let lines = ballots.lines();
         let file = BallotFile::new(Format::CsvCandidates, standing.names, Ballots::Rankings(ballots.ballots()), lines);
         let mut file = BallotFile { has_no_opinions, ..file };
-        let compares = options.method.is_some_and(CountMethodId::takes_no_opinion);
         if compares && has_gaps && !has_no_opinions {
             file.notes.push(Note::with_advice("unranked candidates count as last on that ballot", &Advice::CountAsNoOpinion));
         }
         file
     };
-    let notes = [standing.notes, file.notes].concat();
+    let notes = [Vec::from_iter(reading), standing.notes, file.notes].concat();
     Ok(BallotFile { notes, doubts: standing.doubts, ..file })
+}
+
+/// Says what the cells are taken to mean, or refuses them if they suggest something else.
+fn reading(
+    rows: &Rows<'_, '_, '_>,
+    columns: &[Column],
+    cells: Cells,
+    options: &ReadOptions,
+    best: Option<Best>,
+) -> Result<Option<Note>, ReadError> {
+    let survey = rows.survey;
+    let is_approval = options.method.is_some_and(CountMethodId::counts_approvals);
+    let is_lone_row = survey.rows == 1 && options.candidate_columns.is_empty();
+    match (cells, best) {
+        (Cells::Scores, Some(Best::Lowest)) => Err(scores_from_the_lowest()),
+        (Cells::Scores | Cells::Ticks, _) if survey.has_ticks => survey.ticks.note(),
+        (Cells::Scores, _) => Ok(Some(Note("the numbers are read as scores, so the highest is best".to_owned()))),
+        (Cells::Ticks, _) => survey.ticks.note(),
+        (_, None) if is_lone_row && survey.highest > columns.len() as u64 => Err(totals_in_a_row()),
+        _ if is_approval => Ok(Some(Note("every number above 0 is read as an approval, however high it is".to_owned()))),
+        (_, Some(best)) => Ok(Some(best_note(best))),
+        (_, None) => {
+            survey.direction.check(survey.look_like_scores(options))?;
+            Ok(Some(survey.direction.note()))
+        }
+    }
+}
+
+pub(super) fn best_note(best: Best) -> Note {
+    Note(format!("the {} number is read as best", best.name()))
+}
+
+pub(super) fn scores_from_the_lowest() -> ReadError {
+    let what = "scores are added up, so the lowest number cannot be the best";
+    ReadError::ambiguous(Setting::Method, what, Advice::CountBy(CountMethodId::Borda))
 }
 
 fn wrong(row: &Row, column: usize, what: impl std::fmt::Display) -> ReadError {

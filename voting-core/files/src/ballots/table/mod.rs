@@ -8,6 +8,7 @@
 //! The file is read twice, and of its rows only distinct ballots stay in memory.
 
 mod cells;
+mod direction;
 mod head;
 mod lines;
 mod marks;
@@ -16,6 +17,7 @@ mod plan;
 mod sheet;
 mod sums;
 mod survey;
+mod ticks;
 mod vocabulary;
 
 use std::collections::HashMap;
@@ -24,8 +26,10 @@ use std::hash::BuildHasher as _;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
+#[cfg(feature = "reports")]
+pub(super) use self::vocabulary::names_nobody;
 use super::input::{Input, decode_error};
-use super::{Advice, BallotFile, Format, Note, ReadError, ReadOptions, Reason, Setting};
+use super::{Advice, BallotFile, Best, Format, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::table::Table;
 
 /// Number of rows examined to classify the columns.
@@ -34,12 +38,12 @@ const SAMPLE_ROWS: usize = 300;
 const MAX_ITEMS_IN_NOTE: usize = 5;
 
 /// Reads delimited text.
-pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions) -> Result<BallotFile, ReadError> {
-    read(&mut Sheet::of_text(input)?, options)
+pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+    read(&mut Sheet::of_text(input)?, options, best)
 }
 
 /// Reads the sheet of a workbook that has ballots.
-pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions) -> Result<BallotFile, ReadError> {
+pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
     let mut sheets = Table::sheets(bytes).map_err(decode_error)?;
     if let Some(wanted) = &options.sheet {
         let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
@@ -52,12 +56,12 @@ pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions) -> Result<Ballo
             );
         };
         let (_, table) = sheets.swap_remove(at);
-        return read(&mut Sheet::Workbook(table), options).map(in_workbook);
+        return read(&mut Sheet::Workbook(table), options, best).map(in_workbook);
     }
     let names: Vec<String> = sheets.iter().map(|(name, _)| name.clone()).collect();
     let (mut found, mut refused) = (Vec::new(), None);
     for (name, table) in sheets {
-        match read(&mut Sheet::Workbook(table), options) {
+        match read(&mut Sheet::Workbook(table), options, best) {
             Ok(file) => found.push((name, file)),
             Err(error) => refused = refused.or(Some(error)),
         }
@@ -86,7 +90,7 @@ fn in_workbook(file: BallotFile) -> BallotFile {
     BallotFile { is_workbook: true, ..file }
 }
 
-fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions) -> Result<BallotFile, ReadError> {
+fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
     let mut first = Vec::with_capacity(SAMPLE_ROWS);
     sheet.rows(&mut |row| {
         first.push(row.clone());
@@ -95,21 +99,21 @@ fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions) -> Result<BallotFile, 
     if first.is_empty() {
         return Err(ReadError::new(Reason::Unknown, "the file is empty", "check that it is the right file"));
     }
-    let plan = plan(&first, options).map_err(|error| error.with_format(Format::CsvCandidates))?;
+    let plan = plan(&first, options, best).map_err(|error| error.with_format(Format::CsvCandidates))?;
     let format = plan.format(options);
-    read_by(sheet, &plan, options).map_err(|error| error.with_format(format))
+    read_by(sheet, &plan, options, best).map_err(|error| error.with_format(format))
 }
 
-fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions) -> Result<BallotFile, ReadError> {
+fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
     let survey = Survey::of(sheet, plan, options)?;
     let mut ballots = Rows { sheet, plan, survey: &survey, duplicates: vec![HashMap::new(); plan.voters.len()] };
     let mut file = match &plan.layout {
         Layout::Ranks(columns) => named::ranks(&mut ballots, columns, options)?,
         Layout::OneCell(column) => named::one_cell(&mut ballots, *column, options)?,
-        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, options)?,
+        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, options, best)?,
         Layout::Grid { columns, contest } => marks::grid(&mut ballots, columns, contest, options)?,
         Layout::Lines { voter, rank, candidate, score } => {
-            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options)?
+            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options, best)?
         }
     };
     let duplicate_notes = ballots.duplicate_notes();
@@ -117,6 +121,7 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions) -> Res
     if !unread.is_empty() {
         file.notes.insert(0, Note(format!("columns that are not read: {}", unread.join(", "))));
     }
+    file.notes.splice(..0, plan.note.clone());
     file.notes.extend(duplicate_notes);
     if !survey.non_ballot_lines.is_empty() {
         let mut lines: Vec<u64> = survey.non_ballot_lines.iter().copied().collect();

@@ -3,18 +3,23 @@
 use std::collections::{HashMap, HashSet};
 
 use voting_count::ranking::RankingWriter;
+use voting_count::text::tidied;
 use voting_count::{BallotForm, CountMethodId};
 
+use super::super::answers::{side, side_among};
 use super::super::collector::RankingCollector;
 use super::super::irregular::is_redacted;
 use super::super::names::Names;
 use super::marks::append_rank;
-use super::vocabulary::{Answer, answer};
+use super::vocabulary::{Answer, answer, folded};
 use super::{Rows, Survey};
-use crate::ballots::{Advice, BallotFile, Ballots, Format, ReadError, ReadOptions, Setting};
+use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
+use crate::blt::clip;
 
 /// Separators between names in one cell, the least ambiguous first.
 const SEPARATORS: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
+/// Most cells with a line break that get a note each.
+const MAX_LINE_BREAK_NOTES: usize = 5;
 
 /// The meaning of a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,6 +38,8 @@ enum CellValue {
 struct CellIndex<'a> {
     cells: HashMap<&'a str, CellValue>,
     names: Names,
+    /// How the cells are read that are not simply a name.
+    notes: Vec<Note>,
 }
 
 impl<'a> CellIndex<'a> {
@@ -44,14 +51,26 @@ impl<'a> CellIndex<'a> {
             survey.texts.iter().map(|(text, (rows, line))| (text.as_ref(), *rows, *line)).collect();
         texts.sort_unstable_by_key(|(text, _, line)| (*line, *text));
         let alone: HashSet<&str> = texts.iter().map(|(text, ..)| *text).collect();
+        let unbroken = unbroken_names(survey, options);
+        let (mut blanks, mut notes) = (Vec::new(), Vec::new());
         for (text, rows, line) in texts {
             let is_listed = !options.candidates.is_empty() && names.knows(text);
-            let value = match answer(text).filter(|_| !is_listed) {
+            let value = match answer(text).filter(|_| !is_listed && side_among(text, alone.iter().copied()).is_none()) {
                 Some(Answer::Overvote) => CellValue::Overvote,
-                Some(_) => CellValue::Skipped,
+                Some(_) => {
+                    blanks.extend((!text.is_empty()).then(|| clip(text)));
+                    CellValue::Skipped
+                }
                 None if !is_listed && is_redacted(text) => CellValue::Overvote,
                 None => {
-                    let parts = if is_listed { vec![text] } else { parts(text, separator, &alone, &names) };
+                    let is_whole = is_listed || is_wrapped(text, &unbroken);
+                    let parts = if is_whole { vec![text] } else { parts(text, separator, &alone, &names) };
+                    let is_new = |part: &&str| !unbroken.contains(&folded(part));
+                    if text.contains('\n') && parts.len() > 1 && parts.iter().any(is_new) && notes.len() < MAX_LINE_BREAK_NOTES {
+                        let parts: Vec<String> = parts.iter().map(|part| clip(&tidied(part))).collect();
+                        let names = listed(&parts);
+                        notes.push(Note(format!("line {line}: a cell has a line break, so it is read as several names: {names}")));
+                    }
                     let mut named = Vec::with_capacity(parts.len());
                     for part in &parts {
                         named.extend(names.place(part, line, rows)?);
@@ -65,12 +84,26 @@ impl<'a> CellIndex<'a> {
             };
             cells.insert(text, value);
         }
-        Ok(Self { cells, names })
+        if !blanks.is_empty() {
+            notes.push(Note(format!("read as a vote for nobody: {}", listed(&blanks))));
+        }
+        Ok(Self { cells, names, notes })
     }
 
     fn get(&self, cell: &str) -> &CellValue {
         self.cells.get(cell).unwrap_or(&CellValue::Skipped)
     }
+}
+
+/// Returns the listed candidates and the cells without a line break, folded.
+fn unbroken_names(survey: &Survey, options: &ReadOptions) -> HashSet<String> {
+    let cells = survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| !text.contains('\n'));
+    cells.chain(options.candidates.iter().map(String::as_str)).map(folded).collect()
+}
+
+/// Whether a cell is one name with a line break in it: the whole occurs elsewhere, but not all of its lines do.
+fn is_wrapped(text: &str, unbroken: &HashSet<String>) -> bool {
+    text.contains('\n') && unbroken.contains(&folded(text)) && !text.lines().all(|line| unbroken.contains(&folded(line)))
 }
 
 /// Splits a cell into names.
@@ -109,7 +142,7 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &Re
         }
         ballots.add(count, &ranking)
     })?;
-    finish(Format::CsvRanks, index.names, ballots, options)
+    finish(Format::CsvRanks, index, ballots, options)
 }
 
 /// Reads a single column whose cells hold a name, a ranking or a list of ticked names.
@@ -117,7 +150,7 @@ pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, options: &Rea
     let separator = separator(rows.survey, options)?;
     let index = CellIndex::of(rows.survey, options, separator)?;
     // Votes repeat. Text without repetition may be a letter or a list of people.
-    let has_repetition = rows.survey.texts.values().any(|(rows, _)| *rows > 1)
+    let has_repetition = rows.survey.texts.iter().any(|(text, (rows, _))| *rows > 1 || side(text).is_some())
         || index.cells.values().any(|value| matches!(value, CellValue::Several(_)));
     if !rows.plan.has_known_heading
         && !has_repetition
@@ -149,12 +182,14 @@ pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, options: &Rea
         }
         ballots.add(count, &ranking)
     })?;
-    finish(Format::CsvAnswers, index.names, ballots, options)
+    finish(Format::CsvAnswers, index, ballots, options)
 }
 
 /// Detects the separator between names in a cell, if any. A comma can also be part of a name: `Lark, Ada`.
 fn separator(survey: &Survey, options: &ReadOptions) -> Result<Option<char>, ReadError> {
-    let texts = || survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| answer(text).is_none());
+    let unbroken = unbroken_names(survey, options);
+    let texts =
+        || survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| answer(text).is_none() && !is_wrapped(text, &unbroken));
     for separator in ['\n', '|', ';'] {
         if texts().any(|text| text.trim_end_matches(separator).contains(separator) || text.ends_with(separator)) {
             return Ok(Some(separator));
@@ -209,7 +244,8 @@ fn unordered(index: &CellIndex<'_>, survey: &Survey) -> Option<u64> {
     (lists.len() > 1 && is_one_order && is_any_short).then(|| lists.iter().map(|(_, line)| *line).min()).flatten()
 }
 
-fn finish(format: Format, names: Names, ballots: RankingCollector, options: &ReadOptions) -> Result<BallotFile, ReadError> {
+fn finish(format: Format, index: CellIndex<'_>, ballots: RankingCollector, options: &ReadOptions) -> Result<BallotFile, ReadError> {
+    let CellIndex { names, notes, .. } = index;
     if names.len() == 0 {
         return Err(ReadError::wrong(1, "the ballots name nobody"));
     }
@@ -220,5 +256,5 @@ fn finish(format: Format, names: Names, ballots: RankingCollector, options: &Rea
     let candidates = names.finish();
     let lines = ballots.lines();
     let ballots = Ballots::Rankings(ballots.renumbered(&candidates.places));
-    Ok(BallotFile { notes: candidates.notes, ..BallotFile::new(format, candidates.names, ballots, lines) })
+    Ok(BallotFile { notes: [notes, candidates.notes].concat(), ..BallotFile::new(format, candidates.names, ballots, lines) })
 }

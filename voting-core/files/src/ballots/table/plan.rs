@@ -1,14 +1,19 @@
 //! Classifies a table's columns from the user's options, the headings and the first rows.
 
-use indexmap::IndexSet;
-use voting_count::MAX_OPTIONS;
-use voting_count::text::tidied;
+mod questions;
 
+use indexmap::IndexSet;
+use voting_count::text::tidied;
+use voting_count::{BallotForm, MAX_OPTIONS};
+
+use self::questions::is_question;
+use super::super::answers::{Side, side};
 use super::cells::{Mark, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_summary_label};
-use crate::ballots::{Advice, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::ballots::{Advice, Best, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::blt::clip;
 
 /// Most columns: enough for a grid of every candidate with several ranks, and metadata.
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
@@ -27,6 +32,8 @@ pub(super) struct Plan {
     pub(super) seats: Option<u16>,
     /// Whether any heading is typical of ballot exports.
     pub(super) has_known_heading: bool,
+    /// Says where the ballots begin, unless that is obvious.
+    pub(super) note: Option<Note>,
 }
 
 /// The arrangement of the votes in a table.
@@ -56,7 +63,13 @@ pub(super) struct Column {
 /// Statistics of a column's first rows.
 #[derive(Debug, Clone, Copy, Default)]
 struct ColumnStats {
+    /// Numbers and ticks.
     numbers: usize,
+    /// Numbers without the ticks.
+    digits: usize,
+    /// Words such as `Yes`, which are also ticks, and words such as `No`, which are also `answers`.
+    ayes: usize,
+    noes: usize,
     texts: usize,
     /// Short texts that start with a digit: probably mistyped numbers.
     typos: usize,
@@ -66,15 +79,20 @@ struct ColumnStats {
     counts_up: bool,
     last: Option<u64>,
     least: u64,
+    most: u64,
 }
 
 impl ColumnStats {
     fn at(rows: &[&Row], column: usize) -> Self {
         let mut stats = Self { counts_up: true, least: u64::MAX, ..Self::default() };
         for cell in rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty()) {
+            stats.ayes += usize::from(side(cell) == Some(Side::For));
+            stats.noes += usize::from(side(cell) == Some(Side::Against));
             match mark(cell) {
                 Mark::Number(number) => {
                     stats.numbers += 1;
+                    stats.digits += 1;
+                    stats.most = stats.most.max(number);
                     stats.counts_up &= whole(cell).is_some() && stats.last.is_none_or(|last| last + 1 == number);
                     stats.last = Some(number);
                     stats.least = stats.least.min(number);
@@ -95,6 +113,11 @@ impl ColumnStats {
         self.numbers + self.typos > 0 && self.numbers + 2 * self.typos >= self.texts
     }
 
+    /// Whether the cells are mostly words such as `Yes` and `No`.
+    const fn has_words(self) -> bool {
+        self.ayes + self.noes > 0 && self.ayes + self.noes >= self.texts + self.digits
+    }
+
     const fn has_texts(self) -> bool {
         self.texts > self.numbers
     }
@@ -107,10 +130,12 @@ struct Table<'a> {
     column_stats: Vec<ColumnStats>,
     rows: Vec<&'a Row>,
     options: &'a ReadOptions,
+    /// Whether the numbers are scores or the like, which can be higher than any rank.
+    has_scale: bool,
 }
 
-pub(super) fn plan(rows: &[Row], options: &ReadOptions) -> Result<Plan, ReadError> {
-    let head = Head::of(rows)?;
+pub(super) fn plan(rows: &[Row], options: &ReadOptions, best: Option<Best>) -> Result<Plan, ReadError> {
+    let head = Head::of(rows, &options.candidates)?;
     let below: Vec<&Row> = rows
         .iter()
         .filter(|row| row.line > head.line && !row.cells().find(|cell| !cell.is_empty()).is_some_and(is_summary_label))
@@ -125,8 +150,20 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions) -> Result<Plan, ReadErro
     }
     let kinds = head.names.iter().map(|name| Heading::of(name)).collect();
     let column_stats = (0..head.names.len()).map(|column| ColumnStats::at(&below, column)).collect();
-    let table = Table { head: &head, kinds, column_stats, rows: below, options };
+    let has_scale = options.expects_scores() || best == Some(Best::Highest);
+    let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale };
+    table.reconsider_headings();
+    let named_weight = options.weight_column.as_ref().and_then(|name| table.find(name, Setting::WeightColumn).ok());
+    if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
+        *kind = Heading::Weight;
+    }
     let found = table.layout().and_then(|layout| Ok((table.weight(&layout)?, layout)));
+    // With candidates from the user or from a grid, a count without ballots is possible.
+    let lacks_candidates = options.candidates.is_empty() && matches!(found, Ok((_, Layout::Ranks(_) | Layout::OneCell(_))));
+    if rows.iter().all(|row| row.line <= head.line) && (found.is_err() || lacks_candidates) {
+        let what = "the table has headings, but no ballots below them";
+        return Err(ReadError::new(Reason::Unknown, what, "check that it is the right file, and that it is complete").at(head.line));
+    }
     let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     let voters = table.columns_of(&Heading::Voter).filter(|column| !used(*column)).collect();
@@ -135,7 +172,15 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions) -> Result<Plan, ReadErro
         _ => None,
     };
     let has_known_heading = table.kinds.iter().any(|kind| !matches!(kind, Heading::Other | Heading::MaybeMetadata));
-    Ok(Plan { head_line: head.line, layout, weight, voters, seats, has_known_heading, headings: head.names })
+    let note = match (&head.kind, &layout) {
+        (Kind::None, _) => Some("there seem to be no headings, so the first line is counted as a ballot".to_owned()),
+        _ if head.has_lines_above => Some(format!("line {} is read as the headings, and nothing above it is counted", head.line)),
+        (_, Layout::OneCell(column)) if head.line > 0 => {
+            Some(format!("`{}` is read as a question, and the cells below it as the votes", clip(table.name(*column))))
+        }
+        _ => None,
+    };
+    Ok(Plan { head_line: head.line, layout, weight, voters, seats, has_known_heading, note: note.map(Note), headings: head.names })
 }
 
 impl Layout {
@@ -207,7 +252,7 @@ impl Table<'_> {
         }
         match &self.head.kind {
             Kind::Grid(marks) => return self.grid(marks),
-            Kind::None if self.head.names.len() > 1 => return Ok(Layout::Ranks((0..self.head.names.len()).collect())),
+            Kind::None if self.head.names.len() > 1 => return self.unheaded_ranks(),
             Kind::None => return Ok(Layout::OneCell(0)),
             Kind::Usual => {}
         }
@@ -216,6 +261,9 @@ impl Table<'_> {
         }
         if let Some(columns) = self.ranks()? {
             return Ok(Layout::Ranks(columns));
+        }
+        if let Some(layout) = self.question()? {
+            return Ok(layout);
         }
         if let Some(column) = self.totals() {
             return Ok(Layout::Ranks(vec![column]));
@@ -226,12 +274,27 @@ impl Table<'_> {
         self.answers()
     }
 
+    /// Takes the columns of a table without headings as ranks, unless one holds times, addresses or answers such as `Yes`.
+    fn unheaded_ranks(&self) -> Result<Layout, ReadError> {
+        let is_data = |cell: &str| cell.starts_with(|c: char| c.is_ascii_digit()) || cell.contains('@');
+        let has_no_names = |column: usize| {
+            let mut cells = self.rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty()).peekable();
+            self.stats(column).has_words() || (cells.peek().is_some() && cells.all(is_data))
+        };
+        let columns = 0..self.head.names.len();
+        if columns.clone().any(has_no_names) {
+            let what = "the columns have no headings, and they do not all look like the ranks of a ballot";
+            return Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns));
+        }
+        Ok(Layout::Ranks(columns.collect()))
+    }
+
     /// Detects the layout with one row per ballot and candidate.
     fn lines(&self) -> Option<Layout> {
         let first = |kind| self.columns_of(&kind).next();
         let (voter, rank, score) = (first(Heading::Voter), first(Heading::RankOfLine), first(Heading::ScoreOfLine));
         let candidate = first(Heading::CandidateOfLine)?;
-        let takes_several = self.options.expects_scores() || rank.is_some();
+        let takes_several = rank.is_some() || self.options.method.is_some_and(|method| method.form() != BallotForm::Marks);
         (voter.is_some() && takes_several && (rank.is_some() || score.is_some())).then_some(Layout::Lines {
             voter,
             rank,
@@ -337,9 +400,12 @@ impl Table<'_> {
     /// Detects columns headed by candidates.
     fn candidates(&self) -> Result<Option<Vec<Column>>, ReadError> {
         let most = self.rows.len().max(1);
+        let worded = self.worded_columns();
         let is_one = |column: usize| {
             let stats = self.stats(column);
-            let has_marks = stats.has_numbers() || (stats.texts == 0 && stats.numbers + stats.answers < most);
+            // A candidate may get a `No` from everybody.
+            let is_answered = worded.len() > 1 && stats.has_words();
+            let has_marks = stats.has_numbers() || is_answered || (stats.texts == 0 && stats.numbers + stats.answers < most);
             !self.name(column).is_empty()
                 && match self.kinds.get(column) {
                     Some(Heading::Other | Heading::BareNumber(_)) => has_marks,
@@ -353,10 +419,20 @@ impl Table<'_> {
         if !columns.iter().any(is_sure) {
             return Ok(None);
         }
+        self.check_not_a_question(&columns)?;
         let questions = distinct(columns.iter().filter_map(|column| Some(in_brackets(self.name(*column))?.0)));
         if questions.is_empty() {
             let of_both = self.common_prefix_len(&columns);
-            return Ok(Some(columns.into_iter().map(|column| self.column(column, true).without(of_both)).collect()));
+            // A form may also ask something like "Are you a member?", to which everybody says yes.
+            let has_names = columns.iter().any(|column| !is_question(self.name(*column)));
+            let has_crosses = columns.iter().any(|column| self.stats(*column).numbers > self.stats(*column).ayes);
+            let column = |at: usize| {
+                let is_aside =
+                    self.stats(at).ayes > 0 && ((has_crosses && worded == [at]) || (has_names && is_question(self.name(at))));
+                let column = self.column(at, true).without(of_both);
+                Column { is_doubtful: column.is_doubtful || is_aside, ..column }
+            };
+            return Ok(Some(columns.iter().copied().map(column).collect()));
         }
         let question = self.contest(&questions)?;
         let named = columns.iter().filter_map(|column| {
@@ -364,6 +440,24 @@ impl Table<'_> {
             Some(Column { at: *column, name: name.to_owned(), is_doubtful: false })
         });
         Ok(Some(named.collect()))
+    }
+
+    /// Rejects a single column of marks that may hold the answers to a question. As the only candidate, it would always win.
+    fn check_not_a_question(&self, columns: &[usize]) -> Result<(), ReadError> {
+        let is_aside = |column: usize| self.kinds.get(column) == Some(&Heading::MaybeMetadata);
+        let marked: Vec<usize> = columns.iter().copied().filter(|column| self.stats(*column).numbers > 0).collect();
+        let mut sure = marked.iter().copied().filter(|column| !is_aside(*column));
+        let (Some(only), None) = (sure.next(), sure.next()) else { return Ok(()) };
+        let (stats, name) = (self.stats(only), self.name(only));
+        let has_codes = marked.len() == 1 && stats.digits > 0 && (stats.least, stats.most) != (1, 1);
+        if self.options.expects_scores()
+            || !self.options.candidates.is_empty()
+            || !(has_codes || (is_question(name) && !stats.has_words()))
+        {
+            return Ok(());
+        }
+        let what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::CandidatesOrRanks(self.labels(&[only]))))
     }
 
     /// Returns the length of a question that prefixes every heading: `Rank the candidates - Ada`.
@@ -379,10 +473,10 @@ impl Table<'_> {
         let stats = self.stats(at);
         let is_known = self.kinds.get(at).is_some_and(|kind| *kind == Heading::MaybeMetadata);
         // No rank is higher than the number of candidates, but years and ages are.
-        let is_too_high = stats.numbers > 0 && stats.least > self.kinds.len() as u64 && !self.options.expects_scores();
+        let is_too_high = stats.digits > 0 && stats.least > self.kinds.len() as u64 && !self.has_scale;
         let name = self.name(at);
         let name = in_brackets(name).map_or(name, |(_, part)| part).to_owned();
-        Column { at, name, is_doubtful: may_be_doubtful && (is_known || is_too_high) }
+        Column { at, name, is_doubtful: may_be_doubtful && (is_known || is_too_high) && side(self.name(at)).is_none() }
     }
 
     fn grid(&self, marks: &[Option<head::Mark>]) -> Result<Layout, ReadError> {

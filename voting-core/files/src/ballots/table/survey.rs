@@ -8,11 +8,13 @@ use std::hash::{BuildHasher as _, RandomState};
 use voting_count::{BallotForm, CountMethodId, MAX_OPTIONS};
 
 use super::cells::{Mark, identity, mark};
+use super::direction::Direction;
 use super::plan::{Column, Layout, Plan};
 use super::sheet::{Row, Sheet};
 use super::sums::Sums;
+use super::ticks::Ticks;
 use super::vocabulary::is_summary_label;
-use crate::ballots::{Advice, ReadError, ReadOptions, Reason, Setting};
+use crate::ballots::{Advice, Best, ReadError, ReadOptions, Reason, Setting};
 
 /// Most distinct texts in cells that name candidates.
 const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
@@ -44,6 +46,10 @@ pub(super) struct Survey {
     pub(super) is_consecutive_with_doubtful: bool,
     /// The only column whose removal makes the ranks of every row consecutive, if they are not already.
     pub(super) extra_column: Option<usize>,
+    /// The number of rows with a column per candidate.
+    pub(super) rows: u64,
+    pub(super) direction: Direction,
+    pub(super) ticks: Ticks,
 }
 
 impl Survey {
@@ -136,7 +142,12 @@ impl Survey {
         ranks.numbers.clear();
         let mut zeros = 0_u64;
         for (place, column) in columns.iter().enumerate() {
-            match mark(row.cell(column.at)) {
+            let cell = row.cell(column.at);
+            let mark = mark(cell);
+            if self.highest <= 1 {
+                self.ticks.visit(cell, mark);
+            }
+            match mark {
                 Mark::Number(0) => zeros += 1,
                 Mark::Number(number) => {
                     self.highest = self.highest.max(number);
@@ -150,6 +161,10 @@ impl Survey {
         self.zeros += zeros;
         self.rows_of_zeros += u64::from(zeros > 1);
         ranks.numbers.sort_unstable();
+        self.rows += 1;
+        let are_all_doubtful = columns.iter().all(|column| column.is_doubtful);
+        let sure = ranks.numbers.iter().filter(|(.., is_doubtful)| are_all_doubtful || !is_doubtful);
+        self.direction.visit(sure.map(|(number, ..)| *number), columns.len());
         self.rows_without_first += u64::from(ranks.numbers.first().is_some_and(|(number, ..)| *number > 1));
         self.is_consecutive_with_doubtful &= ranks.are_consecutive(|_| true);
         self.is_consecutive_without_doubtful &= ranks.are_consecutive(|is_doubtful| !is_doubtful);
@@ -221,19 +236,30 @@ pub(super) enum Cells {
     Ranks,
     /// Ranks, with 0 for unranked.
     RanksOrZero,
+    /// Ranks in which higher numbers are better.
+    Reversed,
     /// 1 for a marked candidate.
     Ticks,
     Scores,
 }
 
 impl Survey {
+    /// Whether the numbers are unlike ranks, and no column that is left out or may be other data explains that.
+    pub(super) fn look_like_scores(&self, options: &ReadOptions) -> bool {
+        let is_explained =
+            !options.candidate_columns.is_empty() || self.extra_column.is_some() || self.is_consecutive_with_doubtful;
+        self.direction.is_unlike_ranks() && !is_explained
+    }
+
     /// Infers the meaning of the numbers from their values and the method.
-    pub(super) fn cells(&self, options: &ReadOptions, line: u64) -> Result<Cells, ReadError> {
+    pub(super) fn cells(&self, options: &ReadOptions, best: Option<Best>, line: u64) -> Result<Cells, ReadError> {
         let form = options.method.map(CountMethodId::form);
         Ok(match form {
             Some(BallotForm::Scores) => Cells::Scores,
-            None if self.zeros > 0 && self.highest > 1 && !self.is_consecutive_with_doubtful => Cells::Scores,
+            None if best.is_none() && self.zeros > 0 && self.highest > 1 && !self.is_consecutive_with_doubtful => Cells::Scores,
+            None if best.is_none() && self.look_like_scores(options) => Cells::Scores,
             _ if self.highest <= 1 => Cells::Ticks,
+            _ if best == Some(Best::Highest) => Cells::Reversed,
             _ if self.zeros == 0 => Cells::Ranks,
             _ if self.rows_without_first > 0 => {
                 let what = "the numbers below the candidates begin with 0 and look like scores, not like ranks";

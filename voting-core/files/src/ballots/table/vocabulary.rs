@@ -396,6 +396,12 @@ const CANDIDATE_OF_LINE: &[&str] = &[
     "opción",
     "antwort",
     "answer",
+    "response",
+    "decision",
+    "vote",
+    "your vote",
+    "stimme",
+    "abstimmung",
     "vote for",
     "selection",
     "proposal",
@@ -598,6 +604,12 @@ pub(super) fn answer(cell: &str) -> Option<Answer> {
     } else {
         is(OVERVOTE).then_some(Answer::Overvote)
     }
+}
+
+/// Whether an option's name says that the voter chose nothing, as `Abstain` does.
+#[cfg(feature = "reports")]
+pub(in crate::ballots) fn names_nobody(name: &str) -> bool {
+    matches!(answer(name), Some(Answer::Skipped | Answer::NoOpinion))
 }
 
 /// Whether a cell labels a summary row, such as `Total`.

@@ -1,0 +1,78 @@
+//! Whether 1 is the best of the numbers beside the candidates. No file says so, but the ballots can cast doubt on it.
+
+use crate::ballots::{Advice, Note, ReadError, Reason, Setting};
+
+/// In fewer rows, a shared first place is a coincidence.
+const MIN_ROWS_OF_EVIDENCE: u64 = 5;
+
+/// What the rows suggest about the direction of their numbers.
+#[derive(Debug, Default)]
+pub(super) struct Direction {
+    /// Rows with numbers.
+    rows: u64,
+    /// Rows in which several candidates share the lowest number while the highest stands alone. Voters tell their favourites apart
+    /// and lump the rest together, so these suggest that the lowest is the worst.
+    lumped_low: u64,
+    /// Rows with the opposite pattern.
+    lumped_high: u64,
+    /// Rows without a 1, or with a number above the number of candidates.
+    unlike_ranks: u64,
+}
+
+impl Direction {
+    /// Records a row's numbers, ascending. `candidates` is the number of their columns.
+    pub(super) fn visit(&mut self, numbers: impl DoubleEndedIterator<Item = u64> + Clone, candidates: usize) {
+        let (mut up, mut down) = (numbers.clone(), numbers.rev());
+        let (Some(lowest), Some(highest)) = (up.next(), down.next()) else { return };
+        let (is_low_shared, is_high_shared) = (up.next() == Some(lowest), down.next() == Some(highest));
+        self.rows += 1;
+        self.lumped_low += u64::from(is_low_shared && !is_high_shared);
+        self.lumped_high += u64::from(is_high_shared && !is_low_shared);
+        self.unlike_ranks += u64::from(lowest > 1 || highest > candidates as u64);
+    }
+
+    /// Whether most rows cannot be ranks of these columns.
+    pub(super) const fn is_unlike_ranks(&self) -> bool {
+        self.unlike_ranks > 1 && self.unlike_ranks * 2 > self.rows
+    }
+
+    /// Refuses numbers that mostly do not look like ranks from 1.
+    pub(super) fn check(&self, look_like_scores: bool) -> Result<(), ReadError> {
+        let Self { rows, lumped_low, unlike_ranks, .. } = *self;
+        let evidence = if lumped_low >= MIN_ROWS_OF_EVIDENCE && lumped_low * 2 > rows {
+            self.lumping()
+        } else if look_like_scores {
+            format!("{unlike_ranks} of {rows} rows have no 1, or a number above the number of candidates")
+        } else {
+            return Ok(());
+        };
+        let what = format!("which number is the best? Usually 1 is read as best, but {evidence}");
+        Err(ReadError::ambiguous(Setting::Best, what, Advice::SayWhichIsBest))
+    }
+
+    /// Says that 1 is taken as the best, and what speaks against that.
+    pub(super) fn note(&self) -> Note {
+        let is_suspect = self.lumped_low > 2 * self.lumped_high && self.lumped_low * 5 > self.rows;
+        let doubt = if is_suspect { format!(", although {}", self.lumping()) } else { String::new() };
+        Note::with_advice(format_args!("1 is read as best{doubt}"), &Advice::ReverseRanks)
+    }
+
+    fn lumping(&self) -> String {
+        let Self { rows, lumped_low, .. } = self;
+        format!("in {lumped_low} of {rows} rows several candidates share the lowest number, while the highest stands alone")
+    }
+}
+
+/// The error for a single row whose numbers are too high to be ranks.
+pub(super) fn totals_in_a_row() -> ReadError {
+    let what = "the only row of numbers looks like totals, not like a ballot";
+    ReadError::new(Reason::Wrong, what, "put the names in one column, and their totals in a column called `votes`")
+}
+
+/// Turns (number, candidate) pairs in which higher is better into consecutive ranks from 1.
+pub(super) fn reverse(marks: &mut [(u64, u16)]) {
+    marks.sort_unstable_by(|one, other| other.cmp(one));
+    for (rank, equal) in (1..).zip(marks.chunk_by_mut(|(one, _), (other, _)| one == other)) {
+        equal.iter_mut().for_each(|(number, _)| *number = rank);
+    }
+}

@@ -1,0 +1,155 @@
+//! Columns of answers such as `Yes` and `No`.
+//!
+//! One such column is a question, and its answers are the options. Several are candidates who are each approved or not, or else
+//! several questions, of which the user must choose one.
+
+use super::super::super::answers::{Side, are_opposites, side};
+use super::super::vocabulary::{Heading, folded, in_brackets};
+use super::{Layout, Table};
+use crate::ballots::{Advice, ReadError, Setting, listed};
+
+/// In this many rows, some vote repeats. A column without repetition holds something else, such as the voters' names.
+const ROWS_WITH_REPETITION: usize = 6;
+/// A heading of this many words is a sentence, in which `date` or `age` does not announce metadata.
+const WORDS_OF_A_SENTENCE: usize = 4;
+
+/// Whether a heading asks something. In `Whom do you approve of? [Ada]` only the part in brackets matters.
+pub(super) fn is_question(heading: &str) -> bool {
+    in_brackets(heading).map_or(heading, |(_, part)| part).contains(['?', '？'])
+}
+
+impl Table<'_> {
+    /// Corrects the kinds that a heading alone suggests, where the answers around it show otherwise.
+    pub(super) fn reconsider_headings(&mut self) {
+        let ayes: Vec<&String> = self.head.names.iter().filter(|name| side(name) == Some(Side::For)).collect();
+        for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
+            let is_sentence = is_question(name) || name.split(' ').count() >= WORDS_OF_A_SENTENCE;
+            let holds_votes = match kind {
+                // Beside `Yes`, `No` is not short for "number", unless it numbers the rows.
+                Heading::Metadata | Heading::Number if ayes.iter().any(|aye| are_opposites(aye, name)) => {
+                    !(stats.counts_up && stats.digits > 1 && stats.most > 1)
+                }
+                Heading::Metadata => stats.has_words() && is_sentence,
+                Heading::Weight | Heading::RankOfLine => stats.has_words(),
+                _ => false,
+            };
+            if holds_votes {
+                *kind = Heading::Other;
+            }
+        }
+    }
+
+    /// Returns the columns that may hold votes and consist of words such as `Yes` and `No`.
+    pub(super) fn worded_columns(&self) -> Vec<usize> {
+        self.open_columns().filter(|column| self.stats(*column).has_words()).collect()
+    }
+
+    /// Detects a column with the answers to one question.
+    pub(super) fn question(&self) -> Result<Option<Layout>, ReadError> {
+        if self.has_columns_for_named_candidates() {
+            return Ok(None);
+        }
+        let worded = self.worded_columns();
+        let questions: Vec<usize> =
+            (0..self.kinds.len()).filter(|column| worded.contains(column) || self.has_other_answers(*column)).collect();
+        let is_question = match worded.as_slice() {
+            [] => self.options.contest.is_some() && questions.len() > 1,
+            [only] => self.is_lone_question(*only)?,
+            several => self.options.contest.is_some() || self.are_questions(several),
+        };
+        match questions.as_slice() {
+            _ if !is_question => Ok(None),
+            [only] => Ok(Some(Layout::OneCell(*only))),
+            _ => self.choose(&questions).map(Some),
+        }
+    }
+
+    /// The columns whose headings do not rule out votes.
+    fn open_columns(&self) -> impl Iterator<Item = usize> + '_ {
+        let is_open = |kind: &Heading| matches!(kind, Heading::Other | Heading::BareNumber(_) | Heading::CandidateOfLine);
+        self.kinds.iter().enumerate().filter(move |(_, kind)| is_open(kind)).map(|(column, _)| column)
+    }
+
+    /// Whether the user has named a candidate who has a column, or a question that has a column for each candidate.
+    fn has_columns_for_named_candidates(&self) -> bool {
+        let listed: Vec<String> = self.options.candidates.iter().map(|name| folded(name)).collect();
+        let contest = self.options.contest.as_deref().map(folded);
+        self.open_columns().any(|column| {
+            let (question, name) = in_brackets(self.name(column)).unwrap_or(("", self.name(column)));
+            let is_listed = listed.contains(&folded(name)) && !(side(name).is_some() && self.stats(column).has_words());
+            is_listed || contest.as_ref().is_some_and(|contest| !question.is_empty() && folded(question).contains(contest))
+        })
+    }
+
+    /// Whether a column could answer another question, with names or codes. Remarks are rarer than votes, and do not repeat.
+    fn has_other_answers(&self, column: usize) -> bool {
+        let cells = || self.rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty());
+        let repeats = || cells().enumerate().any(|(at, cell)| cells().take(at).any(|other| other == cell));
+        let are_like_votes = || repeats() || (cells().count() * 2 > self.rows.len() && cells().count() < ROWS_WITH_REPETITION);
+        let stats = self.stats(column);
+        match self.kinds.get(column) {
+            Some(Heading::CandidateOfLine) => stats.has_texts(),
+            Some(Heading::Other | Heading::BareNumber(_)) => stats.has_texts() && are_like_votes(),
+            Some(Heading::Metadata) => is_question(self.name(column)) && stats.texts + stats.digits > 0 && are_like_votes(),
+            _ => false,
+        }
+    }
+
+    /// Whether the only column of words is a question, rather than one of several candidates.
+    fn is_lone_question(&self, column: usize) -> Result<bool, ReadError> {
+        let (stats, name) = (self.stats(column), self.name(column));
+        let others = || self.open_columns().filter(|other| *other != column && !self.name(*other).is_empty());
+        let ask = |what: String| {
+            let error = ReadError::ambiguous(Setting::CandidateColumns, what, Advice::NameColumns(self.head.names.clone()));
+            Err(error.at(self.head.line))
+        };
+        if let Some(other) = others().find(|other| self.stats(*other).digits > 0 && self.stats(*other).has_numbers()) {
+            let other = self.name(other);
+            return ask(format!("`{name}` has answers in words and `{other}` has numbers, so it is not clear which are the votes"));
+        }
+        if others().any(|other| self.stats(other).has_numbers()) {
+            return Ok(false);
+        }
+        // If nobody says no, an empty column may be a candidate whom nobody wants.
+        let is_empty = |other: usize| self.stats(other).texts == 0;
+        let is_sure = stats.noes > 0 || is_question(name) || self.kinds.get(column) == Some(&Heading::CandidateOfLine);
+        match is_sure || !others().any(is_empty) {
+            true => Ok(true),
+            false if self.takes_several_marks() => Ok(false),
+            false => ask(format!("`{name}` could be a question or a candidate")),
+        }
+    }
+
+    /// Whether several columns of words are questions, rather than candidates.
+    fn are_questions(&self, columns: &[usize]) -> bool {
+        let says_yes = |cell: &str| side(cell) == Some(Side::For);
+        let has_several_marks = || self.rows.iter().any(|row| columns.iter().filter(|at| says_yes(row.cell(**at))).count() > 1);
+        let asks = || columns.iter().any(|column| is_question(self.name(*column)));
+        columns.iter().any(|column| self.kinds.get(*column) == Some(&Heading::CandidateOfLine))
+            || (!self.takes_several_marks() && (asks() || (self.options.method.is_some() && has_several_marks())))
+    }
+
+    fn takes_several_marks(&self) -> bool {
+        self.options.expects_scores() || self.options.method.is_some_and(|method| method.counts_approvals())
+    }
+
+    /// Selects the question that the user has named, or asks for one.
+    fn choose(&self, columns: &[usize]) -> Result<Layout, ReadError> {
+        let names: Vec<&str> = columns.iter().map(|column| self.name(*column)).collect();
+        if self.options.contest.is_none() {
+            let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
+            let what = format!("{} look like separate questions, which are counted one at a time", listed(&names));
+            return Err(ReadError::ambiguous(Setting::Contest, what, Advice::ChooseContestOrApproval).with_choices(&names));
+        }
+        let chosen = self.contest(&names)?;
+        let named: Vec<usize> = columns.iter().copied().filter(|column| self.name(*column) == chosen).collect();
+        match named.as_slice() {
+            [only] => Ok(Layout::OneCell(*only)),
+            _ => Err(ReadError::ambiguous(
+                Setting::RankColumns,
+                format!("several columns are called `{chosen}`"),
+                Advice::NameRankColumns,
+            )),
+        }
+    }
+}

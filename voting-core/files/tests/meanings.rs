@@ -1,0 +1,239 @@
+//! What words and numbers are taken to mean: the reading is printed, and an ambiguous one is refused.
+
+use voting_ballot_files::ballots::{Advice, Best, Meanings, Reason, Repeated, Setting};
+use voting_ballot_files::report::command_for;
+use voting_ballot_files::{FileCount, FileCountError, OpenError, ReadError, ReadOptions, Source};
+use voting_count::CountMethodId::{self, Approval, Dhondt, InstantRunoff, Plurality, Schulze, Score};
+use voting_count::{Contest, Majority, Roll, Rules, Thresholds, Ties};
+
+fn by(method: CountMethodId) -> ReadOptions {
+    ReadOptions { method: Some(method), ..ReadOptions::default() }
+}
+
+fn names(names: &[&str]) -> Vec<String> {
+    names.iter().map(|name| (*name).to_owned()).collect()
+}
+
+fn read_with(text: &str, options: &ReadOptions, best: Option<Best>) -> Result<Source, ReadError> {
+    Source::from_reader_with("ballots", text.as_bytes(), options, &Meanings::default().with_best(best)).map_err(|error| match error
+    {
+        OpenError::Content { error, .. } => *error,
+        OpenError::Io { error, .. } => error.into(),
+    })
+}
+
+#[track_caller]
+fn read(text: &str, method: CountMethodId) -> Source {
+    read_with(text, &by(method), None).unwrap()
+}
+
+#[track_caller]
+fn refused(text: &str, method: CountMethodId) -> ReadError {
+    read_with(text, &by(method), None).unwrap_err()
+}
+
+fn notes(source: &Source) -> String {
+    source.file.notes.iter().map(|note| format!("{note}\n")).collect()
+}
+
+/// Each option with its total, in the order of the options.
+fn figures(count: &FileCount) -> String {
+    let figures: Vec<_> =
+        count.candidates.iter().zip(&count.outcome.totals).map(|(name, total)| format!("{name} {total}")).collect();
+    figures.join(", ")
+}
+
+#[track_caller]
+fn counted(text: &str, method: CountMethodId) -> String {
+    figures(&read(text, method).count(&Rules::of(method)).unwrap())
+}
+
+fn motion() -> Rules {
+    Rules { thresholds: Thresholds::default().as_motion(), ties: Some(Ties::Fail), ..Rules::of(Plurality) }
+}
+
+#[track_caller]
+fn unclear(source: Source) -> ReadError {
+    match source.count(&motion()) {
+        Err(FileCountError::Motion(error)) => *error,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// A form's export with these answers.
+fn form(question: &str, answers: &[&str]) -> String {
+    let rows = answers.iter().enumerate().map(|(minute, answer)| format!("2026-03-04 10:{minute:02},{answer}\n"));
+    format!("Timestamp,{question}\n{}", rows.collect::<String>())
+}
+
+#[test]
+fn the_side_of_an_answer_never_follows_from_sorting() {
+    for (yes, no) in [("Support", "Oppose"), ("Zustimmung", "Ablehnung"), ("Voor", "Tegen"), ("Ie", "Na"), ("Yes vote", "No vote")]
+    {
+        let source = read(&form("Motion", &[yes, no, no]), Plurality).settle_doubts(&motion()).unwrap();
+        assert!(notes(&source).contains(&format!("`{yes}` as for the motion; `{no}` as against")), "{}", notes(&source));
+        let count = source.count(&motion()).unwrap();
+        assert_eq!(figures(&count), format!("{yes} 1, {no} 2"));
+        assert!(count.text().contains("The motion is rejected.") && count.page().contains(&format!("<dt>for</dt><dd>{yes}</dd>")));
+    }
+}
+
+#[test]
+fn unknown_answers_are_asked_about() {
+    let text = form("Motion", &["Sell", "Keep", "Keep"]);
+    let error = unclear(read(&text, Plurality));
+    assert_eq!(
+        (error.reason, error.what.as_str()),
+        (Reason::Ambiguous(Setting::For), "which answer means \"for\": `Keep` or `Sell`?")
+    );
+    let told = |answer| {
+        let source = read(&text, Plurality);
+        Source { file: source.file.with_for(answer), ..source }
+    };
+    let count = told("sell").count(&motion()).unwrap();
+    assert_eq!((figures(&count).as_str(), count.text().contains("--for sell")), ("Sell 1, Keep 2", true));
+    assert_eq!(unclear(told("Sel")).choices, ["Keep", "Sell"]);
+    let listed = read_with(&text, &ReadOptions { candidates: names(&["Sell", "Keep"]), ..by(Plurality) }, None).unwrap();
+    assert_eq!(figures(&listed.count(&motion()).unwrap()), "Sell 1, Keep 2");
+    assert!(unclear(read(&form("Motion", &["Yes", "No", "Maybe"]), Plurality)).what.contains("`Maybe`"));
+}
+
+#[test]
+fn the_command_for_an_exported_motion_says_which_answer_is_for_it() {
+    let command = |options| {
+        let contest = Contest { thresholds: motion().thresholds, ..Contest::new("Hall", Plurality, options) };
+        command_for("hall.blt", &contest, Roll { voters: 3, weight: None }, false)
+    };
+    assert!(command(["Sell", "Keep"]).contains("--for Sell") && !command(["For", "Against"]).contains("--for"));
+}
+
+#[test]
+fn a_motion_may_be_unanimous_or_have_several_words_for_a_side() {
+    let count = |answers| figures(&read(&form("Budget", answers), Plurality).count(&motion()).unwrap());
+    assert_eq!(count(&["No", "No"]), "Yes 0, No 2");
+    assert_eq!(count(&["Oui", "Oui", "Abstention"]), "Oui 2, Non 0");
+    assert_eq!(count(&["Yes", "Y", "No", "NA"]), "Y 2, No 1");
+}
+
+#[test]
+fn a_question_is_no_candidate() {
+    let text = form("Do you approve the budget?", &[["Yes"; 3].as_slice(), &["No"; 7]].concat());
+    let rules = Rules { thresholds: Thresholds { majority: Majority::TwoThirds, quorum_percent: 0 }, ..Rules::of(Plurality) };
+    let count = read(&text, Plurality).count(&rules).unwrap();
+    assert_eq!((figures(&count).as_str(), count.elected()), ("No 7, Yes 3", vec!["No"]));
+    assert!(count.text().contains("the proposal is rejected"), "{}", count.text());
+    assert!(read(&text, Plurality).count(&motion()).unwrap().text().contains("The motion is rejected."));
+    assert_eq!(refused(&form("Budget", &["1", "0", "0"]), Plurality).advice, Advice::CandidatesOrRanks(names(&["Budget"])));
+    let consent = read("Are you a member?,Ada,Bob\nYes,x,\nYes,,x\nYes,x,\n", Approval);
+    assert!(matches!(consent.count(&Rules::of(Approval)), Err(FileCountError::Doubt { .. })));
+}
+
+#[test]
+fn several_questions_are_counted_one_at_a_time() {
+    for text in ["Budget,Accounts\nYes,Yes\nNo,Yes\nNo,No\n", "Budget,Chair\nYes,Ada\nNo,Bob\nNo,Ada\n"] {
+        assert_eq!(refused(text, Plurality).reason, Reason::Ambiguous(Setting::Contest));
+        let chosen = read_with(text, &ReadOptions { contest: Some("budget".to_owned()), ..by(Plurality) }, None).unwrap();
+        assert_eq!(figures(&chosen.count(&motion()).unwrap()), "Yes 1, No 2");
+    }
+}
+
+#[test]
+fn a_ballot_is_no_heading() {
+    let text = "Ada,Bob\nYes,Yes\nYes,Yes\nYes,No\nNo,No\nNo,Yes\nYes,No\nYes,No\n";
+    assert_eq!(counted(text, Approval), "Ada 5, Bob 3");
+    assert!(notes(&read(text, Approval)).contains("`Yes` as a vote for them, and `No` as no vote"));
+    assert_eq!(counted("Vote\nYes\nNo\nYes\nYes\nNo\n", Plurality), "No 2, Yes 3");
+    assert_eq!(counted("No\nYes\nYes\n", Plurality), "No 1, Yes 2");
+    assert_eq!(counted("Yes,No\nx,\n,x\n,x\n", Plurality), "Yes 1, No 2");
+    assert_eq!(counted("Outing\nZoo\nZoo\nParty\nZoo\n", Plurality), "Party 1, Zoo 3");
+    assert_eq!(counted("Ada,Bob,Why\n1,2,no comment\n2,1,\n1,2,\n", Plurality), "Ada 2, Bob 1");
+    assert!(notes(&read("Board\n\nAda,Bob\n1,2\n", Plurality)).contains("line 3 is read as the headings"));
+}
+
+#[test]
+fn a_cross_beside_ticks_and_a_row_of_totals_are_refused() {
+    assert!(refused("Ada,Bob\n✓,✗\n✓,✓\n", Approval).what.contains("`✗` could mean yes or no"));
+    assert!(refused("Yes,No\n12,9\n", Plurality).what.contains("looks like totals"));
+}
+
+#[test]
+fn the_highest_number_can_be_the_best() {
+    let text = "Ada,Bob,Cyd,Dan\n4,1,1,1\n4,3,1,1\n1,4,1,1\n4,1,1,2\n4,1,3,1\n1,1,1,1\n";
+    let error = refused(text, Schulze);
+    assert_eq!((error.reason, error.what.contains("in 5 of 6 rows")), (Reason::Ambiguous(Setting::Best), true));
+    let count = |best| read_with(text, &by(Schulze), Some(best)).unwrap().count(&Rules::of(Schulze)).unwrap();
+    assert_eq!(count(Best::Highest).elected(), ["Ada"]);
+    assert!(count(Best::Highest).text().contains("--best highest"));
+    assert_eq!(count(Best::Lowest).outcome.order.last(), Some(&0));
+    assert_eq!(refused("Ada,Bob\n5,3\n4,5\n5,2\n", Schulze).reason, Reason::Ambiguous(Setting::Best));
+    let usual = read("Ada,Bob\n1,2\n", Schulze);
+    assert_eq!(usual.file.notes[0].parts(), ("1 is read as best", Some(Advice::ReverseRanks)));
+}
+
+#[test]
+fn a_best_number_that_cannot_apply_is_refused() {
+    assert_eq!(read_with("rank1\nAda\n", &by(Schulze), Some(Best::Highest)).unwrap_err().advice, Advice::LeaveOutBest);
+    assert!(read_with("Ada,Bob\n1,2\n", &by(Score), Some(Best::Lowest)).is_err());
+}
+
+#[test]
+fn blt_follows_the_rule_for_repeated_candidates() {
+    let blt = "3 1\n4 1 0\n3 2 0\n2 3 3 2 0\n0\nAda\nBob\nCyd\nChair\n";
+    let csv =
+        "3,1,\n4,1,\n3,2,\n2,3,3,2,\n\"Candidate 1\",\"Ada\",\n\"Candidate 2\",\"Bob\",\n\"Candidate 3\",\"Cyd\",\n\"Chair\",\n";
+    for text in [blt, csv] {
+        for (rule, winner) in [(Repeated::Ignore, "Bob"), (Repeated::Exhaust, "Ada")] {
+            let source = read(text, InstantRunoff);
+            assert!(notes(&source).contains("twice, the first in line 4"));
+            let source = Source { file: source.file.with_repeated(rule), ..source };
+            assert_eq!(source.count(&Rules::of(InstantRunoff)).unwrap().elected(), [winner]);
+        }
+    }
+    let joined = refused("3 1\n4 1 2\n3 2 0\n0\nAda\nBob\nCyd\n", InstantRunoff);
+    assert!(joined.what.contains("ranked twice"), "a missing 0 is still an error: {joined}");
+}
+
+#[test]
+fn a_tie_between_lists_is_in_every_report() {
+    let count = |seats| read("list,votes\nA,60\nB,30\n", Dhondt).count(&Rules { seats: Some(seats), ..Rules::of(Dhondt) }).unwrap();
+    for report in [count(2).text(), count(2).page()] {
+        assert!(
+            report.contains("Seat 2: A, B were tied with the same average; more votes come first, so the last seat went to A.")
+        );
+    }
+    assert!(count(2).to_json().unwrap().contains("\"decides_a_seat\": true"));
+    assert!(count(3).text().contains("each got a seat") && !count(1).text().contains("tied"));
+}
+
+#[test]
+fn formats_that_are_not_read_are_named() {
+    let debian = "Tally Sheet for the votes cast.\n\n  Option 1--->: Ada\n/ Option 2-->: Bob\n|/\nV: 12 \tann\nV: -1 \tben\n";
+    let pabulib = "META\nkey;value\nbudget;900\nPROJECTS\nproject_id;cost\n1;400\n2;600\nVOTES\nvoter_id;vote\n7;1,2\n";
+    for (text, name) in [(debian, "Debian tally sheet"), (pabulib, "Pabulib"), ("<?xml version=\"1.0\"?>\n<EML/>\n", "XML")] {
+        let error = refused(text, Schulze);
+        assert_eq!((error.reason, error.what.contains(name)), (Reason::Unknown, true), "{error}");
+    }
+}
+
+#[test]
+fn a_line_break_or_markup_makes_no_new_candidate_in_silence() {
+    for heading in ["rank1", "Your vote"] {
+        assert_eq!(counted(&format!("{heading}\nAda Lark\n\"Ada\nLark\"\nBob\n"), Plurality), "Ada Lark 2, Bob 1");
+    }
+    assert!(notes(&read("rank1\nBob\n\"Ada\nLark\"\n", Plurality)).contains("line 3: a cell has a line break"));
+    for copied in ["**Ada Lark**", "<b>Ada Lark</b>&nbsp;"] {
+        let text = format!("rank1\nAda Lark\n{copied}\nBob\n");
+        assert!(notes(&read(&text, Plurality)).contains("nearly the same name"), "{copied}");
+        let listed = read_with(&text, &ReadOptions { candidates: names(&["Ada Lark", "Bob"]), ..by(Plurality) }, None).unwrap();
+        assert_eq!(figures(&listed.count(&Rules::of(Plurality)).unwrap()), "Ada Lark 2, Bob 1");
+    }
+}
+
+#[test]
+fn a_control_character_and_missing_ballots_are_named() {
+    let error = refused("rank1,rank2\nAda,Bob\nBob\u{7},Ada\n", Plurality);
+    assert_eq!(error.to_string(), "line 3: there is an invisible control character, U+0007");
+    for headings in ["Ada,Bob\n", "rank1,rank2\n", "Timestamp,Motion\n"] {
+        assert!(refused(headings, Plurality).what.contains("no ballots"), "{headings}");
+    }
+}
