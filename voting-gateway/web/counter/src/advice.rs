@@ -33,6 +33,8 @@ pub(crate) enum PageAdvice {
     UnrankedNoOpinion,
     SpellAlike,
     TidyColumns,
+    HighestIsBest,
+    EndAtRepeats,
 }
 
 /// A note on a file.
@@ -58,6 +60,8 @@ impl From<Advice> for PageAdvice {
             Advice::CountBy(CountMethodId::Approval) => Self::CountAsApprovals,
             Advice::ChangeMethodOrFile => Self::OtherMethod,
             Advice::CountAsNoOpinion => Self::UnrankedNoOpinion,
+            Advice::ReverseRanks => Self::HighestIsBest,
+            Advice::EndAtRepeats => Self::EndAtRepeats,
             Advice::MergeNames => Self::SpellAlike,
             // The page offers these options only as answers to a question, so the file has to change.
             Advice::NameCandidatesOrRearrange

@@ -16,6 +16,7 @@ use std::io::Cursor;
 
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
+use voting_ballot_files::ballots::Meanings;
 use voting_ballot_files::{BallotFile, FileCountError, Format, ReadOptions, Source, ballots};
 use voting_count::{BallotForm, Ballots, CountMethodId, Digest, Rules};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -39,7 +40,7 @@ pub struct Opened {
     digest: Digest,
     bytes: Vec<u8>,
     /// Caches the last parse, because a count follows a preview with the same options.
-    last: Option<(ReadOptions, BallotFile)>,
+    last: Option<(ReadOptions, Meanings, BallotFile)>,
 }
 
 #[wasm_bindgen]
@@ -66,26 +67,31 @@ impl Opened {
 }
 
 impl Opened {
-    fn read_as(&self, options: &ReadOptions) -> Result<BallotFile> {
-        Ok(ballots::read(&mut Cursor::new(self.bytes.as_slice()), options)?)
+    fn read_as(&self, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile> {
+        Ok(ballots::read_with(&mut Cursor::new(self.bytes.as_slice()), options, meanings)?)
     }
 
     /// Parses the file for the requested method, or guesses one.
     fn read_for(&mut self, request: &CountOptions) -> Result<(CountMethodId, &BallotFile)> {
-        let options = request.read_options();
-        let last = self.last.take().filter(|(last, _)| *last == options);
+        let (options, meanings) = (request.read_options(), request.meanings());
+        let last = self.last.take().filter(|(read, meant, _)| (read, meant) == (&options, &meanings));
         let (method, file) = match (options.method, last) {
-            (Some(method), Some((_, file))) => (method, file),
-            (Some(method), None) => (method, self.read_as(&options)?),
-            (None, _) => self.read_and_guess_method(&options, request.seats)?,
+            (Some(method), Some((.., file))) => (method, file),
+            (Some(method), None) => (method, self.read_as(&options, &meanings)?),
+            (None, _) => self.read_and_guess_method(&options, &meanings, request.seats)?,
         };
-        let (_, file) = self.last.insert((ReadOptions { method: Some(method), ..options }, file));
+        let (.., file) = self.last.insert((ReadOptions { method: Some(method), ..options }, meanings, file));
         Ok((method, file))
     }
 
     /// Guesses the method from the content, and parses the file for it.
-    fn read_and_guess_method(&self, options: &ReadOptions, seats: Option<u16>) -> Result<(CountMethodId, BallotFile)> {
-        let file = self.read_as(options)?;
+    fn read_and_guess_method(
+        &self,
+        options: &ReadOptions,
+        meanings: &Meanings,
+        seats: Option<u16>,
+    ) -> Result<(CountMethodId, BallotFile)> {
+        let file = self.read_as(options, meanings)?;
         let seats = seats.or(file.seats).unwrap_or(1);
         let by = |method| ReadOptions { method: Some(method), ..options.clone() };
         let method = match form(&file) {
@@ -93,19 +99,21 @@ impl Opened {
             BallotForm::Ranking => default_ranked_method(seats),
             BallotForm::Marks if !has_several(&file) => CountMethodId::Plurality,
             // Several names in a cell are a ranking, unless all cells list them in the same order.
-            BallotForm::Marks if file.format == Format::CsvAnswers && self.read_as(&by(default_ranked_method(seats))).is_ok() => {
+            BallotForm::Marks
+                if file.format == Format::CsvAnswers && self.read_as(&by(default_ranked_method(seats)), meanings).is_ok() =>
+            {
                 default_ranked_method(seats)
             }
             BallotForm::Marks => CountMethodId::Approval,
         };
         // These formats parse the same way for every method.
         let is_sure = matches!(file.format, Format::Blt | Format::CsvRanks);
-        Ok((method, if is_sure { file } else { self.read_as(&by(method))? }))
+        Ok((method, if is_sure { file } else { self.read_as(&by(method), meanings)? }))
     }
 
     fn report(&mut self, request: CountOptions) -> Result<Report> {
         let (method, file) = self.read_for(&request)?;
-        let file = request.apply_to(file.clone());
+        let file = request.apply_to(file.clone())?;
         let rules = request.rules(method)?;
         let source = resolve_doubts(Source { name: self.name.clone(), digest: self.digest, file }, &rules)?;
         let notes = source.file.notes.iter().map(Remark::from).collect();
@@ -114,10 +122,10 @@ impl Opened {
     }
 }
 
-/// Resolves doubtful candidates, or asks the user about them.
+/// Resolves doubtful candidates and the sides of a motion, or asks the user about them.
 fn resolve_doubts(source: Source, rules: &Rules) -> Result<Source> {
     if source.file.doubts.is_empty() {
-        return Ok(source);
+        return Ok(source.settle_doubts(rules)?);
     }
     source.clone().settle_doubts(rules).map_err(|error| match error {
         FileCountError::Doubt { .. } => Refusal::doubt(&error, &source.file),

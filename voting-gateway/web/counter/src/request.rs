@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use tsify::Tsify;
-use voting_ballot_files::ballots::{Repeated, WriteIns};
+use voting_ballot_files::ballots::{Best, Meanings, Repeated, WriteIns};
 use voting_ballot_files::{BallotFile, ReadOptions};
 use voting_count::{CountMethodId, Majority, QuorumOf, Rules, Seed, Setting, Settings, Statute, Thresholds, Ties};
 
@@ -57,6 +57,22 @@ pub(crate) struct CountOptions {
     write_ins: WriteIns,
     #[tsify(type = "'ignore' | 'exhaust'")]
     repeated: Repeated,
+    #[tsify(optional, type = "'lowest' | 'highest'")]
+    best: Option<Best>,
+    #[tsify(type = "'election' | 'motion'")]
+    subject: Subject,
+    /// The answer that supports a motion.
+    #[tsify(optional)]
+    in_favour: Option<String>,
+}
+
+/// What the ballots decide.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Subject {
+    #[default]
+    Election,
+    Motion,
 }
 
 impl CountOptions {
@@ -77,9 +93,19 @@ impl CountOptions {
         }
     }
 
-    /// Applies the rules for irregular marks.
-    pub(crate) fn apply_to(&self, file: BallotFile) -> BallotFile {
-        file.with_write_ins(self.write_ins).with_repeated(self.repeated)
+    pub(crate) fn meanings(&self) -> Meanings {
+        Meanings::default().with_best(self.best)
+    }
+
+    /// Applies the rules for irregular marks, and says which answer supports a motion.
+    pub(crate) fn apply_to(&self, file: BallotFile) -> Result<BallotFile> {
+        let file = file.with_write_ins(self.write_ins).with_repeated(self.repeated);
+        match (self.subject, &self.in_favour) {
+            (Subject::Motion, Some(answer)) => Ok(file.with_for(answer)),
+            // The library takes the first listed candidate as "for", but on the page they are ticked, in no order.
+            (Subject::Motion, None) if !self.candidates.is_empty() => Err(Refusal::which_is_for(&self.candidates)),
+            _ => Ok(file),
+        }
     }
 
     pub(crate) fn rules(self, method: CountMethodId) -> Result<Rules> {
@@ -89,14 +115,16 @@ impl CountOptions {
             let setting = Setting::named(name).ok_or_else(|| unknown(name))?;
             settings.set(setting, value).map_err(|error| unknown(&format!("{name}: {error}")))?;
         }
+        let thresholds = Thresholds { majority: self.majority, quorum_percent: self.quorum_percent }.with_quorum_of(self.quorum_of);
+        let is_motion = self.subject == Subject::Motion;
         Ok(Rules {
             statute: self.rules.as_deref().and_then(Statute::named),
             settings,
             tie_order: self.tie_order.into_iter().collect(),
             seats: self.seats,
             withdrawn: self.withdrawn,
-            thresholds: Thresholds { majority: self.majority, quorum_percent: self.quorum_percent }.with_quorum_of(self.quorum_of),
-            ties: self.ties,
+            thresholds: if is_motion { thresholds.as_motion() } else { thresholds },
+            ties: is_motion.then_some(Ties::Fail).or(self.ties),
             roll: self.roll,
             is_weighted: self.is_weighted,
             roll_weight: self.roll_weight,

@@ -74,7 +74,7 @@ pub(crate) struct Refusal {
     reason: RefusalReason,
     /// The option that resolves an ambiguity.
     #[tsify(
-        type = "'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | null"
+        type = "'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | 'best' | 'for' | null"
     )]
     setting: Option<&'static str>,
     /// Its possible values.
@@ -162,6 +162,16 @@ impl Refusal {
         }
     }
 
+    /// Asks the user which of these answers supports a motion.
+    pub(crate) fn which_is_for(answers: &[String]) -> Self {
+        Self {
+            reason: RefusalReason::Ambiguous,
+            setting: Some(Setting::For.name()),
+            choices: answers.to_vec(),
+            ..Self::wrong("a motion has one answer for it, and one against".to_owned())
+        }
+    }
+
     /// Asks the user about doubtful columns that change the winners.
     pub(crate) fn doubt(error: &FileCountError, file: &BallotFile) -> Self {
         let is_sure = |place: usize| file.doubts.iter().all(|doubt| usize::from(doubt.option) != place);
@@ -178,7 +188,10 @@ impl Refusal {
 
 impl From<FileCountError> for Refusal {
     fn from(error: FileCountError) -> Self {
-        Self { reason: RefusalReason::Rules, advice: Some((&error).into()), ..Self::wrong(error.to_string()) }
+        match error {
+            FileCountError::Motion(error) => (*error).into(),
+            _ => Self { reason: RefusalReason::Rules, advice: Some((&error).into()), ..Self::wrong(error.to_string()) },
+        }
     }
 }
 

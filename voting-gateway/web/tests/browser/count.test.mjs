@@ -169,6 +169,33 @@ test.describe('counting a file', () => {
     await context.close();
   });
 
+  test('asks what a word or a number means', async ({ browser }) => {
+    const { context, page, faults } = await openWindow(browser, app.url);
+    await page.goto('/count');
+    const answer = async (label, value) => {
+      await page.getByRole('form', { name: /^Which/ }).getByLabel(label, { exact: true }).selectOption(value);
+      await page.getByRole('button', { name: 'Continue' }).click();
+    };
+    const shows = async (name) => {
+      await page.getByRole('heading', { name }).waitFor();
+      const report = JSON.parse((await saved(page, 'For programs (JSON)')).text);
+      assert.deepEqual(await again(report.command), report);
+    };
+    await choose(page, put('hall.csv', 'Motion\nSell\nKeep\nKeep\n'));
+    await page.getByText('More rules', { exact: true }).click();
+    await page.getByLabel('What is being decided').selectOption('motion');
+    await pressCount(page);
+    await answer('Answer in favour', 'Sell');
+    await shows('The motion is rejected');
+
+    await choose(page, put('poll.csv', 'Ada,Bob\n5,3\n4,5\n5,2\n'));
+    await answer('Best number', 'highest');
+    await pressCount(page);
+    await shows('Elected: Ada');
+    assert.deepEqual(faults, []);
+    await context.close();
+  });
+
   test('says what is wrong, and goes on with the next file', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     await page.goto('/count');

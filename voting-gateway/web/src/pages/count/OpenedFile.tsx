@@ -5,7 +5,7 @@ import type { Method } from 'voting-sdk/api/types';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { optionsToSend, defaultMethod, type CountOptions, type Refusal, type Report, type FileSummary } from './protocol';
+import { optionsToRead, optionsToSend, defaultMethod, type CountOptions, type Refusal, type Report, type FileSummary } from './protocol';
 import { CountCancelled, type CounterClient } from './client';
 import { FileSummaryCard } from './FileSummaryCard';
 import { Outcome } from './Outcome';
@@ -45,7 +45,7 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
       setFault(null);
       setBusy('read');
       try {
-        const read = await counter.read(chosen);
+        const read = await counter.read(optionsToRead(chosen));
         if (mine !== turn.current) return;
         if ('refused' in read) return setRefusal(read.refused);
         setSummary(read.ok);
@@ -111,8 +111,8 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
           isBusy={busy !== null}
           onChange={(chosen) => {
             setReport(null);
-            // The meaning of a table's cells depends on the method.
-            if (chosen.method !== options.method) void run(chosen, 'read');
+            // The meaning of a table's cells depends on these two.
+            if (chosen.method !== options.method || chosen.best !== options.best) void run(chosen, 'read');
             else setOptions(chosen);
           }}
           onCount={() => void run(options, 'count')}

@@ -48,22 +48,26 @@ export function Outcome({ file, report, known }: OutcomeProps) {
 function Headline({ counted, heading }: { counted: JsonReport; heading: React.Ref<HTMLHeadingElement> }) {
   const t = useTranslations('count');
   const region = useRegion();
-  const { ballots, decision, elected, options } = counted;
-  const question = String(isMotion(options.map(({ name }) => name)));
+  const { ballots, carried, decision, elected, options } = counted;
+  const question = String(carried !== undefined || isMotion(options.map(({ name }) => name)));
   const winners = elected.map((name) => {
     const seats = options.find((option) => option.name === name)?.seats ?? 1;
     return seats > 1 ? t('seatsOf', { name, seats }) : name;
   });
   const figures = { total: formatDecimal(ballots.total, region), blank: formatDecimal(ballots.blank, region), invalid: formatDecimal(ballots.invalid, region) };
   const hasLot = counted.outcome.ties.some(({ by, purpose }) => by.kind === 'lot' && purpose !== 'order');
+  const listTie = counted.list_ties?.find((tie) => tie.decides_a_seat);
+  const lists = (places: number[]): string => formatList(places.map((place) => options[place]?.name ?? ''), region);
+  const won = carried === undefined ? t('elected', { names: formatList(winners, region), question }) : t(carried ? 'carried' : 'rejected');
   return (
     <>
       <h2 id="outcome" className="outcome" ref={heading} tabIndex={-1}>
-        {decision === 'elected' ? t('elected', { names: formatList(winners, region), question }) : t(`decision.${decision}`, { question })}
+        {decision === 'elected' ? won : t(`decision.${decision}`, { question })}
       </h2>
       <p>
         {t('figures', figures)} {counted.write_ins && t('writeIns', { names: formatList(counted.write_ins, region) })} {hasLot && t('lot')}
       </p>
+      {listTie && <p>{t('listTie', { names: lists(listTie.options), picked: lists(listTie.picked) })}</p>}
     </>
   );
 }

@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { FieldError } from '../../ui/Field';
 import { ChoiceField, SelectField, TextArea } from '../admin/fields';
-import { columnName, type CountOptions, type Refusal } from './protocol';
+import { BEST, columnName, type CountOptions, type Refusal } from './protocol';
 import { CheckList, namesAt, placesOf } from './CheckList';
 import { MethodField } from './RulesForm';
 
@@ -71,6 +71,10 @@ function Answer({ refusal, options, onDraft }: AnswerProps) {
       return <Columns refusal={refusal} onDraft={onDraft} />;
     case 'weight-column':
       return <SingleChoice refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { weight_column: columnName(refusal.choices, place) })} />;
+    case 'best':
+      return <Best onDraft={onDraft} />;
+    case 'for':
+      return <SingleChoice refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { in_favour: refusal.choices[place] })} />;
     case 'sheet':
     case 'contest': {
       const { setting } = refusal;
@@ -94,7 +98,23 @@ function Method({ onDraft }: Pick<AnswerProps, 'onDraft'>) {
   );
 }
 
-/** Selects one of the file's sheets, contests or columns. */
+function Best({ onDraft }: Pick<AnswerProps, 'onDraft'>) {
+  const t = useTranslations('count');
+  const [best, setBest] = useState<(typeof BEST)[number] | ''>('');
+  return (
+    <SelectField
+      label={t('settings.best')}
+      value={best}
+      options={[{ value: '' as const, label: t('pick') }, ...BEST.map((value) => ({ value, label: t(`choices.best.${value}`) }))]}
+      onChange={(chosen) => {
+        setBest(chosen);
+        onDraft(chosen === '' ? null : { best: chosen });
+      }}
+    />
+  );
+}
+
+/** Selects one of the file's sheets, contests, columns or answers. */
 function SingleChoice({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; onChoose: (place: number | null) => void }) {
   const t = useTranslations('count');
   const [place, setPlace] = useState('');

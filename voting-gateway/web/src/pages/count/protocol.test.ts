@@ -5,7 +5,7 @@ import adminEn from '../../locales/en/admin.json';
 import countDe from '../../locales/de/count.json';
 import countEn from '../../locales/en/count.json';
 import { settingsOf } from '../admin/settings';
-import { columnName, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
+import { columnName, optionsToRead, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 
 const told = (method: FileSummary['method']): FileSummary => ({ method }) as FileSummary;
 
@@ -26,6 +26,11 @@ it('asks for no rule that a method does not have, and for none that is as usual'
   expect(optionsToSend({ settings, rules: 'maine' }, 'schulze')).toEqual({ method: 'schulze', settings: { unranked: 'no-opinion' } });
   expect(optionsToSend({ settings, rules: 'maine' }, 'borda')).toEqual({ method: 'borda' });
   expect(optionsToSend({ settings, rules: 'scotland' }, 'score')).toEqual({ method: 'score' });
+});
+
+it('previews a file without the rules that are as usual', () => {
+  expect(optionsToRead({ best: 'usual', ties: 'usual', sheet: 'usual' })).toEqual({ sheet: 'usual' });
+  expect(optionsToRead({ best: 'highest', subject: 'motion', method: 'schulze' })).toEqual({ best: 'highest', method: 'schulze' });
 });
 
 it.each([

@@ -8,8 +8,8 @@ import type { CountOptions as CounterOptions, FileSummary } from './program/coun
 
 export type { Answer, FileSummary, PageAdvice, Refusal, Remark, Report, SampleBallot } from './program/counter';
 
-/** The counter's options as the form holds them. `optionsToSend` removes `usual`. */
-export type CountOptions = Omit<CounterOptions, 'ties'> & { ties?: CounterOptions['ties'] | 'usual' };
+/** The counter's options as the form holds them. `optionsToRead` and `optionsToSend` remove `usual`. */
+export type CountOptions = Omit<CounterOptions, 'ties' | 'best'> & { ties?: CounterOptions['ties'] | 'usual'; best?: CounterOptions['best'] | 'usual' };
 
 /** The fields of the JSON report that the page uses (`voting count --help`). */
 export interface JsonReport {
@@ -18,7 +18,9 @@ export interface JsonReport {
   seats: number;
   decision: Decision;
   elected: string[];
+  carried?: boolean;
   write_ins?: string[];
+  list_ties?: { options: number[]; picked: number[]; decides_a_seat: boolean }[];
   ballots: { heads?: string; total: string; valid: string; blank: string; invalid: string };
   options: { name: string; seats: number }[];
   outcome: { ties: { purpose: string; by: { kind: string } }[] };
@@ -35,13 +37,18 @@ interface Choice {
   concerns?: (summary: FileSummary) => boolean;
 }
 
+/** Which number beside a candidate is the best. */
+export const BEST = ['lowest', 'highest'] as const;
+
 const statutes = (method: Method): string[] => Object.entries(STATUTES).flatMap(([name, carriesOut]) => (carriesOut === method ? [name] : []));
 
 /** Rules other than the method's settings. A new one needs a line here, its texts, and a field in the `counter/` crate. */
 export const CHOICES: readonly Choice[] = [
   { name: 'rules', values: (method) => ['none', ...statutes(method)] },
+  { name: 'subject', values: (method) => ['election', ...(method === 'plurality' ? ['motion'] : [])] },
   { name: 'majority', values: (method) => (hasThresholds(method) ? MAJORITIES : ['most-votes']) },
   { name: 'ties', values: (method) => ['usual', ...(isPartyList(method) ? [] : TIE_RULES)] },
+  { name: 'best', values: (method) => ['usual', ...(formOf(method) === 'scores' ? [] : BEST)], concerns: ({ format }) => ['csv-candidates', 'csv-lines'].includes(format) },
   { name: 'write_ins', values: () => ['exclude', 'keep'], concerns: (summary) => summary.has_write_ins },
   { name: 'repeated', values: (method) => ['ignore', ...(formOf(method) === 'ranking' ? ['exhaust'] : [])] },
 ];
@@ -50,6 +57,12 @@ export const CHOICES: readonly Choice[] = [
 export function defaultMethod(summary: FileSummary, seats: number): Method {
   if (formOf(summary.method) !== 'ranking') return summary.method;
   return seats > 1 ? 'scottish-stv' : 'instant-runoff';
+}
+
+/** Returns the options for a preview, which may come before there is a method. */
+export function optionsToRead(options: CountOptions): CountOptions {
+  if (options.method) return optionsToSend(options, options.method);
+  return Object.fromEntries(Object.entries(options).filter(([name, value]) => value !== 'usual' || !CHOICES.some((choice) => choice.name === name)));
 }
 
 /** Returns the options to send, without empty ones and those that the method does not support. */
