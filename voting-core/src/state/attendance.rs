@@ -1,5 +1,6 @@
 //! Who is at a meeting, and who holds whose proxy. A copy costs nothing, so each vote keeps the one from when it was called.
 
+use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 
@@ -105,6 +106,17 @@ impl Attendance {
     #[must_use]
     pub fn grantor(&self, number: u32) -> Option<Pseudonym> {
         self.grantors.get(number.checked_sub(1)? as usize).copied()
+    }
+
+    /// The holder of each proxy, even if it has ended, in the order of their numbers.
+    pub(super) fn holders(&self) -> Vec<Pseudonym> {
+        let grants_of = |member: &Pseudonym| {
+            let steps = self.member(member).into_iter().flat_map(|attendee| &attendee.steps);
+            steps.filter_map(|step| if let AttendanceChange::Grant { holder } = step.change { Some(holder) } else { None })
+        };
+        let mut grants = BTreeMap::new();
+        let next_holder = |member: Pseudonym| grants.entry(member).or_insert_with(|| grants_of(&member)).next().unwrap_or(member);
+        self.grantors.iter().copied().map(next_holder).collect()
     }
 
     pub(super) fn attends(&self, member: &Pseudonym) -> bool {

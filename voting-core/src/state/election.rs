@@ -16,6 +16,7 @@ mod records;
 mod restore;
 mod roll;
 mod trustees;
+mod voices;
 mod votes;
 mod weights;
 
@@ -30,6 +31,7 @@ pub use duties::{Duty, DutyError};
 pub use paper_alone::StrandedPaper;
 pub use records::{ActRecord, CountedBallot, RollExtension, VoterRecord, Withdrawal};
 pub use restore::Restore;
+pub use voices::Voice;
 pub(super) use votes::Surroundings;
 
 use self::audiences::Headcounts;

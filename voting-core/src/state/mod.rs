@@ -26,7 +26,7 @@ pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
 pub use breach::{Breach, ImpossibleFigures, RecordedBreach};
 pub use effect::EntryEffect;
 pub use election::{
-    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, VoterRecord,
+    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, Voice, VoterRecord,
     Withdrawal,
 };
 pub(crate) use election::{ArchivedElection, ArchivedVersion2};
