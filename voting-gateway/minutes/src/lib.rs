@@ -3,6 +3,7 @@
 mod catalogue;
 mod document;
 mod font;
+mod held;
 mod layout;
 mod model;
 mod pages;
@@ -12,6 +13,7 @@ mod wording;
 
 pub use catalogue::Language;
 pub use font::FontError;
+pub use held::HeldVote;
 pub use model::*;
 pub use unopened::Unopened;
 
@@ -21,8 +23,16 @@ impl Minutes {
     /// # Errors
     /// [`FontError`] if this crate was built with damaged fonts.
     pub fn to_pdf(&self, language: Language) -> Result<Vec<u8>, FontError> {
+        self.to_pdf_with_held(language, &[])
+    }
+
+    /// Like [`Self::to_pdf`], for a meeting in which the figures of some votes are held back.
+    ///
+    /// # Errors
+    /// [`FontError`] if this crate was built with damaged fonts.
+    pub fn to_pdf_with_held(&self, language: Language, held: &[HeldVote]) -> Result<Vec<u8>, FontError> {
         let (texts, fonts) = (catalogue::Catalogue::of(language), font::Fonts::new()?);
-        let document = wording::document(self, &texts);
+        let document = wording::document(self, held, &texts);
         let page_label =
             |page: usize, pages: usize| texts.fill("page", &[("page", &page.to_string()), ("pages", &pages.to_string())]);
         let pages = layout::pages(&document, &self.organisation, &fonts, page_label);

@@ -9,9 +9,13 @@ const NETWORK: &str = "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558
 
 /// Returns the text of each page, with single spaces between the cells of a row.
 fn read(name: &str, minutes: &Minutes, language: &str) -> Vec<String> {
+    pages_of(&format!("{name}-{language}"), &minutes.to_pdf(Language::find(language).expect("a language")).expect("a PDF"))
+}
+
+fn pages_of(name: &str, pdf: &[u8]) -> Vec<String> {
     let folder = tempfile::tempdir().expect("a folder");
-    let file = std::env::var_os("KEEP_MINUTES").map_or(folder.path().to_owned(), Into::into).join(format!("{name}-{language}.pdf"));
-    std::fs::write(&file, minutes.to_pdf(Language::find(language).expect("a language")).expect("a PDF")).expect("a file");
+    let file = std::env::var_os("KEEP_MINUTES").map_or(folder.path().to_owned(), Into::into).join(format!("{name}.pdf"));
+    std::fs::write(&file, pdf).expect("a file");
     let output = Command::new("pdftotext").arg("-layout").arg(&file).arg("-").output().expect("pdftotext, from poppler-utils");
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");
     let tidy = |page: &str| page.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ") + "\n").collect();
@@ -196,6 +200,32 @@ fn a_withheld_question_has_no_figures() {
     let withheld = Question { decision: Decision::Withheld, ..question("Chair", &[("Ada", 2), ("Grace", 1)]) };
     let text = read("withheld", &election(vec![withheld]), "en").concat();
     assert!(text.contains("There is no result.") && !text.contains("Ada") && !text.contains("Blank"), "{text}");
+}
+
+#[test]
+fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
+    let vote = Vote {
+        title: "Board".into(),
+        is_secret: true,
+        is_from_floor: false,
+        follows: None,
+        called: at(14, 19),
+        closed: Some(at(14, 20)),
+        present: people(3),
+        represented: None,
+        early: 0,
+        entitled: people(3),
+        quorum: Quorum::default(),
+        end: End::Unfinished,
+    };
+    let mut board = question("Auditors", &[("Zoe", 777), ("Ada", 555)]);
+    board.options.iter_mut().for_each(|option| option.seats = 1);
+    let tied = Question { decision: Decision::Tied, ..question("Chair", &[("Grace", 777), ("Alan", 777)]) };
+    let minutes = minutes(Subject::Meeting(Meeting { votes: vec![vote], ..Meeting::default() }));
+    let pdf = minutes.to_pdf_with_held(Language::ENGLISH, &[HeldVote::new(0).announced(vec![board, tied])]).unwrap();
+    let text = pages_of("verdict", &pdf).concat();
+    assert_has(&text, &["Elected: Ada and Zoe", "Nobody is elected.", "Only the outcome was announced."]);
+    assert!(!text.contains("777") && !text.contains("tied"), "{text}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::Words;
 use crate::document::{Block, Column, Role, Row, Section, Table};
+use crate::held::HeldVote;
 use crate::model::{Count, End, Meeting, NamedBallot, Secrecy, Vote};
 
 /// More questions than this get a further table of names, since their columns would be too narrow to read.
@@ -26,8 +27,9 @@ impl Words<'_> {
         blocks
     }
 
-    pub(super) fn votes(self, meeting: &Meeting) -> Vec<Section> {
-        let mut sections: Vec<_> = meeting.votes.iter().zip(1..).flat_map(|(vote, number)| self.vote(vote, number)).collect();
+    pub(super) fn votes(self, meeting: &Meeting, held: &[HeldVote]) -> Vec<Section> {
+        let word = |(at, vote): (usize, &Vote)| self.vote(vote, at as u64 + 1, held.iter().find(|held| held.vote == at));
+        let mut sections: Vec<_> = meeting.votes.iter().enumerate().flat_map(word).collect();
         if !meeting.not_called.is_empty() {
             let titles = meeting.not_called.iter().map(|title| Block::Text(Role::Body, title.clone()));
             sections.push([self.paragraph(Role::Heading, "meeting.notCalled")].into_iter().chain(titles).collect());
@@ -35,12 +37,15 @@ impl Words<'_> {
         sections
     }
 
-    fn vote(self, vote: &Vote, number: u64) -> Vec<Section> {
+    fn vote(self, vote: &Vote, number: u64, held: Option<&HeldVote>) -> Vec<Section> {
         let mut record = vec![Block::Text(Role::Heading, self.numbered(number, &vote.title))];
         record.extend(self.circumstances(vote).map(|line| Block::Text(Role::Lead, line)));
         let mut lists = Vec::new();
         match &vote.end {
-            End::Unfinished => record.push(self.paragraph(Role::Strong, "vote.unfinished")),
+            End::Unfinished => match held {
+                Some(held) => record.extend(self.held(vote, held)),
+                None => record.push(self.paragraph(Role::Strong, "vote.unfinished")),
+            },
             End::Cancelled(reason) => {
                 record.push(Block::Text(Role::Strong, self.texts.fill("vote.cancelled", &[("reason", reason)])))
             }

@@ -1,17 +1,19 @@
 //! Puts minutes into words: what is said, in which order, and under which labels.
 
 mod figures;
+mod held;
 mod meeting;
 mod question;
 
 use crate::catalogue::Catalogue;
 use crate::document::{Block, Document, Role, Section};
+use crate::held::HeldVote;
 use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Verification};
 
 /// A label and its value.
 type Fact = (String, String);
 
-pub(crate) fn document(minutes: &Minutes, texts: &Catalogue) -> Document {
+pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue) -> Document {
     let words = Words { texts };
     let title = texts.fill("title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
@@ -22,7 +24,7 @@ pub(crate) fn document(minutes: &Minutes, texts: &Catalogue) -> Document {
         }
         Subject::Meeting(meeting) => {
             opening.extend(words.meeting(meeting));
-            (words.votes(meeting), Vec::new(), "sign.chair")
+            (words.votes(meeting, held), Vec::new(), "sign.chair")
         }
     };
     // The signatures share a section with the hashes, so that they never stand alone on a page.

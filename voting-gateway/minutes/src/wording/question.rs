@@ -10,11 +10,7 @@ const PLURALITY: &str = "plurality";
 impl Words<'_> {
     /// Words a question, without its title.
     pub(super) fn question(self, question: &Question) -> Vec<Block> {
-        let mut blocks = vec![Block::Text(Role::Body, question.wording.clone())];
-        blocks.extend(question.attachments.iter().map(|(name, hash)| {
-            Block::Text(Role::Note, self.texts.fill("question.attachment", &[("name", name), ("hash", hash)]))
-        }));
-        blocks.push(Block::Text(Role::Lead, self.rule(question)));
+        let mut blocks = self.subject(question);
         blocks.push(Block::Text(Role::Strong, self.outcome(question)));
         let mut notes = vec![self.participation(question)];
         if question.decision != Decision::Withheld {
@@ -30,6 +26,16 @@ impl Words<'_> {
             );
         }
         blocks.extend(notes.into_iter().map(|note| Block::Text(Role::Note, note)));
+        blocks
+    }
+
+    /// What was asked, and under which rule.
+    pub(super) fn subject(self, question: &Question) -> Vec<Block> {
+        let mut blocks = vec![Block::Text(Role::Body, question.wording.clone())];
+        blocks.extend(question.attachments.iter().map(|(name, hash)| {
+            Block::Text(Role::Note, self.texts.fill("question.attachment", &[("name", name), ("hash", hash)]))
+        }));
+        blocks.push(Block::Text(Role::Lead, self.rule(question)));
         blocks
     }
 
@@ -73,7 +79,7 @@ impl Words<'_> {
         texts.fill(if is_inclusive { "rule.atLeast" } else { "rule.moreThan" }, &[("part", &part), ("base", &base)])
     }
 
-    fn outcome(self, question: &Question) -> String {
+    pub(super) fn outcome(self, question: &Question) -> String {
         let is_carried = question.options.first().is_some_and(|in_favour| in_favour.seats > 0);
         let key = match (question.decision, question.kind) {
             (Decision::Withheld, _) => "outcome.withheld",
