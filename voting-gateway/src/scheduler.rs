@@ -126,18 +126,16 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
         // A sealed election is counted as soon as it is decrypted, even without fixed times.
         Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::CertifyResult),
         Phase::Closed if is_counted_later || is_vote => Some(Step::CertifyResult),
+        // A result that would reveal individual votes must be published manually.
+        Phase::Tallied if Disclosure::of(election).is_some() => None,
         Phase::Tallied if is_vote => Some(Step::Enter(Phase::Published)),
-        Phase::Tallied if definition.timing != Timing::Fixed && is_counted_later => {
-            Disclosure::of(election).is_none().then_some(Step::PublishIfOrdered)
-        }
+        Phase::Tallied if definition.timing != Timing::Fixed && is_counted_later => Some(Step::PublishIfOrdered),
         _ if definition.timing != Timing::Fixed => None,
         Phase::Scheduled if now >= definition.opens_at && !preconditions::has_ended(election, now) => {
             Some(Step::Enter(Phase::Open))
         }
         Phase::Open if now >= election.closes_at() => Some(Step::Enter(Phase::Closed)),
         Phase::Closed => Some(Step::CertifyResult),
-        // A result that would reveal individual votes must be published manually.
-        Phase::Tallied if Disclosure::of(election).is_some() => None,
         Phase::Tallied => Some(Step::Enter(Phase::Published)),
         _ => None,
     }

@@ -17,6 +17,7 @@ mod cancelled;
 mod chains;
 mod clicks;
 mod copy;
+mod disclosure;
 mod embedding;
 mod erasure;
 mod factors;

@@ -150,9 +150,12 @@ impl Hall {
         ok(self.gateway.cast(vote, &ballot).await);
     }
 
-    /// Closes a vote, and returns the votes of each option and whether the first has won.
+    /// Closes a vote, and returns the votes of each option and whether the first has won. So few vote in secret here that the
+    /// chair has to publish the figures.
     async fn close(&self, vote: &str) -> (Vec<u64>, bool) {
-        assert_eq!(self.step(&format!("votes/{vote}/close")).await["phase"], "published");
+        let closed = self.step(&format!("votes/{vote}/close")).await;
+        assert_eq!(closed["phase"], if closed["secret"] == true { "tallied" } else { "published" });
+        self.step(&format!("votes/{vote}/publish")).await;
         let result = ok(self.public(&format!("/elections/{vote}/results")).await);
         let options = result["contests"][0]["options"].as_array().unwrap();
         (options.iter().map(|option| option["votes"].as_u64().unwrap()).collect(), options[0]["elected"] == true)
@@ -223,7 +226,7 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
     let bob = json!({"label": "bob@example.com", "name": "bob", "by_proxy": false, "choices": ["Against"]});
     assert_eq!(ok(hall.gateway.get(&names, Some(&hall.chair)).await)["members"][1], bob);
 
-    // Nobody has a majority, and two chairs call the run-off at once. Its result is unanimous, and is published all the same.
+    // Nobody has a majority, and two chairs call the run-off at once.
     assert_eq!(hall.step(&format!("votes/{treasurer}/open")).await["prepared"], true);
     hall.cast(&treasurer, 0, 0).await;
     hall.cast(&treasurer, 1, 1).await;
@@ -283,7 +286,7 @@ async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_mee
     hall.visit(&hall.id).await;
     hall.open_with_everybody().await;
     let mut votes = Vec::new();
-    for (ballots, obstacle) in [(1, "ballots"), (2, "trustees")] {
+    for (ballots, obstacle) in [(1, "ballots"), (3, "trustees")] {
         let vote = hall.ask(json!({"contests": motion("Expel")})).await;
         for member in 0..ballots {
             hall.cast(&vote, member, 0).await;

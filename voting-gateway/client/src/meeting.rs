@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use http::Method;
 use tokio::time::{Instant, sleep};
-use voting_api::{Meeting, MeetingList, MeetingVote};
+use voting_api::{Meeting, MeetingDisclosure, MeetingList, MeetingVote, VoteDisclosure};
 use voting_core::ElectionId;
 use voting_core::election::Phase;
 
@@ -36,6 +36,18 @@ impl Client {
     /// Fetches a meeting with its attendance and its votes.
     pub async fn meeting(&self, id: ElectionId) -> Result<Meeting> {
         self.get(&format!("/meetings/{id}")).await
+    }
+
+    /// Fetches what each vote of a meeting may reveal, and whether its figures are held. Show a vote's `warning` to members before
+    /// they cast.
+    pub async fn disclosures(&self, meeting: ElectionId) -> Result<Vec<VoteDisclosure>> {
+        Ok(self.get::<MeetingDisclosure>(&format!("/meetings/{meeting}")).await?.votes)
+    }
+
+    /// Like [`Self::disclosures`], for one vote.
+    pub async fn disclosure(&self, meeting: ElectionId, vote: ElectionId) -> Result<VoteDisclosure> {
+        let id = vote.to_string();
+        Ok(self.disclosures(meeting).await?.into_iter().find(|vote| vote.id == id).unwrap_or_default())
     }
 
     /// Returns a meeting as soon as it has changed since `seen`, or unchanged after about 25 seconds. It outlasts a restart of

@@ -121,13 +121,26 @@ impl Access {
 
     /// `election` is no vote: its meeting has the trustees.
     fn is_pass(&self, pass: &str, election: &ElectionState) -> bool {
+        constant_time_eq(pass.as_bytes(), self.ledgers.privacy().pass(election).as_bytes()) || self.is_trustees_pass(pass, election)
+    }
+
+    /// Whether the caller may read a meeting's bundle although it has the decryption of a held vote. Trustees need it for the
+    /// votes that follow.
+    pub(crate) async fn shows_held_votes(&self, headers: &HeaderMap, meeting: &ElectionState) -> Result<bool, Problem> {
+        let pass = headers.get(PASS_HEADER).and_then(|pass| pass.to_str().ok());
+        if pass.is_some_and(|pass| self.is_trustees_pass(pass, meeting)) {
+            return Ok(true);
+        }
+        Ok(self.shows(self.caller(headers).await?, meeting, |viewer, _, meeting| viewer.runs(meeting)).await?)
+    }
+
+    fn is_trustees_pass(&self, pass: &str, election: &ElectionState) -> bool {
         if let Some(proof) = KeyProof::parse(pass) {
             let mut trustees = election.definition().secrecy.trustees().into_iter().flat_map(|all| &all.trustees);
             let signed_for = self.ledgers.chains().election(proof.election).map(|named| roll_id(&named));
             return signed_for == Some(election.id()) && trustees.any(|trustee| trustee.key == proof.key) && proof.verify();
         }
-        constant_time_eq(pass.as_bytes(), self.ledgers.privacy().pass(election).as_bytes())
-            || self.elections.invitee(election, pass).is_ok()
+        self.elections.invitee(election, pass).is_ok()
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use poem::http::HeaderMap;
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::election::{Charter, Phase, Question, Secrecy};
@@ -13,15 +13,15 @@ use voting_core::state::ElectionState;
 use super::elections::ElectionsApi;
 use super::meetings::as_meeting;
 use super::models::{
-    Cancel, MeetingVote, NewCharter, NewElection, NewVote, NewVoteCharter, Noted, NotedNewVote, OpenVote, RepeatVote, SecrecyRule,
-    VoteNames, VoteTime,
+    Cancel, NewCharter, NewElection, NewVote, NewVoteCharter, Noted, NotedNewVote, NotedVote, OpenVote, RepeatVote, SecrecyRule,
+    SecrecyWarning, VoteNames, VoteTime,
 };
 use super::run_off::next_title;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
 use crate::ledger::visibility::unknown_election;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
-use crate::meetings::{check_on_agenda, vote_model, why_fixed};
+use crate::meetings::{Planned, check_on_agenda, why_fixed};
 use crate::problem::Problem;
 use crate::roll::audience::listed;
 use crate::roll::{Audience, AudienceBuilder};
@@ -35,7 +35,7 @@ pub(crate) struct AgendaApi(pub(super) GatewayState);
 enum CreateResponse {
     /// Set up.
     #[oai(status = 201)]
-    Created(Json<MeetingVote>),
+    Created(Json<NotedVote>),
 }
 
 #[OpenApi]
@@ -91,7 +91,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<NotedNewVote>,
-    ) -> Result<Json<MeetingVote>, Problem> {
+    ) -> Result<Json<NotedVote>, Problem> {
         let (_, meeting) = self.chair(headers, &id).await?;
         let (before, Noted(vote, notes)) = (self.vote_of(&meeting, &vote)?, body.0);
         check_on_agenda(&before)?;
@@ -118,7 +118,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<OpenVote>,
-    ) -> Result<Json<MeetingVote>, Problem> {
+    ) -> Result<Json<NotedVote>, Problem> {
         let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.open_vote(&meeting, &vote, body.ahead.unwrap_or(false)).await?;
         self.show(vote.id())
@@ -126,14 +126,73 @@ impl AgendaApi {
 
     /// Close a vote
     ///
-    /// For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous or has few ballots. If it has
+    /// For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous. A secret vote is `held`
+    /// instead if fewer than three people voted, or if weights would reveal a vote; closing it again does not publish it. If it has
     /// to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
     /// nobody voted is cancelled. The result is at `/elections/{vote}/results`.
     #[oai(path = "/meetings/:id/votes/:vote/close", method = "post", operation_id = "closeVote")]
-    async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
+    async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.close_vote(vote.id()).await?;
         self.show(vote.id())
+    }
+
+    /// Announce the outcome of a held vote
+    ///
+    /// For those who run the meeting. The meeting's `verdicts` and its minutes then say what was decided, without any figure. The
+    /// vote stays `tallied`, and can still be published.
+    #[oai(path = "/meetings/:id/votes/:vote/announce", method = "post", operation_id = "announceVerdict")]
+    async fn announce(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+        let (_, vote) = self.chaired(headers, &id, &vote).await?;
+        self.0.meetings.announce_verdict(&vote).await?;
+        self.show(vote.id())
+    }
+
+    /// Publish the figures of a held vote
+    ///
+    /// For those who run the meeting. `discloses` in `GET /elections/{vote}` tells them what the figures reveal.
+    #[oai(path = "/meetings/:id/votes/:vote/publish", method = "post", operation_id = "publishVote")]
+    async fn publish(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+        let (_, vote) = self.chaired(headers, &id, &vote).await?;
+        self.0.meetings.publish_vote(&vote).await?;
+        self.show(vote.id())
+    }
+
+    /// Check what a secret vote may reveal
+    ///
+    /// For those who run the meeting. Examines the members who would be entitled if the vote were called now. Without `vote`, it
+    /// is about a new motion. Once a vote is called, everybody sees its `warning`.
+    #[oai(path = "/meetings/:id/secrecy-warning", method = "get", operation_id = "getSecrecyWarning")]
+    async fn warning(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// The id of a vote that is still to be called, or of one that is to be repeated.
+        vote: Query<Option<String>>,
+        /// The name of the meeting's audience that a new motion is limited to.
+        audience: Query<Option<String>>,
+        /// Whether a new motion is counted by head.
+        by_head: Query<Option<bool>>,
+    ) -> Result<Json<SecrecyWarning>, Problem> {
+        let (_, meeting) = self.chair(headers, &id).await?;
+        let vote = vote.as_deref().map(|vote| self.vote_of(&meeting, vote)).transpose()?;
+        let planned = match vote.as_deref() {
+            Some(vote) => Planned::Vote(vote),
+            None => Planned::Motion { audience: audience.as_deref(), is_by_head: by_head.unwrap_or(false) },
+        };
+        Ok(Json(self.0.meetings.warning_before(&meeting, planned).await?))
+    }
+
+    /// Count a vote by head
+    ///
+    /// For those who run the meeting. Gives every member one vote, whatever their weight. A vote on the agenda is changed. One that
+    /// has been called is cancelled unread and called again, so members vote again; the response is the new vote.
+    #[oai(path = "/meetings/:id/votes/:vote/by-head", method = "post", operation_id = "countVoteByHead")]
+    async fn by_head(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+        let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
+        let id = self.0.meetings.count_by_head(&meeting, &vote).await?;
+        note_about(&format!("vote {id}"));
+        self.show(id)
     }
 
     /// Cancel a vote
@@ -146,7 +205,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<Cancel>,
-    ) -> Result<Json<MeetingVote>, Problem> {
+    ) -> Result<Json<NotedVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.cancel_vote(vote.id(), body.0.reason).await?;
         self.show(vote.id())
@@ -154,7 +213,7 @@ impl AgendaApi {
 
     /// Repeat a vote, or call its run-off
     ///
-    /// For those who run the meeting, once the vote is published or cancelled. `GET /elections/{vote}/run-off` lists the run-offs on
+    /// For those who run the meeting, once the vote is published, held or cancelled. `GET /elections/{vote}/run-off` lists the run-offs on
     /// offer; if there are none, `all` asks the same again. The new vote is called at once. Repeating the request returns it, unless
     /// it was cancelled.
     #[oai(path = "/meetings/:id/votes/:vote/repeat", method = "post", operation_id = "repeatVote")]
@@ -164,7 +223,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<RepeatVote>,
-    ) -> Result<Json<MeetingVote>, Problem> {
+    ) -> Result<Json<NotedVote>, Problem> {
         let (meeting, earlier) = self.chaired(headers, &id, &vote).await?;
         let language = self.0.mail.current().await?.language();
         let title = |subject: &str| next_title(&earlier.definition().title, subject, language);
@@ -211,8 +270,9 @@ impl AgendaApi {
         if vote.meeting_id() == Some(meeting.id()) { Ok(vote) } else { Err(unknown_election(id)) }
     }
 
-    fn show(&self, id: ElectionId) -> Result<Json<MeetingVote>, Problem> {
-        Ok(Json(vote_model(&*self.0.meetings.current(id)?)))
+    fn show(&self, id: ElectionId) -> Result<Json<NotedVote>, Problem> {
+        let (vote, disclosure) = self.0.meetings.vote(id)?;
+        Ok(Json(Noted(vote, disclosure)))
     }
 
     async fn audiences_beside(

@@ -263,7 +263,7 @@ impl ElectionsApi {
         &self,
         headers: &HeaderMap,
         id: Path<String>,
-        /// Never publish a result that reveals how people voted, even if the call is repeated. It has no effect in meetings.
+        /// Never publish a result that reveals how people voted, even if the call is repeated. A meeting's vote never is.
         hold_revealing: Query<Option<bool>>,
         body: Json<Close>,
     ) -> Result<Json<NotedElection>, Problem> {
@@ -275,7 +275,7 @@ impl ElectionsApi {
             _ => Publish::OnceWarned,
         };
         if publish == Publish::No {
-            refuse_in_meetings(&election, "a result is published as soon as it is counted")?;
+            refuse_in_meetings(&election, "a result is published as soon as it is counted, unless it would reveal votes")?;
         }
         match (election.is_meeting(), election.meeting_id()) {
             (true, _) => self.0.meetings.close(id).await?,
@@ -492,10 +492,15 @@ impl ElectionsApi {
     }
 
     async fn notes(&self, election: &ElectionState, disclosure: Option<Disclosure>) -> ElectionNotes {
+        let weights_may_reveal = if election.is_called() {
+            self.0.meetings.warning(election).is_some_and(|warning| warning.weights)
+        } else {
+            self.0.rolls.weights_may_reveal(election).await
+        };
         ElectionNotes {
             restores: election.restores().iter().map(RestoreModel::of_election).collect(),
             least_sequence: restores::least_sequence(election),
-            weights_may_reveal: self.0.rolls.weights_may_reveal(election).await.then_some(true),
+            weights_may_reveal: weights_may_reveal.then_some(true),
             discloses: disclosure.map(|Disclosure { weights, weights_undecided, few_in, .. }| WeightDisclosure {
                 weights,
                 weights_undecided,

@@ -81,7 +81,7 @@ impl MailApi {
         self.0.mail.current().await?.check_can_send()?;
         let NewMailing { kind, language, words, hours_before_end } = body.0;
         let kind = Kind::from(kind);
-        check_phase(kind, &election)?;
+        check_phase(kind, &election, self.0.ledgers.is_concluded(&election))?;
         self.0.ledgers.check_not_erased(election.id())?;
         if hours_before_end.is_some() && election.closes_at() == voting_api::NO_END {
             let detail = "the election has no end date, so a mail cannot be planned for some hours before it";
@@ -284,7 +284,7 @@ impl MailApi {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         self.0.mail.current().await?.check_can_send()?;
         let known = self.0.mail.mailing(election.id(), *number).await?;
-        check_phase(known.ok_or(Code::UnknownMailing)?.kind, &election)?;
+        check_phase(known.ok_or(Code::UnknownMailing)?.kind, &election, self.0.ledgers.is_concluded(&election))?;
         self.change(election.id(), *number, |mailing| {
             (mailing.state, mailing.cursor, mailing.trouble) = (MailingState::Going, None, None);
             (mailing.pass, mailing.retries_refused) = (mailing.pass + 1, body.refused);
@@ -413,10 +413,11 @@ pub(super) fn address_of(caller: &Caller) -> Option<String> {
 }
 
 /// Checks that this kind of mail suits the election's phase.
-fn check_phase(kind: Kind, election: &ElectionState) -> Result<(), Problem> {
+fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Result<(), Problem> {
     let phase = election.phase();
     let (fits, when) = match kind {
-        Kind::Result => (phase == Phase::Published, "once the result is published"),
+        // The mail of a meeting leaves out the votes whose figures are held.
+        Kind::Result => (phase == Phase::Published || (phase == Phase::Closed && is_concluded), "once the result is published"),
         _ => (matches!(phase, Phase::Scheduled | Phase::Open), "from the election's announcement to its end"),
     };
     if fits { Ok(()) } else { Err(Problem::new(Code::WrongPhase, format!("the election is {phase}; this is sent {when}"))) }

@@ -17,7 +17,7 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::elections::ElectionsApi;
-use super::models::{Meeting, MeetingList, NewCharter, NewElection, NewMeeting, SecrecyRule, TimingRule};
+use super::models::{Meeting, MeetingList, NewCharter, NewElection, NewMeeting, NotedMeeting, SecrecyRule, TimingRule};
 use crate::accounts::Role;
 use crate::codes::Code;
 use crate::ledger::visibility::is_visible;
@@ -177,7 +177,8 @@ impl MeetingsApi {
     /// Close a meeting
     ///
     /// For those who run the meeting, when no vote is in progress. Cancels the votes that were never called, even if they have
-    /// ballots from ahead of the meeting. The meeting is published as soon as its last vote is counted.
+    /// ballots from ahead of the meeting. The meeting is published as soon as its last vote is. While the figures of a
+    /// vote are held, it stays closed.
     #[oai(path = "/meetings/:id/close", method = "post", operation_id = "closeMeeting")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
@@ -237,7 +238,7 @@ impl Payload for MeetingJson {
     }
 
     fn register(registry: &mut Registry) {
-        Meeting::register(registry);
+        NotedMeeting::register(registry);
     }
 }
 

@@ -33,6 +33,8 @@ pub(crate) type NotedNewElection = Noted<NewElection, NewElectionNotes>;
 pub(crate) type NotedNewVote = Noted<NewVote, NewVoteNotes>;
 pub(crate) type NotedResult = Noted<Noted<ElectionResult, ResultNotes>, UnopenedNotes>;
 pub(crate) type NotedPaper = Noted<PaperStatus, UnopenedNotes>;
+pub(crate) type NotedMeeting = Noted<Meeting, MeetingDisclosure>;
+pub(crate) type NotedVote = Noted<MeetingVote, VoteDisclosure>;
 pub(crate) type NotedReceipt = Noted<ReceiptModel, BallotNotes>;
 pub(crate) type NotedStatus = Noted<BallotStatus, BallotNotes>;
 pub(crate) type NotedEvents = Noted<Events, EventNotes>;
@@ -68,6 +70,14 @@ impl Notes for NewElectionNotes {
 impl Notes for NewVoteNotes {
     fn merge_inner(registry: &mut Registry) {
         NewElectionNotes::merge_inner(registry);
+    }
+}
+
+impl Notes for VoteDisclosure {}
+
+impl Notes for MeetingDisclosure {
+    fn merge_inner(registry: &mut Registry) {
+        move_properties(registry, &VoteDisclosure::name(), &MeetingVote::name());
     }
 }
 

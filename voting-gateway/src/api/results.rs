@@ -107,21 +107,36 @@ impl ResultsApi {
     /// `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
     ///
     /// A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
+    /// While the figures of a vote are held, it is only for those who run the meeting and for its trustees.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(&self, headers: &HeaderMap, id: Path<String>, short: Query<Option<bool>>) -> Result<Attachment<Body>, Problem> {
-        let mut election = self.0.ledgers.meeting_of(&self.0.ledgers.election(&id, false)?);
-        if election.is_meeting() {
-            self.0.meetings.check_bundle_is_public(&election)?;
-        } else {
-            election = self.visible(headers, &id, Viewer::sees_ballots).await?;
-        }
+        let election = self.exportable(headers, &id).await?;
         let body = self.0.ledgers.bundle(election.id(), short.unwrap_or(false)).await?;
+        // The bundle may end at a later block, which may have brought a decryption.
+        self.exportable(headers, &id).await?;
         let name = format!("election-{}.bundle", election.id());
         Ok(Attachment::new(body).attachment_type(AttachmentType::Attachment).filename(name))
     }
 }
 
 impl ResultsApi {
+    /// Returns the election or meeting whose bundle has this id, if the caller may read that bundle now.
+    async fn exportable(&self, headers: &HeaderMap, id: &str) -> Result<Arc<ElectionState>, Problem> {
+        let meeting = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
+        if !meeting.is_meeting() {
+            return self.visible(headers, id, Viewer::sees_ballots).await;
+        }
+        self.0.meetings.check_bundle_is_public(&meeting)?;
+        if let Some(title) = self.0.meetings.held_title(&meeting)
+            && !self.0.access.shows_held_votes(headers, &meeting).await?
+        {
+            let detail =
+                format!("the record has the figures of `{title}`, which are held back because they would show how members voted");
+            return Err(Problem::new(Code::ResultsHidden, detail));
+        }
+        Ok(meeting)
+    }
+
     async fn event_notes(&self, id: ElectionId, events: &[Event]) -> Result<EventNotes, Problem> {
         let position = |event: &Event| if let Event::Ballot(ballot) = event { cursor::parse(&ballot.position).ok() } else { None };
         let positions: Vec<_> = events.iter().map(position).collect();

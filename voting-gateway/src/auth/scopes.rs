@@ -24,6 +24,8 @@ pub(crate) fn scope_of(operation: &str) -> Option<TokenScope> {
         "createMeeting" | "replaceMeeting" => TokenScope::Drafts,
         "announceMeeting" | "openMeeting" | "closeMeeting" | "createVote" | "openVote" | "closeVote" | "cancelVote"
         | "repeatVote" | "replaceVote" => TokenScope::Run,
+        "announceVerdict" | "publishVote" | "countVoteByHead" => TokenScope::Run,
+        "getSecrecyWarning" => TokenScope::Read,
         "listVoteNames" | "listMeetingAudiences" | "declareMeetingAudiences" => TokenScope::Rolls,
         "getMinutes" => TokenScope::Read,
         "getNamedMinutes" => TokenScope::Rolls,

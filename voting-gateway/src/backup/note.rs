@@ -68,7 +68,9 @@ pub(super) async fn erase_again(
     let (mut unfinished, mut records) = (Vec::new(), Vec::new());
     for state in scribe.states() {
         for election in erased.iter().filter(|id| erased_at(state, **id).is_none()).filter_map(|id| state.election(*id)) {
-            unfinished.extend(state.votes_of(election).chain([election]).filter(|it| !it.phase().is_finished()).cloned());
+            // A counted vote cannot be cancelled, and then neither can its meeting.
+            let whole = Some(election).filter(|_| state.votes_of(election).all(|vote| vote.phase() != Phase::Tallied));
+            unfinished.extend(state.votes_of(election).chain(whole).filter(|it| it.phase().can_cancel()).cloned());
             records.push(Marker::ERASED.draft(election.id(), identity.registrar.public(), at));
         }
     }

@@ -185,8 +185,16 @@ impl Elections {
 
     /// Ends an election without a result. Everyone can read the reason.
     pub(crate) async fn cancel(&self, id: ElectionId, reason: String) -> Result<(), Problem> {
-        self.ledgers.act(id, Act::Cancel { reason }).await
+        self.ledgers.act_if(id, Act::Cancel { reason }, &check_stays_hidden).await
     }
+}
+
+/// A cancelled election's bundle is hidden once it is decrypted, but a vote's decryption would be public with its meeting.
+fn check_stays_hidden(election: Option<&ElectionState>) -> Result<(), Problem> {
+    if election.is_some_and(|vote| vote.meeting_id().is_some() && Disclosure::of(vote).is_some()) {
+        return Err(Problem::new(Code::WrongPhase, "this vote is counted: announce its outcome or publish it, or repeat it"));
+    }
+    Ok(())
 }
 
 /// Whether an election is published with the context that a request to publish `seen` expects.

@@ -73,7 +73,7 @@ impl Erasures {
     }
 
     async fn check_erasable(&self, election: &ElectionState) -> Result<(), Problem> {
-        if !election.phase().is_finished() {
+        if !self.ledgers.is_concluded(election) {
             let detail = "personal data can be erased only after the result is published, or the election is cancelled";
             return Err(Problem::new(Code::WrongPhase, detail));
         }

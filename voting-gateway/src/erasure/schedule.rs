@@ -59,7 +59,8 @@ impl Erasures {
         let _one_at_a_time = self.lock.lock().await;
         let (all, now) = (self.ledgers.chains().snapshot(), self.clock.now());
         let (stages, period) = (storage::stages(self.store.as_ref()).await?, self.period().await?);
-        let has_own_data = |one: &ElectionState| one.phase().is_finished() && one.meeting_id().is_none() && is_visible(one, true);
+        let has_own_data =
+            |one: &ElectionState| one.meeting_id().is_none() && is_visible(one, true) && self.ledgers.is_concluded(one);
         let has_erased = stages.values().any(|stage| matches!(stage, Stage::Erased(_)));
         let with_rolls = if has_erased { self.rolls.elections().await? } else { BTreeSet::new() };
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use voting_api::{ErasureHold, ErasureStatus};
+use voting_core::election::Phase;
 use voting_core::entry::MAX_REASON_BYTES;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Clock, Condition, Store, StoreError};
@@ -50,7 +51,9 @@ pub(crate) struct Erasures {
 impl Period {
     /// Returns when this period erases an election, if that has finished.
     pub(super) fn due_at(self, election: &ElectionState) -> Option<Timestamp> {
-        let finished_at = election.acts().last().filter(|_| election.phase().is_finished())?.timestamp;
+        // A meeting stays closed for as long as the figures of a vote are held.
+        let has_ended = election.phase().is_finished() || (election.is_meeting() && election.phase() == Phase::Closed);
+        let finished_at = election.acts().last().filter(|_| has_ended)?.timestamp;
         Some(finished_at.saturating_add(DAY.saturating_mul(self.days)).max(self.set_at.saturating_add(GRACE)))
     }
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, ResultVisibility, RevoteRule, Secrecy, Timing};
 use voting_core::ids::{Digest, ElectionId, PartitionId};
-use voting_core::state::{ElectionState, LedgerState};
+use voting_core::state::{ActRecord, ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 
 /// A kind of marker.
@@ -32,6 +32,11 @@ impl Marker {
         title: "For members only",
         reason: "This is not an election. It records that the election it names was hidden from outsiders.",
     };
+    pub(crate) const VERDICT_ONLY: Self = Self {
+        tag: "voting/verdict-record/v1",
+        title: "Outcome without figures",
+        reason: "This is not an election. It records that the outcome of the vote it names was announced without its figures.",
+    };
 
     /// Returns the id of an election's marker.
     pub(crate) fn id(self, election: ElectionId) -> ElectionId {
@@ -42,9 +47,13 @@ impl Marker {
     /// Returns when an election got this marker. A vote has those of its meeting.
     pub(crate) fn set_at(self, state: &LedgerState, election: ElectionId) -> Option<Timestamp> {
         let election = state.election(election).and_then(|known| known.meeting_id()).unwrap_or(election);
-        let draft = state.election(self.id(election)).filter(|draft| self.subject_of(draft) == Some(election))?;
-        // The first act decides, so that a crash before the second leaves no doubt.
-        draft.acts().first().map(|act| act.timestamp)
+        self.first_act(state, election).map(|act| act.timestamp)
+    }
+
+    /// Returns the act that gave this very election or vote the marker. The first decides, so that a crash before the second
+    /// leaves no doubt.
+    pub(crate) fn first_act(self, state: &LedgerState, election: ElectionId) -> Option<&ActRecord> {
+        state.election(self.id(election)).filter(|draft| self.subject_of(draft) == Some(election))?.acts().first()
     }
 
     /// Returns the election that a draft marks, if it is a marker of this kind.
@@ -74,7 +83,7 @@ impl Marker {
 }
 
 pub(crate) fn is_marker(draft: &ElectionState) -> bool {
-    [Marker::ERASED, Marker::MEMBERS_ONLY].iter().any(|marker| marker.subject_of(draft).is_some())
+    [Marker::ERASED, Marker::MEMBERS_ONLY, Marker::VERDICT_ONLY].iter().any(|marker| marker.subject_of(draft).is_some())
 }
 
 /// Returns when the erasure of an election's personal data was recorded.

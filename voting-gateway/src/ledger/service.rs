@@ -7,6 +7,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use voting_cluster::Chain;
 use voting_core::crypto::{PublicKey, SigningKey};
+use voting_core::election::Phase;
 use voting_core::epoch::Genesis;
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::seams::Clock;
@@ -106,6 +107,15 @@ impl Ledgers {
     /// Returns a meeting's votes as they are now. Other elections have none.
     pub(crate) fn votes_of(&self, meeting: &ElectionState) -> Vec<Arc<ElectionState>> {
         self.chains.of(meeting.id()).replica.state().votes_of(meeting).cloned().collect()
+    }
+
+    /// Whether an election needs its voters no longer. That includes a closed meeting whose votes are all over, which the ledger
+    /// cannot finish while the figures of one are held, and whatever a restore has brought back after its erasure.
+    pub(crate) fn is_concluded(&self, election: &ElectionState) -> bool {
+        let is_over = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
+        election.phase().is_finished()
+            || (election.is_meeting() && election.phase() == Phase::Closed && self.votes_of(election).iter().all(is_over))
+            || self.erased_at(election.id()).is_some()
     }
 
     /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.

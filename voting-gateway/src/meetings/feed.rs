@@ -13,10 +13,10 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::watch;
-use voting_api::Meeting;
+use voting_api::{Meeting, MeetingDisclosure, merge_notes};
 use voting_core::ids::{ElectionId, Height};
 
-use super::view::{agenda_height, meeting_model};
+use super::view::{agenda_height, meeting_disclosure, meeting_model};
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 
@@ -37,12 +37,18 @@ pub(crate) enum Interest {
 /// A meeting as it has been since the height in its model.
 pub(crate) struct View {
     model: Meeting,
+    disclosure: MeetingDisclosure,
     json: OnceLock<Bytes>,
 }
 
 impl View {
     pub(crate) fn json(&self) -> Bytes {
-        self.json.get_or_init(|| self.model.to_json_string().into()).clone()
+        let serialise = || {
+            let mut json = self.model.to_json().unwrap_or_default();
+            merge_notes(&mut json, self.disclosure.to_json().unwrap_or_default());
+            json.to_string().into()
+        };
+        self.json.get_or_init(serialise).clone()
     }
 }
 
@@ -115,7 +121,9 @@ impl Feeds {
         let still_holds =
             |view: &Arc<View>| agenda <= view.model.height && view.model == Meeting { height: view.model.height, ..model.clone() };
         let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
-        let view = unchanged.unwrap_or_else(|| Arc::new(View { model, json: OnceLock::new() }));
+        // What the votes disclose changes only together with the agenda.
+        let view = unchanged
+            .unwrap_or_else(|| Arc::new(View { model, disclosure: meeting_disclosure(&state, meeting), json: OnceLock::new() }));
         *latest = Some((Arc::clone(&view), state.height()));
         for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {
             sender.send_if_modified(|known| std::mem::replace(known, height) != height);

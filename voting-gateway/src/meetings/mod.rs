@@ -4,16 +4,24 @@
 //! the hall about it. Rolls, trustees, ballots and counts are those of any election.
 
 mod audiences;
+mod by_head;
 mod feed;
+mod held;
 mod names;
 mod repeats;
 mod service;
 mod session;
 mod view;
 mod votes;
+mod warnings;
 
 pub(crate) use audiences::{declared_beside, why_fixed, with_audiences};
 pub(crate) use feed::Interest;
+#[cfg(feature = "minutes")]
+pub(crate) use held::{announced_at, is_held};
 pub(crate) use service::Meetings;
-pub(crate) use view::{audience_name, vote_model};
+pub(crate) use view::audience_name;
+#[cfg(feature = "minutes")]
+pub(crate) use view::vote_model;
 pub(crate) use votes::check_on_agenda;
+pub(crate) use warnings::Planned;

@@ -7,6 +7,7 @@ use voting_core::election::{Charter, VoteOf};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
+use super::held::is_held;
 use super::service::Meetings;
 use super::view::{audience_name, is_called};
 use crate::codes::Code;
@@ -22,8 +23,12 @@ impl Meetings {
         RepeatVote { keep, contest }: RepeatVote,
         title: impl FnOnce(&str) -> String,
     ) -> Result<ElectionId, Problem> {
-        if !earlier.phase().is_finished() || !is_called(earlier) {
+        if !(earlier.phase().is_finished() || is_held(earlier)) || !is_called(earlier) {
             return Err(Problem::new(Code::WrongPhase, "only a vote that has been called and is over can be repeated"));
+        }
+        if is_held(earlier) && (keep != RunOffKeep::All || contest.is_some_and(|contest| contest > 0)) {
+            let detail = "a run-off would give away the figures that are held back: publish them first, or repeat the whole vote";
+            return Err(Problem::new(Code::NoRunOff, detail));
         }
         let offered = || offers(earlier).map(|(contest, _)| contest);
         let is_whole = keep == RunOffKeep::All && earlier.definition().contests.len() == 1 && offered().next().is_none();
@@ -46,7 +51,7 @@ impl Meetings {
         Ok(id)
     }
 
-    fn same_again(&self, earlier: &ElectionState) -> Result<Charter, Problem> {
+    pub(super) fn same_again(&self, earlier: &ElectionState) -> Result<Charter, Problem> {
         let mut charter = earlier.charter();
         charter.definition.id = self.elections.repetition_id(earlier.id()).ok_or(Code::NoRunOff)?;
         for (contest, counted) in charter.definition.contests.iter_mut().zip(&earlier.rules().contests) {

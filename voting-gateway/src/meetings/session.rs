@@ -47,7 +47,7 @@ impl Meetings {
     }
 
     /// Ends the session, and cancels the votes that can have no result. If another still waits for paper or trustees, the scheduler
-    /// publishes the meeting after it.
+    /// publishes the meeting after it. With a [held](super::held) vote, the meeting stays closed.
     pub(crate) async fn close(&self, id: ElectionId) -> Result<(), Problem> {
         let meeting = self.current(id)?;
         match meeting.phase() {
@@ -84,6 +84,12 @@ impl Meetings {
 
     /// Cancels a meeting and its unfinished votes. Results that are published stay.
     pub(crate) async fn cancel(&self, meeting: &ElectionState, reason: String) -> Result<(), Problem> {
+        if let Some(title) = self.held_title(meeting) {
+            let detail = format!(
+                "the figures of `{title}` are held back, and a counted vote cannot be cancelled: close the meeting instead"
+            );
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
         // A reason that the ledger refuses must not cost the votes.
         let act = Act::Cancel { reason: reason.clone() };
         match self.ledgers.rehearse(meeting.id(), act)? {

@@ -1,10 +1,12 @@
 //! What everybody may know about a meeting.
 
-use voting_api::{HeadcountModel, Meeting, MeetingVote, NO_START, QuorumStatus, VoteObstacle};
+use voting_api::{HeadcountModel, Meeting, MeetingDisclosure, MeetingVote, NO_START, QuorumStatus, VoteDisclosure, VoteObstacle};
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::ids::Height;
 use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, QuorumCount, VoteState};
 
+use super::held::{announced_at, is_held, verdicts};
+use super::warnings::warning;
 use crate::ledger::visibility::{counted_voters, is_visible};
 
 /// Describes a meeting in this state of its chain.
@@ -58,19 +60,36 @@ pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
     }
 }
 
-/// Returns the height of the last change that every phone must learn of: to a phase, to the agenda, or a call.
+/// Says what the votes in [`meeting_model`] may reveal, and which are held.
+pub(super) fn meeting_disclosure(state: &LedgerState, meeting: &ElectionState) -> MeetingDisclosure {
+    state.votes_of(meeting).filter(|vote| is_visible(vote, true)).map(|vote| vote_disclosure(state, vote)).collect()
+}
+
+pub(super) fn vote_disclosure(state: &LedgerState, vote: &ElectionState) -> VoteDisclosure {
+    let mut disclosure = VoteDisclosure::default();
+    disclosure.id = vote.id().to_string();
+    disclosure.warning = warning(state, vote);
+    if is_held(vote) {
+        disclosure.held = Some(true);
+        disclosure.verdicts = announced_at(state, vote.id()).map(|_| verdicts(vote));
+    }
+    disclosure
+}
+
+/// Returns the height of the last change that every phone must learn of: to a phase, to the agenda, a call, or a verdict.
 pub(super) fn agenda_height(state: &LedgerState, meeting: &ElectionState) -> Height {
     let votes = state.votes_of(meeting).flat_map(|vote| [last_step(vote), call_of(vote).map(|call| call.position.height)]);
-    votes.chain([last_step(meeting)]).flatten().max().unwrap_or(Height(0))
+    let verdicts = state.votes_of(meeting).filter(|vote| is_held(vote)).map(|vote| announced_at(state, vote.id()));
+    votes.chain(verdicts).chain([last_step(meeting)]).flatten().max().unwrap_or(Height(0))
 }
 
 /// Returns the height at which a draft was last changed, or at which the election entered its phase. A counted vote is published a
-/// moment later, so that phase is not worth waking a hall for.
+/// moment later unless it is held, so only then is that phase worth waking a hall for.
 fn last_step(election: &ElectionState) -> Option<Height> {
     let acts = election.acts();
     let act = match election.phase() {
         Phase::Draft => acts.last(),
-        Phase::Tallied => first_act_in(election, Phase::Closed),
+        Phase::Tallied if !is_held(election) => first_act_in(election, Phase::Closed),
         phase => acts.iter().rev().take_while(|act| act.phase == phase).last(),
     };
     act.map(|act| act.position.height)
@@ -95,7 +114,7 @@ pub(super) fn is_called(vote: &ElectionState) -> bool {
     call_of(vote).is_some()
 }
 
-fn call_of(vote: &ElectionState) -> Option<&Call> {
+pub(super) fn call_of(vote: &ElectionState) -> Option<&Call> {
     vote.vote()?.call()
 }
 

@@ -82,7 +82,8 @@ impl Meetings {
         }
     }
 
-    /// Closes a vote, and publishes its result. If that needs paper or trustees, the scheduler does the rest.
+    /// Closes a vote, and publishes its result unless that is [held](super::held). If it needs paper or trustees, the scheduler
+    /// does the rest.
     pub(crate) async fn close_vote(&self, id: ElectionId) -> Result<(), Problem> {
         let before = self.current(id)?;
         // A secret vote without ballots is cancelled when it closes.
@@ -90,7 +91,8 @@ impl Meetings {
         if is_done(&before) {
             return Ok(());
         }
-        let outcome = self.elections.close(&before, Publish::OnceWarned).await;
+        // A second request may be another chair's, or a retry, so it is no consent to publish.
+        let outcome = self.elections.close(&before, Publish::UnlessRevealing).await;
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
     }
 

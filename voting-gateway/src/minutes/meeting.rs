@@ -6,12 +6,12 @@ use std::sync::Arc;
 use voting_api::NamedBallot;
 use voting_core::election::{self, Phase, Secrecy};
 use voting_core::ids::ElectionId;
-use voting_core::state::{ElectionState, VoteState};
-use voting_minutes::{End, Headcount, Meeting, Quorum, Vote};
+use voting_core::state::{Call, ElectionState, LedgerState, VoteState};
+use voting_minutes::{End, Headcount, HeldVote, Meeting, Quorum, Vote};
 
 use super::{Reader, roll, secrecy};
 use crate::ledger::visibility::is_visible;
-use crate::meetings::vote_model;
+use crate::meetings::{announced_at, is_held, vote_model};
 
 /// How each member voted, for the votes in which the minutes name them.
 pub(crate) type RollCalls = BTreeMap<ElectionId, Vec<NamedBallot>>;
@@ -19,9 +19,7 @@ pub(crate) type RollCalls = BTreeMap<ElectionId, Vec<NamedBallot>>;
 impl Reader {
     pub(super) fn meeting(self, meeting: &ElectionState, votes: &[Arc<ElectionState>], mut names: RollCalls) -> Meeting {
         let votes = || votes.iter().filter(|vote| is_visible(vote, true));
-        // The chair may call the votes in another order than the agenda's.
-        let mut called: Vec<_> = votes().filter_map(|vote| Some((vote, vote.vote()?.call()?))).collect();
-        called.sort_by_key(|(_, call)| call.position);
+        let called = in_order_of_call(votes());
         let mut recorded: Vec<Vote> = Vec::new();
         for (vote, call) in &called {
             let earlier = vote.terms().vote().and_then(|term| term.follows);
@@ -64,6 +62,16 @@ impl Reader {
         }
     }
 
+    /// Returns the votes whose figures are held, with their outcomes if the chair has announced them.
+    pub(super) fn held(self, state: &LedgerState, votes: &[Arc<ElectionState>]) -> Vec<HeldVote> {
+        let held = in_order_of_call(votes.iter()).into_iter().enumerate().filter(|(_, (vote, _))| is_held(vote));
+        held.map(|(at, (vote, _))| match announced_at(state, vote.id()).and_then(|_| self.count(vote)) {
+            Some(count) => HeldVote::new(at).announced(count.questions),
+            None => HeldVote::new(at),
+        })
+        .collect()
+    }
+
     /// Only a published result is recorded, since everybody who sees the meeting may read its minutes.
     fn end(self, vote: &ElectionState, names: Vec<NamedBallot>) -> End {
         let named = |NamedBallot { label, name, by_proxy, choices, .. }| voting_minutes::NamedBallot {
@@ -82,6 +90,13 @@ impl Reader {
     fn title(self, vote: &ElectionState) -> String {
         vote.charter().definition_in(self.language.tag()).title
     }
+}
+
+/// The chair may call the votes in another order than the agenda's.
+fn in_order_of_call<'a>(votes: impl Iterator<Item = &'a Arc<ElectionState>>) -> Vec<(&'a Arc<ElectionState>, &'a Call)> {
+    let mut called: Vec<_> = votes.filter_map(|vote| Some((vote, vote.vote()?.call()?))).collect();
+    called.sort_by_key(|(_, call)| call.position);
+    called
 }
 
 const fn headcount(members: election::Headcount) -> Headcount {

@@ -41,8 +41,10 @@ pub(crate) struct Issuer<'a> {
 impl Issuer<'_> {
     /// Returns the PDF of a counted election or of a meeting. The caller has checked who may see it.
     pub(crate) async fn minutes(&self, election: &ElectionState, names: RollCalls, reader: Reader) -> Result<Vec<u8>, Problem> {
+        let votes = self.ledgers.votes_of(election);
+        let held = reader.held(&self.ledgers.chains().of(election.id()).replica.state(), &votes);
         let subject = if election.is_meeting() {
-            Subject::Meeting(reader.meeting(election, &self.ledgers.votes_of(election), names))
+            Subject::Meeting(reader.meeting(election, &votes, names))
         } else {
             Subject::Election(reader.election(election)?)
         };
@@ -56,7 +58,7 @@ impl Issuer<'_> {
         };
         let organisation = self.letterhead().await?;
         let minutes = Minutes { organisation, title: texts.title, description: texts.description, subject, verification };
-        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf(reader.language)).await;
+        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with_held(reader.language, &held)).await;
         pdf.map_err(Problem::internal)?.map_err(Problem::internal)
     }
 

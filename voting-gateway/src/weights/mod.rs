@@ -62,9 +62,19 @@ impl FromIterator<u64> for Weights {
 impl Weights {
     /// Examines each contest of a result. `self` holds the weights of the counted ballots.
     pub(crate) fn in_result(&self, contests: &[Contest], tallies: &[ContestTally]) -> Vec<Exposure> {
+        self.examine(contests, tallies, Exposure::Undecided)
+    }
+
+    /// Like [`Self::in_result`], where each weight is that of several ballots that are taken to be alike. If the sums show that
+    /// they were not, this has found nothing.
+    pub(crate) fn as_blocs_in_result(&self, contests: &[Contest], tallies: &[ContestTally]) -> Vec<Exposure> {
+        self.examine(contests, tallies, Exposure::Hidden)
+    }
+
+    fn examine(&self, contests: &[Contest], tallies: &[ContestTally], if_impossible: Exposure) -> Vec<Exposure> {
         let (groups, mut effort) = (self.groups(), Effort::new(MAX_STEPS));
         let examine = |(contest, tally): (&Contest, &ContestTally)| {
-            Sums::new(&groups, limits(contest), &tally.options, tally.blank).exposure(&mut effort)
+            Sums::new(&groups, limits(contest), &tally.options, tally.blank).exposure(&mut effort).unwrap_or(if_impossible)
         };
         contests.iter().zip(tallies).map(examine).collect()
     }
@@ -72,7 +82,17 @@ impl Weights {
     /// Examines the results that these contests are likely to have. `self` holds the weights of the roll.
     pub(crate) fn on_roll(&self, contests: &[Contest]) -> Exposure {
         let ballots = contests.iter().map(|contest| (limits(contest), contest.options.len()));
-        forecast::exposure(&self.groups(), ballots, &mut Effort::new(MAX_STEPS))
+        forecast::exposure(&self.groups(), &forecast::ON_ROLL, ballots, &mut Effort::new(MAX_STEPS))
+    }
+
+    /// Like [`Self::on_roll`], for people who are in the hall, and so nearly all vote.
+    pub(crate) fn in_hall(&self, contest: &Contest) -> Exposure {
+        let ballots = std::iter::once((limits(contest), contest.options.len()));
+        forecast::exposure(&self.groups(), &forecast::IN_HALL, ballots, &mut Effort::new(MAX_STEPS))
+    }
+
+    pub(crate) fn voters(&self) -> u64 {
+        self.0.values().sum()
     }
 
     /// The heaviest come first: they have the fewest places to hide, and the light ones can make up any difference.

@@ -42,31 +42,34 @@ impl<'a> Sums<'a> {
         Self { groups, limits, columns, weight }
     }
 
-    pub(super) fn exposure(&self, effort: &mut Effort) -> Exposure {
+    /// Returns `None` if no way of filling in the ballots gives these sums.
+    pub(super) fn exposure(&self, effort: &mut Effort) -> Option<Exposure> {
         if self.groups.len() < 2 {
-            return Exposure::Hidden;
+            return Some(Exposure::Hidden);
         }
         if self.groups.len() * self.columns.len() > MAX_CELLS {
-            return Exposure::Undecided;
+            return Some(Exposure::Undecided);
         }
-        self.examine(effort).unwrap_or(Exposure::Undecided)
+        self.examine(effort).unwrap_or(Some(Exposure::Undecided))
     }
 
     /// Finds one table, and then for each choice that it shows another table that contradicts it.
-    fn examine(&self, effort: &mut Effort) -> Result<Exposure, Exhausted> {
+    fn examine(&self, effort: &mut Effort) -> Result<Option<Exposure>, Exhausted> {
         let find = |demands, appeal: &[Vec<u8>], effort: &mut Effort| {
             Search { groups: self.groups, limits: self.limits, columns: &self.columns, appeal }.find(demands, effort)
         };
-        let Some(first) = find(vec![None], &[], effort)? else { return Ok(Exposure::Undecided) };
+        let Some(first) = find(vec![None], &[], effort)? else { return Ok(None) };
         let cells = (0..self.groups.len()).flat_map(|group| (0..self.columns.len()).map(move |column| (column, group)));
         let mut in_question: Vec<_> =
             cells.filter(|&(column, group)| self.shows_choice(column, group, first[column][group])).collect();
         while let Some(&(column, group)) = in_question.first() {
             let demands = self.contradictions(column, group, first[column][group]);
-            let Some(other) = find(demands, &self.appeal(&first, &in_question), effort)? else { return Ok(Exposure::Revealed) };
+            let Some(other) = find(demands, &self.appeal(&first, &in_question), effort)? else {
+                return Ok(Some(Exposure::Revealed));
+            };
             in_question.retain(|&(column, group)| other[column][group] == first[column][group]);
         }
-        Ok(Exposure::Hidden)
+        Ok(Some(Exposure::Hidden))
     }
 
     /// Whether a cell would show a voter's choice if it always held this amount.

@@ -30,8 +30,8 @@ pub struct ElectionNotes {
     /// lost ballot cannot override the new one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub least_sequence: Option<u32>,
-    /// Present until a sealed election closes if its result is likely to reveal votes, because of the weights on the roll. Tell
-    /// voters before they cast.
+    /// Present until a sealed election closes if its result is likely to reveal votes, because of the weights on the roll, or
+    /// of those entitled to a meeting's vote. Tell voters before they cast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weights_may_reveal: Option<bool>,
     /// More reasons in [`Election::discloses`](crate::Election::discloses).

@@ -135,7 +135,8 @@ pub struct TrusteeModel {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct DisclosureModel {
-    /// The number of counted ballots. Present if it is so small that each voter learns much about the others.
+    /// The number of people who voted. Present if it is so small that each learns much about the others. A holder of proxies is
+    /// one person.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub few: Option<u64>,
     /// Indexes of the contests in which all ballots agree, from 0.

@@ -4,17 +4,20 @@
 //!  on the agenda ─┬──────────── open ───────────▶ called ─ close ─▶ published ─ repeat ─▶ another vote
 //!                 └─ open_ahead ─▶ ahead ─ open ──┘
 //! ```
+//!
+//! A secret vote whose figures would show how members voted is not published by `close`. Its figures are *held* until
+//! [`MeetingVote::publish`]; [`MeetingVote::announce_verdict`] makes only the outcome public.
 
 use http::Method;
 use voting_api::{
     Cancel, MeetingVote as ShownVote, NamedBallot, NewVote, NewVoteCharter, NewVoteNotes, OpenVote, RepeatVote, RunOffKeep,
-    VoteNames, VoteTime,
+    SecrecyWarning, VoteDisclosure, VoteNames, VoteTime,
 };
 use voting_core::ElectionId;
 use voting_core::election::{Precedence, RevoteRule};
 
 use super::{Election, Question, random_request_key};
-use crate::client::Client;
+use crate::client::{Client, with_query};
 use crate::error::Result;
 
 /// A new vote. By default it is called at once, and is secret if the meeting has a key. A [`Question`] converts to one.
@@ -126,9 +129,38 @@ impl MeetingVote {
         self.client.post(&self.path("/open"), &OpenVote { ahead: Some(true) }).await
     }
 
-    /// Closes, counts and publishes the vote as far as possible. `waiting_for` says what it lacks. Safe to repeat.
+    /// Closes, counts and publishes the vote as far as possible. `waiting_for` says what it lacks, and the phase stays `tallied`
+    /// if its figures are [held](Self::disclosure). Safe to repeat.
     pub async fn close(&self) -> Result<ShownVote> {
         self.client.act(self.path("/close")).await
+    }
+
+    /// Fetches the vote's warning while it is open, and afterwards whether its figures are held.
+    pub async fn disclosure(&self) -> Result<VoteDisclosure> {
+        self.client.disclosure(self.meeting, self.id).await
+    }
+
+    /// Asks what the vote may reveal if it is called now or, once it has been called, if it is repeated now.
+    pub async fn warning_before_call(&self) -> Result<SecrecyWarning> {
+        let path = format!("/meetings/{}/secrecy-warning", self.meeting);
+        self.client.get_private(with_query(&path, &[("vote", Some(&self.id.to_string()))])).await
+    }
+
+    /// Gives every member one vote, so that their weights reveal nothing. A vote that has been called is cancelled unread and
+    /// called again: use the handle that this returns. Safe to repeat.
+    pub async fn count_by_head(&self) -> Result<Self> {
+        let next: ShownVote = self.client.act(self.path("/by-head")).await?;
+        Ok(Self { id: self.client.parse_id(&next.id)?, ..self.clone() })
+    }
+
+    /// Makes the outcome of a held vote public, without its figures. Safe to repeat.
+    pub async fn announce_verdict(&self) -> Result<VoteDisclosure> {
+        self.client.act(self.path("/announce")).await
+    }
+
+    /// Publishes the figures of a held vote, whatever they reveal. Safe to repeat.
+    pub async fn publish(&self) -> Result<ShownVote> {
+        self.client.act(self.path("/publish")).await
     }
 
     /// Ends the vote without a result. The reason is public.

@@ -1,46 +1,29 @@
-//! Detects results that would reveal individual votes although the ballots are sealed.
+//! What a decrypted result reveals.
 //!
-//! With few ballots, each voter learns much about the others. If all ballots are alike, every vote is known. Unequal
-//! [weights](crate::weights) can give votes away too. The scheduler does not publish such a result: an organiser sees it first
-//! and decides.
-//!
-//! A meeting's votes are exempt. Many are unanimous, and the meeting cannot go on until it has heard the result.
-//!
-//! Each question is examined with those who answered it online. The tellers' figures are public, so paper ballots hide nobody.
+//! Each question is examined with those who answered it online. The ledger has the tellers' figures apart, so paper ballots hide
+//! nobody. Only a question without an online answer is examined with those who answered it on paper.
 
 use std::collections::BTreeMap;
-use std::num::NonZeroUsize;
-use std::sync::{Arc, LazyLock, OnceLock};
+use std::sync::LazyLock;
 
-use lru::LruCache;
-use parking_lot::Mutex;
 use voting_core::ballot::Selection;
 use voting_core::election::{Contest, Headcount, Phase};
-use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 use voting_core::tally::ContestTally;
 
-use crate::weights::{Exposure, Weights};
+use super::blocs::Blocs;
+use super::{Memo, Threshold};
+use crate::weights::Exposure;
 
-/// A result with fewer ballots than this reveals too much.
-pub(crate) const MIN_ANONYMOUS_BALLOTS: u64 = 10;
-/// Far more weighted results than ever wait for publication at one time.
-const MAX_REMEMBERED: NonZeroUsize = NonZeroUsize::new(4_096).expect("not zero");
-
-/// The exposure of each contest, once it is known.
-type Exposures = Arc<OnceLock<Vec<Exposure>>>;
-
-/// The results whose weights were examined. Every request, live frame and pass of the scheduler asks for them.
-///
-/// The key is the digest of an election's state, which determines the answer. So all gateways of a process can share this.
-static EXAMINED: LazyLock<Mutex<LruCache<Digest, Exposures>>> = LazyLock::new(|| Mutex::new(LruCache::sparse(MAX_REMEMBERED)));
+/// The results that were examined, by the digest of their election's state.
+static EXAMINED: LazyLock<Memo<Disclosure>> = LazyLock::new(Memo::new);
 
 /// The ways in which a result would reveal individual votes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Disclosure {
-    /// The smallest number of ballots in a contest, if it is too small.
+    /// The smallest number of people who answered a contest, if it is too small.
     pub(crate) few: Option<u64>,
-    /// Indices of the contests with too few ballots, unless all have as few.
+    /// Indices of the contests that too few answered, unless all have as few.
     pub(crate) few_in: Vec<u16>,
     /// Indices of the contests in which all ballots are alike.
     pub(crate) alike: Vec<u16>,
@@ -51,86 +34,119 @@ pub(crate) struct Disclosure {
 }
 
 impl Disclosure {
-    /// Examines a sealed election between decryption and publication. Returns `None` at other times, or if nothing is revealed.
+    /// Examines a sealed election or vote between decryption and publication. Returns `None` at other times, or if nothing is
+    /// revealed. Otherwise the result is *held*: only those who run the election may see it, or anything that gives it away.
     pub(crate) fn of(election: &ElectionState) -> Option<Self> {
-        let definition = election.definition();
-        if definition.secrecy.trustees().is_none()
-            || election.meeting_id().is_some()
-            || !matches!(election.phase(), Phase::Closed | Phase::Tallied)
-        {
+        if election.definition().secrecy.trustees().is_none() || !matches!(election.phase(), Phase::Closed | Phase::Tallied) {
             return None;
         }
-        let tallies = election.tally()?.0.iter().zip(&definition.contests).enumerate();
-        let decrypted = tallies.filter(|(at, _)| !election.has_unopened_ballots(*at));
-        let answers: Vec<_> = decrypted.map(|(at, (tally, rules))| Answers::online(election, at, rules, tally)).collect();
-        let contests = |wanted: &dyn Fn(&Answers<'_>) -> bool| -> Vec<u16> {
-            answers.iter().filter(|answers| wanted(answers)).map(|answers| answers.contest as u16).collect()
+        let tallies = &election.tally()?.0;
+        Some(EXAMINED.get(election.digest(), || Self::examine(election, tallies))).filter(|found| *found != Self::default())
+    }
+
+    fn examine(election: &ElectionState, tallies: &[ContestTally]) -> Self {
+        let has_figures = |at: usize| !election.has_unopened_ballots(at) || election.unopened_beside_paper(at).is_some();
+        let contests = tallies.iter().zip(&election.definition().contests).enumerate().filter(|(at, _)| has_figures(*at));
+        let findings = findings(election, contests.map(|(at, (tally, rules))| Answers::of(election, at, rules, tally)));
+        let with = |wanted: &dyn Fn(&Finding) -> bool| -> Vec<u16> {
+            findings.iter().filter(|(_, finding)| wanted(finding)).map(|(contest, _)| *contest as u16).collect()
         };
-        let is_few = |answers: &Answers<'_>| (1..MIN_ANONYMOUS_BALLOTS).contains(&answers.tally.ballots);
-        let few = answers.iter().filter(|answers| is_few(answers)).map(|answers| answers.tally.ballots).min();
-        let few_in = if answers.iter().all(|answers| Some(answers.tally.ballots) == few) { Vec::new() } else { contests(&is_few) };
-        let exposures = exposures(election, &answers);
-        let with = |wanted| contests(&|answers| exposures.get(answers.contest) == Some(&wanted));
-        let alike = contests(&|answers| are_alike(answers.rules, &answers.tally));
-        let found = Self { few, few_in, alike, weights: with(Exposure::Revealed), weights_undecided: with(Exposure::Undecided) };
-        Some(found).filter(|found| *found != Self::default())
+        let few = findings.values().filter_map(|finding| finding.few).min();
+        let are_all_as_few = findings.values().all(|finding| finding.few == few);
+        Self {
+            few,
+            few_in: with(&|finding| finding.few.is_some() && !are_all_as_few),
+            alike: with(&|finding| finding.is_alike),
+            weights: with(&|finding| finding.exposure == Exposure::Revealed),
+            weights_undecided: with(&|finding| finding.exposure == Exposure::Undecided),
+        }
     }
 }
 
-/// The sums of one contest's sealed ballots.
+/// What one contest reveals, as far as that is a reason to hold it.
+struct Finding {
+    few: Option<u64>,
+    is_alike: bool,
+    exposure: Exposure,
+}
+
+/// The sums of the ballots with which a contest is examined.
 struct Answers<'a> {
     contest: usize,
     rules: &'a Contest,
     tally: ContestTally,
+    is_on_paper: bool,
 }
 
 impl<'a> Answers<'a> {
-    /// Takes the paper ballots out of a contest's tally.
-    fn online(election: &ElectionState, contest: usize, rules: &'a Contest, all: &ContestTally) -> Self {
-        let ContestTally { ballots, weight, blank, .. } = *all;
-        let mut tally = ContestTally { ballots, weight, blank, options: all.options.clone(), ..ContestTally::default() };
-        if let Some((_, figures)) = election.paper().and_then(|paper| paper.contests().get(contest)?.agreed()) {
-            let mut ranked = ContestTally::new(rules);
-            for (ranking, weight) in &figures.rankings {
-                let _ = ranked.add(rules, &Selection::Ranking(ranking.clone()), *weight); // the ledger has added the same
-            }
-            let on_paper = if figures.votes.is_empty() { &ranked.options } else { &figures.votes };
-            tally.options.iter_mut().zip(on_paper).for_each(|(votes, on_paper)| *votes = votes.saturating_sub(*on_paper));
-            let Headcount { voters, weight } = election.turnout_of(contest);
-            (tally.ballots, tally.weight, tally.blank) = (voters, weight, blank.saturating_sub(figures.blank));
+    /// Takes the paper ballots out of a contest's tally, unless there are no others.
+    fn of(election: &ElectionState, contest: usize, rules: &'a Contest, all: &ContestTally) -> Self {
+        let sums = |Headcount { voters, weight }, blank, options| ContestTally {
+            ballots: voters,
+            weight,
+            blank,
+            options,
+            ..ContestTally::default()
+        };
+        let paper = election.paper().and_then(|paper| paper.contests().get(contest));
+        let Some((paper, (_, figures))) = paper.and_then(|paper| Some((paper.turnout(), paper.agreed()?))) else {
+            let tally = sums(Headcount { voters: all.ballots, weight: all.weight }, all.blank, all.options.clone());
+            return Self { contest, rules, tally, is_on_paper: false };
+        };
+        let mut ranked = ContestTally::new(rules);
+        for (ranking, weight) in &figures.rankings {
+            let _ = ranked.add(rules, &Selection::Ranking(ranking.clone()), *weight); // the ledger has added the same
         }
-        Self { contest, rules, tally }
+        let on_paper = if figures.votes.is_empty() { &ranked.options } else { &figures.votes };
+        let online = election.turnout_of(contest);
+        // Fewer online ballots than the minimum are never decrypted, so they are no part of the figures.
+        if election.definition().secrecy.trustees().is_some_and(|trustees| online.voters < trustees.min_ballots) {
+            return Self { contest, rules, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
+        }
+        let mut tally = sums(online, all.blank.saturating_sub(figures.blank), all.options.clone());
+        tally.options.iter_mut().zip(on_paper).for_each(|(votes, on_paper)| *votes = votes.saturating_sub(*on_paper));
+        Self { contest, rules, tally, is_on_paper: false }
     }
 }
 
-/// Returns what the weights tell about each contest of the election.
-fn exposures(election: &ElectionState, answers: &[Answers<'_>]) -> Vec<Exposure> {
-    // Weighted contests with the same audience have the same weights.
-    let mut by_audience: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for answers in answers.iter().filter(|answers| answers.tally.weight != answers.tally.ballots) {
-        by_audience.entry(election.terms().question(answers.contest).audience).or_default().push(answers);
+/// Examines each contest. Those with the same voters and weights share one pass over the ballots, and the bound of one search.
+fn findings<'a>(election: &ElectionState, answers: impl Iterator<Item = Answers<'a>>) -> BTreeMap<usize, Finding> {
+    let mut by_voters: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for answers in answers {
+        let question = election.terms().question(answers.contest);
+        by_voters.entry((question.audience, question.is_by_head, answers.is_on_paper)).or_default().push(answers);
     }
-    if by_audience.is_empty() {
-        return Vec::new();
-    }
-    remembered(election.digest(), || {
-        let mut exposures = vec![Exposure::Hidden; election.definition().contests.len()];
-        for same in by_audience.values() {
-            let weights: Weights = same.iter().take(1).flat_map(|first| election.counted_weights_in(first.contest)).collect();
-            let (rules, tallies): (Vec<_>, Vec<_>) =
-                same.iter().map(|answers| (answers.rules.clone(), answers.tally.clone())).unzip();
-            for (answers, exposure) in same.iter().zip(weights.in_result(&rules, &tallies)) {
-                exposures[answers.contest] = exposure;
-            }
+    let mut findings = BTreeMap::new();
+    for ((.., is_on_paper), same) in by_voters {
+        // Tellers have seen their figures already, so nobody needs a second look at a small or unanimous count.
+        let threshold = if is_on_paper { Threshold::SinglesOut } else { Threshold::of(election) };
+        let (people, exposures) = weigh(election, &same);
+        for (answers, exposure) in same.iter().zip(exposures) {
+            let is_alike = are_alike(answers.rules, &answers.tally);
+            let finding = Finding {
+                few: Some(people).filter(|people| (1..threshold.min_people()).contains(people)),
+                is_alike: is_alike && threshold == Threshold::TellsMuch,
+                exposure: if is_alike { Exposure::Hidden } else { exposure },
+            };
+            findings.insert(answers.contest, finding);
         }
-        exposures
-    })
+    }
+    findings
 }
 
-/// Calls `examine` once for each state, even if several callers ask at the same time.
-fn remembered(state: Digest, examine: impl FnOnce() -> Vec<Exposure>) -> Vec<Exposure> {
-    let known = Arc::clone(EXAMINED.lock().get_or_insert(state, Exposures::default));
-    known.get_or_init(examine).clone()
+/// Returns the number of people behind contests that have the same voters, and what their weights tell about each contest.
+fn weigh(election: &ElectionState, same: &[Answers<'_>]) -> (u64, Vec<Exposure>) {
+    let (terms, Some(first)) = (election.terms(), same.first()) else { return (0, Vec::new()) };
+    if first.tally.weight == first.tally.ballots && !terms.allow_proxy_ballots() {
+        return (first.tally.ballots, vec![Exposure::Hidden; same.len()]);
+    }
+    let blocs = if first.is_on_paper {
+        Blocs::of(election.paper_voices(), terms, first.contest)
+    } else {
+        Blocs::of(election.online_voices(), terms, first.contest)
+    };
+    let (rules, tallies): (Vec<_>, Vec<_>) = same.iter().map(|answers| (answers.rules.clone(), answers.tally.clone())).unzip();
+    (blocs.people(), blocs.in_result(&rules, &tallies))
 }
 
 /// Whether each option got either the maximum or nothing from all ballots.
@@ -145,14 +161,6 @@ mod tests {
     use voting_core::election::CountMethodId;
 
     use super::*;
-
-    #[test]
-    fn the_weights_of_a_result_are_examined_once() {
-        let state = |name: &str| Digest::of_parts("test", &[name.as_bytes()]);
-        assert_eq!(remembered(state("one"), || vec![Exposure::Revealed]), [Exposure::Revealed]);
-        assert_eq!(remembered(state("other"), || vec![Exposure::Hidden]), [Exposure::Hidden]);
-        assert_eq!(remembered(state("one"), || panic!("it was examined before")), [Exposure::Revealed]);
-    }
 
     #[test]
     fn ballots_are_alike_where_every_sum_is_all_or_nothing() {

@@ -1,0 +1,127 @@
+//! What a meeting's secret votes may reveal, and the results that are held back because of it.
+
+use serde::{Deserialize, Serialize};
+
+/// The ways in which a secret vote may show how members voted. It follows from who is entitled, so it is known beforehand.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SecrecyWarning {
+    /// The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub few: Option<u64>,
+    /// Whether the totals are likely to add up in only one way. A holder's ballots count as one weight.
+    pub weights: bool,
+    /// Whether members' unequal weights cause that, so that counting by head would help.
+    pub by_head_helps: bool,
+    /// The number of people who have come or gone since an earlier round. Present if it is one or two, so that the difference
+    /// between the results may show their votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub differs_by: Option<u64>,
+}
+
+impl SecrecyWarning {
+    /// Whether there is nothing to warn of.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+/// The fields of a vote that [`MeetingVote`](crate::MeetingVote) lacks. They are in the same JSON object.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct VoteDisclosure {
+    /// The vote's id.
+    #[serde(skip_serializing)]
+    pub id: String,
+    /// Present from the call to the close if the result may show how members voted. Tell them before they cast.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<SecrecyWarning>,
+    /// Present if the vote is counted, but its figures would show how members voted. Only those who run the meeting see them,
+    /// until they publish them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub held: Option<bool>,
+    /// The outcome of each question. Present if the figures are held, and the chair has announced the outcome without them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verdicts: Option<Vec<AnnouncedVerdict>>,
+}
+
+/// The further fields of all votes in the JSON of a [`Meeting`](crate::Meeting).
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct MeetingDisclosure {
+    /// One item for each vote, in the same order.
+    pub votes: Vec<VoteDisclosure>,
+}
+
+impl FromIterator<VoteDisclosure> for MeetingDisclosure {
+    fn from_iter<I: IntoIterator<Item = VoteDisclosure>>(votes: I) -> Self {
+        Self { votes: votes.into_iter().collect() }
+    }
+}
+
+/// The outcome of a question, without its figures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct AnnouncedVerdict {
+    /// The question.
+    pub title: String,
+    /// What was decided.
+    pub outcome: AnnouncedOutcome,
+    /// The options that won, in the order of the ballot. Empty for a motion.
+    pub winners: Vec<AnnouncedWinner>,
+}
+
+impl AnnouncedVerdict {
+    /// Creates a verdict.
+    #[must_use]
+    pub const fn new(title: String, outcome: AnnouncedOutcome, winners: Vec<AnnouncedWinner>) -> Self {
+        Self { title, outcome, winners }
+    }
+}
+
+/// What a question decided. It does not tell a tie from a missed majority, which would give figures away.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum AnnouncedOutcome {
+    /// The motion is carried.
+    Carried,
+    /// The motion is rejected.
+    Rejected,
+    /// The winners are elected.
+    Elected,
+    /// The winner is an answer, such as yes or no.
+    Answered,
+    /// Nobody is elected.
+    Nobody,
+    /// Nothing is decided, because too few voted.
+    Undecided,
+}
+
+/// An option that has won.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct AnnouncedWinner {
+    /// Its name.
+    pub name: String,
+    /// Its seats. Only a party list can have several.
+    pub seats: u16,
+}
+
+impl AnnouncedWinner {
+    /// Creates a winner.
+    #[must_use]
+    pub const fn new(name: String, seats: u16) -> Self {
+        Self { name, seats }
+    }
+}

@@ -1,0 +1,135 @@
+//! Finds who is entitled to a vote, and asks the [policy](crate::elections::disclosure) what it would reveal of them.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use voting_api::SecrecyWarning;
+use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, Question, Secrecy};
+use voting_core::entry::AttendanceChange;
+use voting_core::ids::{Digest, Pseudonym};
+use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
+use voting_core::time::Timestamp;
+
+use super::service::Meetings;
+use super::view::call_of;
+use crate::elections::disclosure::{Memo, forecast, telling_difference};
+use crate::problem::Problem;
+
+/// The warnings of votes that have been called. Nothing that they depend on changes after the call.
+static CALLED: LazyLock<Memo<SecrecyWarning>> = LazyLock::new(Memo::new);
+
+/// A vote that the chair is about to call.
+pub(crate) enum Planned<'a> {
+    /// One that is on the agenda or open ahead, or else the repeat of one that has been called.
+    Vote(&'a ElectionState),
+    /// A motion from the floor, for everybody or for one of the meeting's audiences.
+    Motion { audience: Option<&'a str>, is_by_head: bool },
+}
+
+impl Meetings {
+    /// Returns what a vote may reveal if it is called now.
+    pub(crate) async fn warning_before(&self, meeting: &ElectionState, planned: Planned<'_>) -> Result<SecrecyWarning, Problem> {
+        let (charter, vote) = match planned {
+            Planned::Vote(vote) => (vote.charter(), Some(vote.id())),
+            Planned::Motion { audience, is_by_head } => (motion(meeting, audience, is_by_head)?, None),
+        };
+        let meeting = meeting.id();
+        let state = self.ledgers.chains().of(meeting).replica.state();
+        let examined = tokio::task::spawn_blocking(move || {
+            let (meeting, vote) = (state.election(meeting)?, vote.and_then(|id| state.election(id)).map(|vote| &**vote));
+            let (ahead, earlier) = (vote.filter(|vote| !vote.is_called()), vote.filter(|vote| vote.is_called()));
+            Some(examine(&state, meeting, &charter, &entitled(meeting, ahead, Timestamp::MAX), earlier))
+        });
+        examined.await.map_err(Problem::internal)?.ok_or_else(|| Problem::no_election(meeting))
+    }
+
+    /// Returns what a vote may reveal, from its call to its close.
+    pub(crate) fn warning(&self, vote: &ElectionState) -> Option<SecrecyWarning> {
+        warning(&self.ledgers.chains().of(vote.id()).replica.state(), vote)
+    }
+}
+
+pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<SecrecyWarning> {
+    let called_at = call_of(vote).filter(|_| vote.phase() == Phase::Open)?.timestamp;
+    let meeting = state.election(vote.meeting_id()?)?;
+    let key = Digest::of_parts("voting/vote-warning/v1", &[&vote.context().0, &called_at.as_millis().to_be_bytes()]);
+    let examine = || examine(state, meeting, &vote.charter(), &entitled(meeting, Some(vote), called_at), round_before(state, vote));
+    Some(CALLED.get(key, examine)).filter(|warning| !warning.is_empty())
+}
+
+/// Returns a charter that is like a motion's in all that the policy looks at.
+fn motion(meeting: &ElectionState, audience: Option<&str>, is_by_head: bool) -> Result<Charter, Problem> {
+    let names = meeting.terms().audiences();
+    let index_of = |wanted: &str| {
+        let found = (0..).zip(names).find_map(|(index, name)| (name == wanted).then_some(index));
+        found.ok_or_else(|| Problem::invalid_field("audience", "the meeting has no group with this name"))
+    };
+    let question = Question { audience: audience.map(index_of).transpose()?, is_by_head, ..Question::default() };
+    let mut definition = ElectionDefinition::clone(meeting.definition());
+    definition.contests = vec![Contest::new("Motion", CountMethodId::Plurality, ["For", "Against"])];
+    Ok(meeting.vote_charter(Charter::from(definition).with_questions(names.to_vec(), vec![question])))
+}
+
+/// `earlier` is the round that the vote follows.
+fn examine(
+    state: &LedgerState,
+    meeting: &ElectionState,
+    charter: &Charter,
+    voices: &[Voice],
+    earlier: Option<&ElectionState>,
+) -> SecrecyWarning {
+    if charter.definition.secrecy == Secrecy::Open {
+        return SecrecyWarning::default();
+    }
+    let counted = std::iter::successors(earlier, |round| round_before(state, round)).filter(|round| round.report().is_some());
+    let difference =
+        |round: &ElectionState| telling_difference(charter, &entitled(meeting, Some(round), call_of(round)?.timestamp), voices);
+    let mut warning = forecast(charter, voices);
+    warning.differs_by = counted.filter_map(difference).min();
+    warning
+}
+
+fn round_before<'a>(state: &'a LedgerState, vote: &ElectionState) -> Option<&'a ElectionState> {
+    state.election(vote.terms().vote()?.follows?).map(|round| &**round)
+}
+
+/// Returns the members who were present or represented at a time, and the others who have voted ahead in `vote`.
+///
+/// It replays the meeting's steps, because a finished vote has forgotten its attendance.
+fn entitled(meeting: &ElectionState, vote: Option<&ElectionState>, at: Timestamp) -> Vec<Voice> {
+    let attendees = || meeting.attendance().members();
+    let places: BTreeMap<_, _> = attendees().map(|(member, attendee)| (member, Place::of(attendee, at))).collect();
+    let is_present = |member: &Pseudonym| places.get(member).is_some_and(|place| place.is_present);
+    let mut voices = BTreeMap::new();
+    for (member, attendee) in attendees() {
+        let person = [Some(member), places.get(&member).and_then(|place| place.holder)].into_iter().flatten().find(is_present);
+        voices.extend(person.map(|person| (member, Voice::new(member, person, attendee.entitlement))));
+    }
+    for Voice { member, person, entitlement, .. } in vote.into_iter().flat_map(ElectionState::online_voices) {
+        voices.entry(member).or_insert_with(|| Voice::new(member, person, meeting.entitlement_of(&member).unwrap_or(entitlement)));
+    }
+    voices.into_values().collect()
+}
+
+/// A member's attendance at one time.
+#[derive(Default)]
+struct Place {
+    is_present: bool,
+    holder: Option<Pseudonym>,
+}
+
+impl Place {
+    fn of(attendee: &Attendee, at: Timestamp) -> Self {
+        let mut place = Self::default();
+        for step in attendee.steps.iter().take_while(|step| step.timestamp <= at) {
+            match step.change {
+                AttendanceChange::Arrive => place.is_present = true,
+                AttendanceChange::Leave => place.is_present = false,
+                AttendanceChange::Grant { holder } => place.holder = Some(holder),
+                AttendanceChange::Revoke => place.holder = None,
+                _ => {}
+            }
+        }
+        place
+    }
+}
