@@ -20,6 +20,7 @@ mod consent;
 mod context;
 mod copy;
 mod decision;
+mod disclosure;
 mod election;
 mod erasure;
 mod exit;

@@ -225,7 +225,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
 
     // A result with three voters reveals much about each, so the organiser is warned before publishing it.
     let seen = typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).stdout;
-    assert!(seen.contains("Only 3 ballots count"), "{seen}");
+    assert!(seen.contains("Only 3 people voted"), "{seen}");
     let result = alice.run(&["elections", "results", &shed.id, "--output", "json"]).exits(0).json();
     let votes: Vec<_> =
         result["contests"][0]["options"].as_array().unwrap().iter().map(|line| (&line["name"], &line["votes"])).collect();

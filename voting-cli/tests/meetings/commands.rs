@@ -103,9 +103,11 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("meetings repeat Spring --keep top-two").exits(0);
     ann.line("vote LINK --choice Ada --for-all").exits(0);
     ben.line("vote LINK --choice Cyd").exits(2).says("not an option");
-    // A unanimous result may be held back until the chair closes the vote again.
-    admin.line("meetings close-vote Spring --wait 60").exits(0);
-    assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring"])["result"], "Ada"), 3);
+    admin.line("meetings close-vote Spring --wait 60").exits(0).says("Only 1 person voted").says("voting meetings announce-vote");
+    ben.line("meetings show Spring").exits(0).says("The result is held back");
+    admin.line("meetings announce-vote Spring").exits(0).says("Elected: Ada.");
+    ben.line("meetings show Spring").exits(0).says("Elected: Ada.").says("Only the outcome was announced.");
+    assert_eq!(votes_for(&admin.json(&["meetings", "publish-vote", "Spring"])["result"], "Ada"), 3);
 
     // Three of five are less than two thirds of those present, although nobody is against.
     admin.line("meetings ask Spring --title Boat --motion --majority 2/3 --majority-of present --by-name").exits(0);
@@ -137,18 +139,27 @@ fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
     let file = |trustee: &Person| trustee.path("key").display().to_string();
     let keys = trustees.each_ref().map(|it| it.json(&["trustee", "keygen", &file(it)])["public_key"].as_str().unwrap().to_owned());
     // The group is part of what the trustees' key is bound to.
-    let id = spring(admin, &format!("--except 6 --trustee Gus={} --trustee Hal={} --threshold 2", keys[0], keys[1]));
+    let id = spring(admin, &format!("--proxies 1 --except 6 --trustee Gus={} --trustee Hal={} --threshold 2", keys[0], keys[1]));
     admin.line("meetings announce Spring").exits(0).says("voting trustee ceremony");
     for ceremony in trustees.each_ref().map(|it| Running::start(it, &["trustee", "ceremony", &id, "--key", &file(it)])) {
         ceremony.end().exits(0);
     }
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings check-in Spring 1 2 3").exits(0);
+    admin.line("meetings proxy Spring 3 --holder 1").exits(0);
     let members: [Member; 3] = Member::all(&office, &id);
+    // The first vote is held, because two people cast its three ballots. The trustees still get the bundle for the second.
     for (title, in_favour) in [("Boat", 2), ("Oars", 1)] {
+        let is_held = title == "Boat";
+        admin.line(if is_held { "meetings check-out Spring 3" } else { "meetings check-in Spring 3" }).exits(0);
         admin.line(&format!("meetings ask Spring --title {title} --motion")).exits(0);
         for (at, member) in members.iter().enumerate() {
-            member.line(if at < in_favour { "vote LINK --choice For" } else { "vote LINK --choice Against" }).exits(0);
+            let choice = if at < in_favour { "For" } else { "Against" };
+            match at {
+                2 if is_held => members[0].line(&format!("vote LINK --choice {choice} --for Cem")).says("only 2 people can vote"),
+                _ => member.line(&format!("vote LINK --choice {choice}")),
+            }
+            .exits(0);
         }
         admin.line("meetings close-vote Spring --wait 0").exits(0).says("voting trustee decrypt");
         for trustee in &trustees {
@@ -157,6 +168,7 @@ fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
         assert_eq!(votes_for(&admin.json(&["meetings", "close-vote", "Spring", "--wait", "60"])["result"], "For"), in_favour);
     }
     trustees[0].line(&format!("trustee decrypt Spring --key {}", file(&trustees[0]))).exits(0).says("No vote is waiting");
+    members[0].line(&format!("export Spring -o {}", members[0].person.path("bundle").display())).exits(3).says("held back");
 }
 
 #[test]
@@ -188,6 +200,10 @@ fn a_vote_is_limited_to_a_group_or_leaves_out_a_member_and_their_proxy_and_is_ex
     ann.line("vote LINK --rank Bob --rank Ada").exits(0);
     ben.line("vote LINK --rank Bob").exits(0);
     admin.line("meetings close-vote Spring --wait 60").exits(0).says("2 of 2");
+    admin.line("meetings publish-vote Spring").exits(0);
+    admin.line("meetings ask Spring --title Fees --motion").exits(0).says("add up in only one way");
+    admin.line("meetings by-head Spring").exits(0).says("repeat or run-off");
+    admin.line("meetings cancel-vote Spring --reason Withdrawn").exits(0);
     admin.line("meetings close Spring").exits(0);
 
     let [csv, blt] = ["votes.csv", "votes.blt"].map(|name| ben.person.path(name).display().to_string());

@@ -6,12 +6,13 @@ use serde_json::json;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_gateway::api::{AwaitedPaper, DisclosureModel, ElectionNotes, NO_END, ParsedElection};
+use voting_gateway::api::{AwaitedPaper, NO_END, ParsedElection};
 
 use super::ElectionArg;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::disclosure::revealed;
 use crate::election::{Noted, REVEALING_ROLL};
 use crate::exit::Result;
 use crate::local_time::format_relative;
@@ -119,7 +120,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     let asks = args.consent.needs_prompt(&context.out);
     let before = if asks || may_reveal { Some(handle.show().await?) } else { None };
     if let Some(Noted { election, notes }) = before.as_ref().filter(|_| may_reveal) {
-        match disclosure(election, notes) {
+        match revealed(election, notes) {
             _ if matches!(step, Step::Publish(_)) && notes.weights_may_reveal == Some(true) => context.out.warn(REVEALING_ROLL),
             reasons if !asks && !reasons.is_empty() => context.out.warn(reasons.trim_start()),
             _ => {}
@@ -131,7 +132,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     if let Some(Noted { election, notes }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;
         if let Some(Prompt { warning, ask, ends_now }) = step.question(election.phase, voters) {
-            let facts = describe_turnout(election, voters, ends_now) + &disclosure(election, notes);
+            let facts = describe_turnout(election, voters, ends_now) + &revealed(election, notes);
             args.consent.confirm(
                 &context.out,
                 &format!("{facts} {warning}\n{ask} at {}?", client.address()),
@@ -221,44 +222,4 @@ fn describe_turnout(election: &ParsedElection, voters: Option<u64>, ends_now: bo
         format!("; it {was} to end at {}", format_relative(election.closes_at))
     };
     format!("In `{}`, {} of {voters} voters {have} voted{end}.", election.model.title, election.model.voted)
-}
-
-/// Returns a warning if the result would reveal how individuals voted.
-fn disclosure(election: &ParsedElection, notes: &ElectionNotes) -> String {
-    let Some(DisclosureModel { few, alike }) = &election.model.discloses else { return String::new() };
-    let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
-    let few_in = notes.discloses.as_ref().map_or(&[][..], |found| &found.few_in);
-    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(too_few);
-    let few = few.chain(
-        few_in
-            .iter()
-            .map(|place| format!(" So few answered `{}` that each can learn a lot about how the others voted.", title(place))),
-    );
-    let alike = alike
-        .iter()
-        .map(|place| format!(" All ballots answer `{}` the same way, so the result shows how everyone voted.", title(place)));
-    let weights = notes.discloses.iter().flat_map(|found| {
-        let shown = found.weights.iter().map(move |place| (place, "show"));
-        shown.chain(found.weights_undecided.iter().map(|place| (place, "may show")))
-    });
-    let weights = weights
-        .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
-    few.chain(alike).chain(weights).collect()
-}
-
-fn too_few(ballots: u64) -> String {
-    match ballots {
-        1 => " Only 1 ballot counts: the result shows how that person voted.".to_owned(),
-        _ => format!(" Only {ballots} ballots count: each voter can learn a lot about how the others voted."),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_single_ballot_is_spoken_of_in_the_singular() {
-        assert!(too_few(1).contains("1 ballot counts") && too_few(2).contains("2 ballots count"));
-    }
 }

@@ -58,6 +58,9 @@ Examples:
     Ask(Box<votes::AskArgs>),
     OpenVote(votes::OpenArgs),
     CloseVote(votes::CloseArgs),
+    AnnounceVote(votes::AnnounceArgs),
+    PublishVote(votes::PublishArgs),
+    ByHead(votes::ByHeadArgs),
     CancelVote(votes::CancelArgs),
     Repeat(votes::RepeatArgs),
     /// End a meeting, and cancel the votes on its agenda that were never opened (organisers)
@@ -91,6 +94,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Ask(args) => return votes::ask(*args, context).await,
         Command::OpenVote(args) => return votes::open(&args, context).await,
         Command::CloseVote(args) => return votes::close(&args, context).await,
+        Command::AnnounceVote(args) => return votes::announce(&args, context).await,
+        Command::PublishVote(args) => return votes::publish(&args, context).await,
+        Command::ByHead(args) => return votes::by_head(&args, context).await,
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
         Command::Announce(args) => {

@@ -1,11 +1,12 @@
 //! `voting meetings list` and `show`.
 
-use voting_client::api::{Meeting, MeetingVote};
+use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, VoteDisclosure, merged};
 use voting_core::election::Phase;
 
 use super::{MeetingArg, door};
 use crate::context::Context;
-use crate::exit::Result;
+use crate::disclosure::{describe_verdicts, warnings};
+use crate::exit::{CliError, Result};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, resolve_meeting};
 use crate::output::{fields, table};
 use crate::question::describe_proxies;
@@ -32,7 +33,23 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     }
     let id = resolve_meeting(&client, &args.which.meeting).await?;
     let (meeting, erasure) = (client.meeting(id).await?, crate::erasure::note(&client.office().election(id)).await);
-    context.out.result(&meeting, || format!("{}\n{erasure}", describe(&meeting).trim_end()))
+    let fetched = client.disclosures(id).await?;
+    let of_vote = |vote: &MeetingVote| fetched.iter().find(|found| found.id == vote.id).cloned().unwrap_or_default();
+    let disclosures: MeetingDisclosure = meeting.votes.iter().map(of_vote).collect();
+    let notes: String =
+        meeting.votes.iter().zip(&disclosures.votes).map(|(vote, of_vote)| describe_disclosure(vote, of_vote)).collect();
+    let json = merged(&meeting, &disclosures).map_err(|error| CliError::failure(error, "report this"))?;
+    context.out.result(&json, || format!("{}\n{notes}{erasure}", describe(&meeting).trim_end()))
+}
+
+/// Formats a vote's warnings, or what the public may know of it while its figures are held.
+fn describe_disclosure(vote: &MeetingVote, disclosure: &VoteDisclosure) -> String {
+    let title = &vote.title;
+    match (&disclosure.verdicts, disclosure.held) {
+        (Some(verdicts), _) => format!("\n{}", describe_verdicts(verdicts)),
+        (None, Some(_)) => format!("\n{title}: The result is held back, because the figures could show how members voted.\n"),
+        (None, None) => disclosure.warning.into_iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
+    }
 }
 
 pub(super) async fn list(context: &Context) -> Result<()> {
@@ -88,6 +105,9 @@ pub(super) fn next_steps(meeting: &Meeting) -> String {
         Ok(Phase::Ready) => format!("each trustee: voting trustee ceremony {id} --key FILE\n  then run this command again"),
         Ok(Phase::Scheduled) => format!("voting meetings open {id}"),
         Ok(Phase::Open) => format!("voting meetings check-in {id} MEMBER\n  voting meetings ask {id} --title TITLE --motion"),
+        Ok(Phase::Closed) if meeting.votes.iter().any(|vote| vote.phase() == Ok(Phase::Tallied)) => {
+            format!("the record is public once the figures that are held back are: voting meetings publish-vote {id} VOTE")
+        }
         Ok(Phase::Published) => format!("voting export {id} -o meeting.bundle\n  voting verify meeting.bundle"),
         _ => return String::new(),
     };

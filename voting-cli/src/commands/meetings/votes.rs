@@ -1,10 +1,10 @@
-//! The chair's commands: `voting meetings ask`, `open-vote`, `close-vote`, `cancel-vote` and `repeat`.
+//! The chair's commands for one vote of a meeting, from `voting meetings ask` to `repeat`.
 
 use std::time::Duration;
 
 use serde::Serialize;
 use voting_client::api::{
-    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteObstacle, VoteTime,
+    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteDisclosure, VoteObstacle, VoteTime,
 };
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
@@ -14,6 +14,7 @@ use super::MeetingArg;
 use super::show::turnout;
 use crate::client::Client;
 use crate::context::Context;
+use crate::disclosure::{describe_verdicts, revealed, warnings};
 use crate::exit::{CliError, Result};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, find_vote, find_vote_or_current};
 use crate::new_question::QuestionArgs;
@@ -75,6 +76,9 @@ pub(super) struct OpenArgs {
 }
 
 /// Close a vote, count it and publish the result (organisers).
+///
+/// The figures of a secret vote are held back if fewer than three people voted, or if weights would show how somebody voted. Only
+/// you see them then. Go on with announce-vote or publish-vote.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "Examples:\n  voting meetings close-vote \"Annual Meeting\"")]
 pub(super) struct CloseArgs {
@@ -83,6 +87,35 @@ pub(super) struct CloseArgs {
     /// How many seconds to wait for trustees to decrypt
     #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_PATIENCE.as_secs())]
     wait: u64,
+}
+
+/// Announce the outcome of a vote whose figures are held back, without the figures (organisers).
+///
+/// The projector, the members' phones and the minutes then say what was decided. The meeting's record stays hidden from the
+/// public, because it has the figures.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "Examples:\n  voting meetings announce-vote \"Annual Meeting\"")]
+pub(super) struct AnnounceArgs {
+    #[command(flatten)]
+    which: VoteArg,
+}
+
+/// Publish the figures of a vote that were held back, although they show how members voted (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "Examples:\n  voting meetings publish-vote \"Annual Meeting\"")]
+pub(super) struct PublishArgs {
+    #[command(flatten)]
+    which: VoteArg,
+}
+
+/// Give every member one vote, so that weights cannot show how they voted (organisers).
+///
+/// A vote on the agenda is changed. One that has been called is cancelled unread and called again, so members vote again.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "Examples:\n  voting meetings by-head \"Annual Meeting\"")]
+pub(super) struct ByHeadArgs {
+    #[command(flatten)]
+    which: VoteArg,
 }
 
 /// End a vote without a result (organisers).
@@ -118,12 +151,15 @@ struct VoteArg {
     vote: Option<String>,
 }
 
-/// A closed vote, with its result.
+/// A vote, with its result once it is counted.
 #[derive(Serialize)]
-struct Closed<'a> {
+struct Shown<'a> {
     #[serde(flatten)]
     vote: &'a api::MeetingVote,
-    result: &'a result::Reported,
+    #[serde(flatten)]
+    disclosure: &'a VoteDisclosure,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    result: Option<&'a result::Reported>,
 }
 
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
@@ -154,7 +190,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
         Some(typed) => meeting.vote(find_vote(&meeting.show().await?, typed)?).replace(new).await?,
         None => meeting.ask(new).await?.show().await?,
     };
-    print(&meeting, &vote, context)
+    print(&client, &meeting, &vote, context).await
 }
 
 /// Names the fields of an election's file that mean nothing for a vote, which the chair opens and closes.
@@ -169,9 +205,10 @@ fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> 
 }
 
 pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
-    let meeting = args.which.managed(&context.client()?).await?;
+    let client = context.client()?;
+    let meeting = args.which.managed(&client).await?;
     let vote = meeting.vote(find_vote(&meeting.show().await?, &args.vote)?);
-    print(&meeting, &if args.ahead { vote.open_ahead().await? } else { vote.open().await? }, context)
+    print(&client, &meeting, &if args.ahead { vote.open_ahead().await? } else { vote.open().await? }, context).await
 }
 
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
@@ -185,30 +222,42 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
         }
         vote = handle.show().await?;
     }
-    // The server publishes a moment after it has counted, unless it holds the result back for the chair to look at.
-    if vote.phase()? == Phase::Tallied && client.election(handle.id()).await?.election.model.discloses.is_none() {
+    // The server publishes a moment after it has counted, unless it holds the figures back. Closing again never overrules that.
+    if vote.phase()? == Phase::Tallied {
         vote = handle.close().await?;
     }
-    if vote.phase()? != Phase::Published {
-        return print(&meeting, &vote, context);
-    }
-    let (result, text) = result::fetch(&client, &client.election(handle.id()).await?).await?;
-    context.out.result(&Closed { vote: &vote, result: &result }, || format!("{}\n{text}", describe(&vote)))?;
-    // Only a hint: the result stands without it.
-    if handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
-        context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
-    }
-    Ok(())
+    print(&client, &meeting, &vote, context).await
+}
+
+pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
+    let (_, handle) = args.which.managed(&context.client()?).await?;
+    let (disclosure, vote) = (handle.announce_verdict().await?, handle.show().await?);
+    let text = || format!("{}\n{}", describe(&vote), describe_verdicts(disclosure.verdicts.as_deref().unwrap_or_default()));
+    context.out.result(&Shown { vote: &vote, disclosure: &disclosure, result: None }, text)
+}
+
+pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
+    let client = context.client()?;
+    let (meeting, vote) = args.which.managed(&client).await?;
+    print(&client, &meeting, &vote.publish().await?, context).await
+}
+
+pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> {
+    let client = context.client()?;
+    let (meeting, vote) = args.which.managed(&client).await?;
+    print(&client, &meeting, &vote.count_by_head().await?.show().await?, context).await
 }
 
 pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
-    let (meeting, vote) = args.which.managed(&context.client()?).await?;
-    print(&meeting, &vote.cancel(&args.reason).await?, context)
+    let client = context.client()?;
+    let (meeting, vote) = args.which.managed(&client).await?;
+    print(&client, &meeting, &vote.cancel(&args.reason).await?, context).await
 }
 
 pub(super) async fn repeat(args: &RepeatArgs, context: &Context) -> Result<()> {
-    let (meeting, vote) = args.which.managed(&context.client()?).await?;
-    print(&meeting, &vote.repeat(args.keep.into()).await?.show().await?, context)
+    let client = context.client()?;
+    let (meeting, vote) = args.which.managed(&client).await?;
+    print(&client, &meeting, &vote.repeat(args.keep.into()).await?.show().await?, context).await
 }
 
 impl VoteArg {
@@ -231,7 +280,42 @@ async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<
     Ok(())
 }
 
-fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
+async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
+    let handle = meeting.vote(client.parse_id(&vote.id)?);
+    let mut disclosure = handle.disclosure().await?;
+    if vote.secret && vote.phase()? == Phase::Draft {
+        // Only a hint, which an older server cannot give.
+        disclosure.warning = handle.warning_before_call().await.ok().filter(|warning| !warning.is_empty());
+    }
+    if let Some(warning) = disclosure.warning {
+        warnings(warning).iter().for_each(|text| context.out.warn(text));
+        if warning.by_head_helps {
+            context.out.note(format!(
+                "to give every member one vote instead: voting meetings by-head {} {}",
+                meeting.id(),
+                vote.id
+            ));
+        }
+    }
+    if !matches!(vote.phase()?, Phase::Tallied | Phase::Published) {
+        let shown = Shown { vote, disclosure: &disclosure, result: None };
+        return context.out.result(&shown, || describe(vote) + &next_steps(meeting, vote));
+    }
+    let election = client.election(handle.id()).await?;
+    let (result, text) = result::fetch(client, &election).await?;
+    if disclosure.held.is_some() {
+        context.out.warn(format!("only organisers see these figures.{}", revealed(&election.election, &election.notes)));
+    }
+    let shown = Shown { vote, disclosure: &disclosure, result: Some(&result) };
+    context.out.result(&shown, || format!("{}\n{text}{}", describe(vote), next_steps(meeting, vote)))?;
+    // Only a hint: the result stands without it.
+    if handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
+        context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
+    }
+    Ok(())
+}
+
+fn next_steps(meeting: &Meeting, vote: &api::MeetingVote) -> String {
     let (meeting, id) = (meeting.id(), &vote.id);
     let next = match (vote.phase(), vote.waiting_for) {
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
@@ -239,17 +323,15 @@ fn print(meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Resul
         (_, Some(VoteObstacle::Ballots)) => {
             format!("too few have voted to keep their votes secret: voting meetings cancel-vote {meeting} {id} --reason TEXT")
         }
-        (Ok(Phase::Tallied), _) => {
-            format!(
-                "the result could reveal how members voted; to publish it all the same: voting meetings close-vote {meeting} {id}"
-            )
-        }
-        (Ok(Phase::Cancelled), _) => String::new(),
+        (Ok(Phase::Tallied), _) => format!(
+            "announce only the outcome: voting meetings announce-vote {meeting} {id}\n  \
+             or publish the figures: voting meetings publish-vote {meeting} {id}"
+        ),
+        (Ok(Phase::Published | Phase::Cancelled), _) => String::new(),
         (Ok(phase), _) if phase < Phase::Open || vote.ahead => format!("voting meetings open-vote {meeting} {id}"),
         _ => format!("voting meetings close-vote {meeting}"),
     };
-    let next = if next.is_empty() { next } else { format!("\nNext:\n  {next}\n") };
-    context.out.result(vote, || describe(vote) + &next)
+    if next.is_empty() { next } else { format!("\nNext:\n  {next}\n") }
 }
 
 fn describe(vote: &api::MeetingVote) -> String {

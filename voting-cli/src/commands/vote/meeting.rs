@@ -5,8 +5,10 @@ use voting_client::meeting::open_votes;
 use voting_client::voter::OpenBallot;
 use voting_core::ElectionId;
 
+use crate::disclosure::warnings;
 use crate::exit::{CliError, Exit, Result};
 use crate::meeting::{find_vote, find_vote_or_current};
+use crate::output::Output;
 
 /// Returns a member as a voter in the vote that they name, or else in the one that is open.
 pub(super) async fn in_vote(member: &Voter, meeting: ElectionId, typed: Option<&str>, has_choice: bool) -> Result<Voter> {
@@ -28,6 +30,15 @@ pub(super) async fn in_vote(member: &Voter, meeting: ElectionId, typed: Option<&
         }
     };
     Ok(member.in_vote(vote))
+}
+
+/// Tells a member if the result of their vote may show how they voted.
+pub(super) async fn warn(voter: &Voter, meeting: ElectionId, out: &Output) -> Result<()> {
+    let mut warning = voter.client().disclosure(meeting, voter.election_id()).await?.warning.unwrap_or_default();
+    // The ballot warns of weights, as in any election.
+    warning.weights = false;
+    warnings(warning).iter().for_each(|text| out.warn(text));
+    Ok(())
 }
 
 /// Returns the ballot of the represented member with this name, or with the only name that begins with it.

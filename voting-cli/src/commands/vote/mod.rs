@@ -178,6 +178,7 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
     let booth = match voter.booth().await {
         Err(Error::Vote(VoteError::IsMeeting { meeting })) => {
             voter = meeting::in_vote(&voter, meeting, args.vote.as_deref(), args.has_choice()).await?;
+            meeting::warn(&voter, meeting, &context.out).await?;
             voter.booth().await?
         }
         Ok(_) if args.vote.is_some() => return Err(CliError::usage("only a meeting has votes to choose from", "leave --vote out")),

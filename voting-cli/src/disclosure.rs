@@ -1,0 +1,72 @@
+//! Words what a secret vote may reveal, what its result does reveal, and a verdict that is announced without figures.
+
+use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, DisclosureModel, ElectionNotes, ParsedElection, SecrecyWarning};
+
+use crate::output::pluralize;
+
+/// Returns a sentence for each way in which a meeting's vote may show how members voted.
+pub(crate) fn warnings(warning: SecrecyWarning) -> Vec<String> {
+    let few = warning
+        .few
+        .map(|people| format!("only {} can vote, so the result would show how they voted", pluralize(people, "person", "people")));
+    let weights = warning.weights.then(|| {
+        "weights and proxies are public, and the totals may add up in only one way, which would show how members voted".to_owned()
+    });
+    let repeat = warning.differs_by.map(|people| {
+        let people = pluralize(people, "person has", "people have");
+        format!("{people} come or gone since an earlier round, so comparing the two results may show how they voted")
+    });
+    [few, weights, repeat].into_iter().flatten().collect()
+}
+
+/// Formats what was decided, a line for each question.
+pub(crate) fn describe_verdicts(verdicts: &[AnnouncedVerdict]) -> String {
+    let lines = verdicts.iter().map(|verdict| format!("{}: {}\n", verdict.title, describe_outcome(verdict)));
+    lines.collect::<String>() + "Only the outcome was announced. The figures could show how members voted.\n"
+}
+
+fn describe_outcome(verdict: &AnnouncedVerdict) -> String {
+    let winners = verdict.winners.iter().map(|winner| match winner.seats {
+        0 | 1 => winner.name.clone(),
+        seats => format!("{} ({seats} seats)", winner.name),
+    });
+    let winners = winners.collect::<Vec<_>>().join(", ");
+    match verdict.outcome {
+        AnnouncedOutcome::Carried => "The motion is carried.".to_owned(),
+        AnnouncedOutcome::Rejected => "The motion is rejected.".to_owned(),
+        AnnouncedOutcome::Elected => format!("Elected: {winners}."),
+        AnnouncedOutcome::Answered => format!("The answer is {winners}."),
+        AnnouncedOutcome::Nobody => "Nobody is elected.".to_owned(),
+        _ => "Nothing is decided.".to_owned(),
+    }
+}
+
+/// Returns a warning if the result would reveal how individuals voted.
+pub(crate) fn revealed(election: &ParsedElection, notes: &ElectionNotes) -> String {
+    let Some(DisclosureModel { few, alike }) = &election.model.discloses else { return String::new() };
+    let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
+    let few_in = notes.discloses.as_ref().map_or(&[][..], |found| &found.few_in);
+    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(too_few);
+    let few = few.chain(
+        few_in
+            .iter()
+            .map(|place| format!(" So few answered `{}` that each can learn a lot about how the others voted.", title(place))),
+    );
+    let alike = alike
+        .iter()
+        .map(|place| format!(" All ballots answer `{}` the same way, so the result shows how everyone voted.", title(place)));
+    let weights = notes.discloses.iter().flat_map(|found| {
+        let shown = found.weights.iter().map(move |place| (place, "show"));
+        shown.chain(found.weights_undecided.iter().map(|place| (place, "may show")))
+    });
+    let weights = weights
+        .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
+    few.chain(alike).chain(weights).collect()
+}
+
+fn too_few(people: u64) -> String {
+    match people {
+        1 => " Only 1 person voted: the result shows how.".to_owned(),
+        _ => format!(" Only {people} people voted: each can learn a lot about how the others voted."),
+    }
+}
