@@ -236,6 +236,8 @@ test.describe('an annual meeting', () => {
     await cast(phones[1], 'Against');
     await vote.getByText('3 of 3 have voted').waitFor();
     await press(chair, 'Close the vote');
+    // Two people have cast the three ballots.
+    await press(vote, 'Publish the figures');
     await vote.getByText('Carried: 2 for, 1 against').waitFor();
     assert.equal(await vote.getByText('Who voted how').count(), 0);
 

@@ -219,13 +219,17 @@ test('a holder casts one ballot for each member, the same or not, until a proxy 
   await meeting.checkIn('Ada');
   const { page: ada, faults } = await phoneAt(defer, meeting.linkOf('Ada'));
   const roof = await meeting.ask('Mend the roof', { secret: true });
+  await sees(ada, 'Only 1 person can vote, so the result would show how they voted.');
   await tick(ada, 'For');
   await press(ada, 'Cast 3 ballots');
   await sees(ada, 'You have also voted on behalf of Bob, Cem.');
   await sees(ada, 'Receipt for Cem');
-  await meeting.close(roof);
-  assert.deepEqual(await countOf(roof), { For: 3, Against: 0 });
+  await meeting.post(`/votes/${roof}/close`, {});
+  await hears(ada, 'The result is held back: Mend the roof');
+  await meeting.post(`/votes/${roof}/announce`, {});
+  await sees(ada, 'Carried.');
   await hears(ada, 'The result is ready: Mend the roof');
+  assert.deepEqual(await countOf(roof), { For: 3, Against: 0 });
 
   await press(bob, 'Revoke my proxy');
   await sees(bob, 'Ask another member to vote for you');

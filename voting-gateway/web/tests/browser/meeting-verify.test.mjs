@@ -85,9 +85,16 @@ test('a trustee’s page decrypts each secret vote as it closes', JOURNEY, async
   fee = await vote({ title: 'Raise the fee', motion: true }, true, [Choice.for, Choice.against]);
   await chair(`/votes/${fee}/close`);
   await page.getByText('1 secret vote has been counted.').waitFor(SLOW);
+  // Only the holder can be among the three, so the figures are held back. The trustee's page must get the bundle all the same.
+  assert.equal((await fetch(`${app.url}/elections/${id}/bundle`)).status, 403);
   const treasurer = { title: 'Treasurer', method: 'plurality', options: [{ name: 'Ada' }, { name: 'Bob' }] };
-  await chair(`/votes/${await vote(treasurer, true, [Choice.one('Bob'), Choice.one('Ada')])}/close`);
+  const election = await vote(treasurer, true, [Choice.one('Bob'), Choice.one('Ada')]);
+  await chair(`/votes/${election}/close`);
   await page.getByText('2 secret votes have been counted.').waitFor(SLOW);
+  for (const held of [fee, election]) {
+    await office.until(held, ({ phase }) => phase === 'tallied');
+    await chair(`/votes/${held}/publish`);
+  }
   await inOrder(page, 'trustee');
   assert.deepEqual(faults, []);
 });

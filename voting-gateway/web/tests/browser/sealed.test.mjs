@@ -283,7 +283,7 @@ test.describe('results', () => {
     assert.equal((await api('GET', `/elections/${shed}/results`)).body.code, undefined, 'the administrator does');
     await office.page.getByText('is not published automatically').waitFor();
     await button(office.page, 'Publish the result').click();
-    await office.page.getByRole('dialog').getByText('Only 2 ballots count').waitFor();
+    await office.page.getByRole('dialog').getByText('Only 2 people voted').waitFor();
     await inOrder(office.page, 'a result that tells how people voted');
     await inDialog(office.page, 'Publish the result').click();
     await office.page.locator('.chip', { hasText: 'Final result' }).waitFor();

@@ -23,14 +23,8 @@ export async function parseLinkKey(code: string, electionId: string | undefined)
   const seed = await decodeSeed(normalizeInput(code));
   if (seed === null || !/^[0-9a-f]{32}$/.test(electionId ?? '')) throw new Problem({ code: 'invalid_voter_key', status: 422 });
   const election = electionId as string;
-  const { publicKey, sign } = await import('./strict.js');
-  const key = publicKey(seed);
-  const signature = sign(seed, unhex(await digestParts('voting/key-proof/v1', unhex(election), key)));
-  return {
-    proof: `key.${election}.${hex(key)}.${hex(signature)}`,
-    seed,
-    publicKey: hex(key),
-  };
+  const [{ publicKey }, { keyProof }] = await Promise.all([import('./strict.js'), import('./keyProof.js')]);
+  return { proof: await keyProof(election, seed), seed, publicKey: hex(publicKey(seed)) };
 }
 
 async function decodeSeed(digits: string): Promise<Uint8Array<ArrayBuffer> | null> {

@@ -13,6 +13,8 @@ export type NewVote = Schemas['NewVote'];
 export type ProxyRules = Schemas['ProxyRules'];
 export type QuorumRule = Schemas['QuorumRule'];
 export type QuorumStatus = Schemas['QuorumStatus'];
+export type SecrecyWarning = Schemas['SecrecyWarning'];
+export type Verdict = Schemas['AnnouncedVerdict'];
 
 export const meetingQuery = (id: string) =>
   queryOptions({
@@ -26,3 +28,7 @@ export const pollMeeting = ({ id }: Meeting, query: { after?: number; turnout?: 
 
 /** Returns the vote that was called last. */
 export const currentVote = ({ current, votes }: Meeting): MeetingVote | undefined => votes.find(({ id }) => id === current);
+
+/** Whether every vote has its place in the minutes. A meeting stays closed for as long as the figures of one are held back. */
+export const hasMinutes = ({ phase, votes }: Meeting): boolean =>
+  phase === 'published' || (phase === 'closed' && votes.every((vote) => vote.phase !== 'closed'));

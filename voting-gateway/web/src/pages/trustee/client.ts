@@ -1,6 +1,7 @@
 /** The page's handle to the worker that holds a trustee's key. */
 import { useEffect, useState } from 'react';
 import { fetchBytes } from '../../api/client';
+import { presentProof } from '../../api/pass';
 import type { Schemas } from 'voting-sdk/api/types';
 import { runInWorker } from '../verify/messages';
 import type { AuditRequest, Progress } from 'voting-sdk/audit/everything';
@@ -27,6 +28,12 @@ export class KeeperClient {
     this.do({ do: 'attend', id, definition, record, trusted });
   verify = (request: AuditRequest, onProgress: (progress: Progress) => void): Promise<SumsSummary> => this.do({ do: 'verify', request }, onProgress);
   decrypt = (id: string): Promise<string> => this.do({ do: 'decrypt', id });
+
+  /** Lets the page's further requests show that they are a trustee's. */
+  identify = async (id: string): Promise<void> => {
+    const proof = await this.do<string | null>({ do: 'prove', id });
+    if (proof) presentProof(proof);
+  };
 
   /** Saves the key file as a download. */
   save = (publicKey: string): Promise<void> => this.withSecret({ do: 'file' }, (bytes) => saveKeyFile(bytes, publicKey));

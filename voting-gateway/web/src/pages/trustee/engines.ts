@@ -18,6 +18,7 @@ function summing({ chain, definition, statutes }: CeremonyStatus, keeper: Keeper
   const { id } = definition;
   return {
     async verify(onProgress) {
+      await keeper.identify(id);
       const request = { id, chain, definition, statutes, phase: 'closed', trusted: await gateway.trustRoot(id) };
       const review = await keeper.verify(request, onProgress);
       requireKnownNetwork(review.genesis);
@@ -36,6 +37,7 @@ function mixing({ definition, statutes, genesis, charter }: CeremonyStatus, keep
   return {
     async verify(onProgress) {
       worker = new Worker(new URL('./mixer.ts', import.meta.url), { type: 'module' });
+      await keeper.identify(definition.id);
       const [program, bundle] = await Promise.all([fetchProgram(), fetchBytes(`/elections/${definition.id}/bundle?short=true`)]);
       require(bundle !== null, 'ledger', 'no_bundle');
       const review = await run<Review>({ do: 'verify', program, bundle, genesis, charter }, onProgress);

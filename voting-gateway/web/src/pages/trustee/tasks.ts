@@ -6,6 +6,7 @@ import { fromBase64, toBase64 } from 'voting-sdk/ballot/base64';
 import { encode, hex, Malformed } from 'voting-sdk/ballot/codec';
 import type { Definition } from 'voting-sdk/ballot/definition';
 import { InvalidProof, verifyTrustRoot, type TrustRoot } from 'voting-sdk/ballot/finality';
+import { keyProof } from 'voting-sdk/ballot/keyProof';
 import type { Statutes } from 'voting-sdk/ballot/statutes';
 import { newSeed, publicKey, sign } from 'voting-sdk/ballot/strict';
 import type { FetchBytes } from 'voting-sdk/audit/board';
@@ -31,6 +32,8 @@ export type Task =
   | { do: 'attend'; id: string; definition: string; record: string; trusted: TrustRoot }
   /** Checks that a key file gives a share that matches its public verification key. */
   | { do: 'check'; file: Uint8Array }
+  /** Proves to the gateway that this is a trustee of the election. */
+  | { do: 'prove'; id: string }
   | { do: 'verify'; request: AuditRequest }
   /** `id` names the election that the page has approved. A meeting's page verifies one vote after another. */
   | { do: 'decrypt'; id: string };
@@ -109,6 +112,8 @@ export class Keeper {
         return this.attend(task);
       case 'check':
         return this.check(task.file);
+      case 'prove':
+        return this.key && keyProof(task.id, this.key);
       case 'verify':
         return this.verify(task.request);
       case 'decrypt':

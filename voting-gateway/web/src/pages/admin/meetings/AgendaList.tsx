@@ -7,7 +7,9 @@ import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { agendaOf, canCall } from './agenda';
 import { CancelVote } from './Cancel';
+import { VoteWarning } from './Secrecy';
 import { openVote, useAct, useRefresh } from './service';
+import { useWarning } from './useWarning';
 import { EditVote, VoteEditor } from './VoteEditor';
 
 const NEW_VOTE = 'new';
@@ -59,6 +61,7 @@ function Item({ meeting, vote, onEdit }: { meeting: Meeting; vote: MeetingVote; 
   const { id, phase } = meeting;
   const refresh = useRefresh(id);
   const calling = useAct(id, () => openVote(id, vote.id, false));
+  const warning = useWarning(meeting, vote.secret ? { vote: vote.id } : null);
   const [isAsking, setIsAsking] = useState(false);
   const leave = (): void => setIsAsking(false);
   return (
@@ -96,6 +99,7 @@ function Item({ meeting, vote, onEdit }: { meeting: Meeting; vote: MeetingVote; 
           <CancelVote id={id} vote={vote} />
         </div>
       </div>
+      <VoteWarning meeting={meeting} vote={vote} warning={warning} />
       {calling.error && <AdminProblem error={calling.error} />}
       {isAsking && (
         <ActionDialog

@@ -14,7 +14,7 @@ import { TimeText } from '../../../ui/TimeText';
 import { Erasure } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
 import { Forbidden } from '../../Forbidden';
-import type { Meeting } from '../../meeting/api';
+import { hasMinutes, type Meeting } from '../../meeting/api';
 import { useMeeting } from '../../meeting/useMeeting';
 import { pollInterval } from '../../sealed/sealing';
 import { Fold } from '../fields';
@@ -135,7 +135,7 @@ function Afterwards({ meeting, election }: { meeting: Meeting; election: Electio
   const isErased = useErasedAt(election) !== undefined;
   return (
     <>
-      {meeting.phase === 'published' && <Notice tone="success">{t('over')}</Notice>}
+      {hasMinutes(meeting) && <Notice tone="success">{t('over')}</Notice>}
       {meeting.phase === 'cancelled' && <Notice tone="danger">{t('cancelled', { reason: election.cancel_reason ?? '' })}</Notice>}
       <EarlierVotes meeting={meeting} />
       {!isErased && <Members meeting={meeting} />}

@@ -3,14 +3,16 @@ import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import type { Meeting } from '../../meeting/api';
+import { SecrecyNotice } from '../../meeting/SecrecyNotice';
 import { AdminProblem } from '../AdminProblem';
 import { EVERYONE } from '../audience';
 import { requestOf } from '../draft';
 import { focusField } from '../fieldPath';
-import { TextArea } from '../fields';
+import { CheckField, TextArea } from '../fields';
 import { canCall, isVoting } from './agenda';
 import { FLOOR_MAJORITIES, type FloorMajority, motionOf } from './motion';
 import { useAddVote } from './service';
+import { useWarning } from './useWarning';
 import { usualVoting, VotingFields, votingToApi } from './VotingFields';
 import { WhoVotes } from './WhoVotes';
 import { WrappingSelect } from './WrappingSelect';
@@ -20,16 +22,22 @@ const MAJORITIES = Object.keys(FLOOR_MAJORITIES) as FloorMajority[];
 export function FloorMotion({ meeting }: { meeting: Meeting }) {
   const t = useTranslations('chair.floor');
   const answer = useTranslations('admin.statutes.motion');
+  const secrecy = useTranslations('chair.secrecy');
   const [text, setText] = useState('');
   const [isMissing, setIsMissing] = useState(false);
   const [majority, setMajority] = useState<FloorMajority>('simple');
   const [audience, setAudience] = useState(EVERYONE);
   const [voting, setVoting] = useState(() => usualVoting(meeting));
+  const [isByHead, setIsByHead] = useState(false);
+  const planned = { audience: audience.name || undefined, by_head: isByHead };
+  // An empty form is always on the page, and must not nag.
+  const warning = useWarning(meeting, voting.isSecret && text !== '' ? planned : null);
   const adding = useAddVote(meeting.id, () => {
     setText('');
-    // A special majority or a group must not carry over to the next motion unnoticed.
+    // A special majority, a group or counting by head must not carry over to the next motion unnoticed.
     setMajority('simple');
     setAudience(EVERYONE);
+    setIsByHead(false);
   });
   const isPossible = canCall(meeting);
   const submit = (event: FormEvent): void => {
@@ -39,7 +47,7 @@ export function FloorMotion({ meeting }: { meeting: Meeting }) {
     if (isEmpty) focusField('motion');
     else
       adding.mutate({
-        contests: [requestOf({ ...motionOf(text, majority, [answer('for'), answer('against')]), audience })],
+        contests: [requestOf({ ...motionOf(text, majority, [answer('for'), answer('against')]), audience, isByHead })],
         ...votingToApi(voting),
         when: 'now',
       });
@@ -65,6 +73,10 @@ export function FloorMotion({ meeting }: { meeting: Meeting }) {
       />
       <WhoVotes id="motion-audience" meeting={meeting} value={audience} onChange={setAudience} />
       <VotingFields meeting={meeting} value={voting} onChange={setVoting} />
+      <SecrecyNotice warning={warning} />
+      {(warning?.by_head_helps || isByHead) && (
+        <CheckField label={secrecy('byHead')} hint={secrecy('byHeadHint')} checked={isByHead} onChange={setIsByHead} />
+      )}
       {adding.error && <AdminProblem error={adding.error} />}
       <div className="row">
         <Button type="submit" variant="primary" large busy={adding.isPending} aria-disabled={!isPossible}>

@@ -18,6 +18,7 @@ import { Fold } from '../fields';
 import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
+import { HeldFigures, VoteWarning } from './Secrecy';
 import { closeVote, namesQuery, useAct, useRefresh } from './service';
 
 interface VoteProps {
@@ -27,11 +28,11 @@ interface VoteProps {
 
 export function HeldVote({ meeting, vote }: VoteProps) {
   const t = useTranslations('chair.vote');
-  if (!isFinished(vote)) return <Unfinished meeting={meeting} vote={vote} />;
-  if (vote.phase !== 'published') return <p>{t('cancelled', { reason: vote.cancel_reason ?? '' })}</p>;
+  if (!isFinished(vote) && !vote.held) return <Unfinished meeting={meeting} vote={vote} />;
+  if (vote.phase === 'cancelled') return <p>{t('cancelled', { reason: vote.cancel_reason ?? '' })}</p>;
   return (
     <>
-      <VoteResult vote={vote.id} />
+      {vote.held ? <HeldFigures meeting={meeting} vote={vote} /> : <VoteResult vote={vote.id} />}
       {!vote.secret && (
         <Fold title={t('names')} isUsed={false}>
           <Names meeting={meeting} vote={vote} />
@@ -42,7 +43,8 @@ export function HeldVote({ meeting, vote }: VoteProps) {
   );
 }
 
-function Unfinished({ meeting: { id }, vote }: VoteProps) {
+function Unfinished({ meeting, vote }: VoteProps) {
+  const { id } = meeting;
   const t = useTranslations('chair.vote');
   const { data: election } = useQuery({
     queryKey: ['election', vote.id, vote.phase, vote.waiting_for],
@@ -53,6 +55,7 @@ function Unfinished({ meeting: { id }, vote }: VoteProps) {
   const isCounted = vote.phase === 'tallied';
   return (
     <>
+      <VoteWarning meeting={meeting} vote={vote} warning={vote.warning} />
       <Turnout phase={vote.phase} voted={vote.voted} roll={vote.entitled?.voters ?? 0} />
       {vote.waiting_for && (
         <Notice tone={vote.waiting_for === 'ballots' ? 'warning' : 'info'}>{t(`waiting.${vote.waiting_for}`)}</Notice>

@@ -7,13 +7,14 @@ import { usePassFragment } from '../../../services/visibility';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { Icon } from '../../../ui/Icon';
 import { saveFile } from '../../../ui/saveFile';
-import type { Meeting } from '../../meeting/api';
+import { hasMinutes, type Meeting } from '../../meeting/api';
 import { ViewingLink } from '../../membersOnly';
 import { AdminProblem } from '../AdminProblem';
 import { getAttendanceSheet } from './service';
 
 /** Leads to the other pages of an announced meeting, and to its records. */
-export function MeetingPages({ meeting: { id, phase } }: { meeting: Meeting }) {
+export function MeetingPages({ meeting }: { meeting: Meeting }) {
+  const { id, phase } = meeting;
   const t = useTranslations('chair.pages');
   // The projector and the tablet have no account.
   const pass = usePassFragment(id);
@@ -39,7 +40,7 @@ export function MeetingPages({ meeting: { id, phase } }: { meeting: Meeting }) {
           </li>
         ))}
         {hasBegun && <Download label={t('sheet')} name={`attendance-${id}.csv`} load={() => getAttendanceSheet(id)} />}
-        {phase === 'published' && <Download label={t('bundle')} name={`meeting-${id}.bundle`} load={() => getBundle(id)} />}
+        {hasMinutes(meeting) && <Download label={t('bundle')} name={`meeting-${id}.bundle`} load={() => getBundle(id)} />}
       </ul>
       <ViewingLink id={id} page={`/app/meetings/${id}/${isOver(phase) ? 'minutes' : 'screen'}`} />
     </section>

@@ -52,7 +52,7 @@ export function EarlierVotes({ meeting, except }: MeetingProps & { except?: Meet
         {t(except === undefined ? 'votes' : 'earlier')}
       </h2>
       {votes.map((vote) => (
-        <Fold key={vote.id} title={vote.title} isUsed={!isFinished(vote)}>
+        <Fold key={vote.id} title={vote.title} isUsed={!isFinished(vote) && !vote.verdicts}>
           <div className="stack">
             <HeldVote meeting={meeting} vote={vote} />
           </div>
@@ -64,10 +64,12 @@ export function EarlierVotes({ meeting, except }: MeetingProps & { except?: Meet
 
 export function CloseMeeting({ meeting }: MeetingProps) {
   const t = useTranslations('chair.session');
+  const secrecy = useTranslations('chair.secrecy');
   const refresh = useRefresh(meeting.id);
   const [isAsking, setIsAsking] = useState(false);
   const leave = (): void => setIsAsking(false);
   const unused = agendaOf(meeting).length;
+  const held = meeting.votes.filter((vote) => vote.held && !vote.verdicts).length;
   const isBusy = isVoting(meeting);
   return (
     <div className="row">
@@ -85,6 +87,7 @@ export function CloseMeeting({ meeting }: MeetingProps) {
           onLeave={leave}
         >
           <p>{t('closeBody')}</p>
+          {held > 0 && <p>{secrecy('closing', { count: held })}</p>}
           {unused > 0 && <p>{t('closeUnused', { count: unused })}</p>}
         </ActionDialog>
       )}

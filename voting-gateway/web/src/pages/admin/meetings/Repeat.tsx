@@ -9,6 +9,7 @@ import { AdminProblem } from '../AdminProblem';
 import { type RunOffOffer, runOffsQuery } from '../runOffService';
 import { canCall } from './agenda';
 import { repeatVote, useAct } from './service';
+import { useWarning } from './useWarning';
 
 /** Different rules can keep the same options. */
 const distinct = (choices: RunOffOffer['choices']): RunOffOffer['choices'] =>
@@ -18,12 +19,15 @@ const distinct = (choices: RunOffOffer['choices']): RunOffOffer['choices'] =>
 
 export function Repeat({ meeting, vote }: { meeting: Meeting; vote: MeetingVote }) {
   const t = useTranslations('chair.vote');
+  const secrecy = useTranslations('chair.secrecy');
+  const difference = useWarning(meeting, vote.secret && vote.id === meeting.current ? { vote: vote.id } : null)?.differs_by;
   const region = useRegion();
   const offers = useQuery(runOffsQuery(vote)).data?.contests ?? [];
   const repeating = useAct(meeting.id, (body: Parameters<typeof repeatVote>[2]) => repeatVote(meeting.id, vote.id, body));
   const state = { busy: repeating.isPending, 'aria-disabled': !canCall(meeting) };
   return (
     <>
+      {difference !== undefined && <p className="small">{secrecy('ifRepeated', { count: difference })}</p>}
       <div className="row">
         {offers.flatMap(({ contest, choices }) =>
           distinct(choices).map(({ keep, options }) => (

@@ -48,6 +48,12 @@ export const openVote = (id: string, vote: string, ahead: boolean) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/open', { ...ofVote(id, vote), body: { ahead } }));
 export const closeVote = (id: string, vote: string) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/close', ofVote(id, vote)));
+export const announceVerdict = (id: string, vote: string) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/announce', ofVote(id, vote)));
+export const publishVote = (id: string, vote: string) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/publish', ofVote(id, vote)));
+export const countByHead = (id: string, vote: string) =>
+  responseBody(api.POST('/meetings/{id}/votes/{vote}/by-head', ofVote(id, vote)));
 export const cancelVote = (id: string, vote: string, reason: string) =>
   responseBody(api.POST('/meetings/{id}/votes/{vote}/cancel', { ...ofVote(id, vote), body: { reason } }));
 export const repeatVote = (id: string, vote: string, body: { keep: Schemas['NewRunOff']['keep']; contest?: number }) =>

@@ -10,7 +10,7 @@ import { Notice } from '../../../ui/Notice';
 import { TimeText } from '../../../ui/TimeText';
 import type { Meeting } from '../api';
 import { Attendance } from './Attendance';
-import { arrange, isCalled, meetingNews, momentOf, standingNews } from './news';
+import { arrange, isCalled, meetingNews, momentOf, stageOf, standingNews } from './news';
 import { ProxyPanel } from './ProxyPanel';
 import { Fold } from './parts';
 import { type Seat, useResumption, useStanding } from './seat';
@@ -87,7 +87,7 @@ function Seated({
           <div>
             {earlier.map((vote) => (
               <Fold key={vote.id} title={vote.title}>
-                {vote.phase !== 'published' && <p>{t(vote.phase === 'cancelled' ? 'stages.cancelled' : 'stages.counting')}</p>}
+                {vote.phase !== 'published' && !vote.held && <p>{t(`stages.${stageOf(vote)}`)}</p>}
                 <VoteBody vote={vote} {...shared} />
               </Fold>
             ))}

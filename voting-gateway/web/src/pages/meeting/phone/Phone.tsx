@@ -7,7 +7,7 @@ import { wallet } from '../../../services/wallet';
 import { session, useAccount } from '../../../session';
 import { Skeleton } from '../../../ui/Skeleton';
 import { Erased } from '../../erasure';
-import type { Meeting } from '../api';
+import { hasMinutes, type Meeting } from '../api';
 import { CodeForm } from './CodeForm';
 import { MeetingPage } from './MeetingPage';
 import { MemberView } from './MemberView';
@@ -29,7 +29,7 @@ export default function Phone() {
           ) : (
             <Entrance id={meeting.id} />
           )}
-          {meeting.phase === 'published' && (
+          {hasMinutes(meeting) && (
             <p>
               <Link href={`/app/meetings/${meeting.id}/minutes`}>{t('minutes')}</Link>
             </p>

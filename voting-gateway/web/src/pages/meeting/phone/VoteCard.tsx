@@ -7,6 +7,8 @@ import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Skeleton } from '../../../ui/Skeleton';
 import type { MeetingVote } from '../api';
+import { HeldResult } from '../HeldResult';
+import { SecrecyNotice } from '../SecrecyNotice';
 import { Ballots } from './Ballots';
 import { isCalled, stageOf } from './news';
 import { loadVoteResult } from './preloading';
@@ -77,6 +79,9 @@ export function VoteBody({ seat, standing, isStale, vote }: VoteProps) {
       )}
       {vote.cancel_reason && <p>{t('reason', { reason: vote.cancel_reason })}</p>}
       {vote.phase === 'published' && <VoteResult vote={vote.id} />}
+      {vote.held && <HeldResult vote={vote} />}
+      {/* The ballot warns of weights, as in any election. */}
+      {mandates.length > 0 && <SecrecyNotice warning={vote.warning && { ...vote.warning, weights: false }} />}
       <Ballots seat={seat} standing={standing} vote={vote.id} election={election} mandates={mandates} isByName />
       <Receipts seat={seat} vote={vote.id} />
     </Suspense>

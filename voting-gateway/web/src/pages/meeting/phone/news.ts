@@ -2,9 +2,10 @@
 import type { Standing } from 'voting-sdk/meeting/standing';
 import type { Meeting, MeetingVote } from '../api';
 
-export type Stage = 'agenda' | 'ahead' | 'open' | 'counting' | 'result' | 'cancelled';
+export type Stage = 'agenda' | 'ahead' | 'open' | 'counting' | 'held' | 'result' | 'cancelled';
 
-export function stageOf({ phase, ahead }: Pick<MeetingVote, 'phase' | 'ahead'>): Stage {
+export function stageOf({ phase, ahead, held, verdicts }: Pick<MeetingVote, 'phase' | 'ahead' | 'held' | 'verdicts'>): Stage {
+  if (held) return verdicts ? 'result' : 'held';
   if (phase === 'open') return ahead ? 'ahead' : 'open';
   if (phase === 'closed' || phase === 'tallied') return 'counting';
   return phase === 'published' ? 'result' : phase === 'cancelled' ? 'cancelled' : 'agenda';

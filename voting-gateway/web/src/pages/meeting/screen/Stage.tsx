@@ -9,6 +9,7 @@ import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { useRuleName } from '../../result/useRuleName';
 import { currentVote, type Meeting, type MeetingVote } from '../api';
+import { HeldResult } from '../HeldResult';
 import { needsSubtitles } from '../titles';
 import { VoteResult } from '../VoteResult';
 
@@ -58,7 +59,7 @@ function Welcome({ meeting: { phase, starts_at: start, votes } }: { meeting: Mee
 function Vote({ vote }: { vote: MeetingVote }) {
   const t = useTranslations('proceedings');
   const { phase } = vote;
-  const state = phase === 'open' ? 'open' : phase === 'published' ? 'result' : 'closed';
+  const state = phase === 'open' ? 'open' : phase === 'published' || vote.verdicts ? 'result' : 'closed';
   return (
     <>
       <p className="screen-state">
@@ -73,6 +74,7 @@ function Vote({ vote }: { vote: MeetingVote }) {
 
 function Progress({ vote }: { vote: MeetingVote }) {
   const t = useTranslations('proceedings');
+  if (vote.held) return <HeldResult vote={vote} />;
   switch (vote.phase) {
     case 'open':
       return (

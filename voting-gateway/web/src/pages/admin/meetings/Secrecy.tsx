@@ -1,0 +1,90 @@
+/** What the chair can do about a secret vote that may show how members voted: before it, and once its figures are held back. */
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { getElectionDetails } from '../../../services/elections';
+import { Button } from '../../../ui/Button';
+import { Notice } from '../../../ui/Notice';
+import type { Meeting, MeetingVote, SecrecyWarning } from '../../meeting/api';
+import { HeldResult } from '../../meeting/HeldResult';
+import { SecrecyNotice } from '../../meeting/SecrecyNotice';
+import { VoteResult } from '../../meeting/VoteResult';
+import { ActionDialog } from '../ActionDialog';
+import { AdminProblem } from '../AdminProblem';
+import { Fold } from '../fields';
+import { announceVerdict, countByHead, publishVote, useAct, useRefresh } from './service';
+
+interface VoteProps {
+  meeting: Meeting;
+  vote: MeetingVote;
+}
+
+/** Warns of a vote that is on the agenda or open, and offers to count it by head if that helps. */
+export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { warning: SecrecyWarning | undefined }) {
+  const t = useTranslations('chair.secrecy');
+  const refresh = useRefresh(id);
+  const [isAsking, setIsAsking] = useState(false);
+  const leave = (): void => setIsAsking(false);
+  // Those who voted early are not here to vote again.
+  const canChange = warning?.by_head_helps && !vote.ahead && !vote.voted_ahead?.voters;
+  return (
+    <>
+      <SecrecyNotice warning={warning}>
+        {canChange && (
+          <div>
+            <Button onClick={() => setIsAsking(true)}>{t('byHead')}</Button>
+          </div>
+        )}
+      </SecrecyNotice>
+      {isAsking && (
+        <ActionDialog
+          title={t('byHeadAsk')}
+          action={t('byHead')}
+          run={() => countByHead(id, vote.id).then(refresh)}
+          onDone={leave}
+          onFailed={refresh}
+          onLeave={leave}
+        >
+          <p>{t('byHeadBody', { count: vote.voted })}</p>
+        </ActionDialog>
+      )}
+    </>
+  );
+}
+
+/** The figures are folded away, because the chair's screen may face the hall. */
+export function HeldFigures({ meeting: { id }, vote }: VoteProps) {
+  const t = useTranslations('chair.secrecy');
+  const { data: election } = useQuery({ queryKey: ['election', vote.id, vote.phase], queryFn: () => getElectionDetails(vote.id) });
+  const announcing = useAct(id, () => announceVerdict(id, vote.id));
+  const publishing = useAct(id, () => publishVote(id, vote.id));
+  const few = election?.discloses?.few;
+  const error = announcing.error ?? publishing.error;
+  return (
+    <>
+      {vote.verdicts ? (
+        <HeldResult vote={vote} />
+      ) : (
+        <Notice tone="warning" title={t('title')}>
+          {election && <p>{few === undefined ? t('weights') : t('few', { count: few })}</p>}
+          <p>{t('body')}</p>
+        </Notice>
+      )}
+      <div className="row">
+        {!vote.verdicts && (
+          <Button variant="primary" large busy={announcing.isPending} onClick={() => announcing.mutate()}>
+            {t('announce')}
+          </Button>
+        )}
+        <Button busy={publishing.isPending} onClick={() => publishing.mutate()}>
+          {t('publish')}
+        </Button>
+      </div>
+      {error && <AdminProblem error={error} />}
+      <p className="small muted">{t('record')}</p>
+      <Fold title={t('figures')} isUsed={false}>
+        <VoteResult vote={vote.id} />
+      </Fold>
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+/** What everybody sees of a vote whose figures are held back: its outcome, once the chair has announced it. */
+import { useTranslations } from 'use-intl';
+import '../../styles/voteResult.css';
+import { Section } from '../../i18n/sections';
+import { formatList } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+import type { MeetingVote, Verdict } from './api';
+
+/** It loads its own texts, so a page needs no section for it. */
+export function HeldResult({ vote }: { vote: MeetingVote }) {
+  return (
+    <Section name="result">
+      <Verdicts vote={vote} />
+    </Section>
+  );
+}
+
+function Verdicts({ vote: { title, verdicts } }: { vote: MeetingVote }) {
+  const t = useTranslations('result.held');
+  const describe = useOutcome();
+  if (verdicts === undefined) return <p>{t('waiting')}</p>;
+  return (
+    <div className="vote-result">
+      {verdicts.map((verdict, place) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
+        <div key={place}>
+          {(verdicts.length > 1 || verdict.title !== title) && <p className="vote-result-title">{verdict.title}</p>}
+          <p className="vote-result-sentence" role="status">
+            {describe(verdict)}
+          </p>
+        </div>
+      ))}
+      <p className="muted">{t('verdictOnly')}</p>
+    </div>
+  );
+}
+
+function useOutcome(): (verdict: Verdict) => string {
+  const t = useTranslations('result');
+  const region = useRegion();
+  return ({ outcome, winners }) => {
+    const list = (name: (winner: Verdict['winners'][number]) => string): string => formatList(winners.map(name), region);
+    const names = list(({ name }) => name);
+    if (outcome === 'answered') return t('held.answer', { name: names });
+    if (outcome !== 'elected') return t(`sentence.${outcome}`);
+    if (winners.every(({ seats }) => seats === 1)) return t('sentence.elected', { count: winners.length, names });
+    return t('sentence.seats', { lists: list(({ name, seats }) => t('sentence.list', { name, count: seats })) });
+  };
+}

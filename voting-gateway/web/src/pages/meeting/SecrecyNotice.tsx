@@ -1,0 +1,36 @@
+/** Says why a secret vote may show how members voted. It loads its own texts. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Section } from '../../i18n/sections';
+import { Notice } from '../../ui/Notice';
+import type { SecrecyWarning } from './api';
+
+export const warns = (warning: SecrecyWarning | undefined): warning is SecrecyWarning =>
+  warning !== undefined && (warning.weights || warning.few !== undefined || warning.differs_by !== undefined);
+
+interface SecrecyNoticeProps {
+  warning: SecrecyWarning | undefined;
+  /** What the reader can do about it. */
+  children?: ReactNode;
+}
+
+export function SecrecyNotice({ warning, children }: SecrecyNoticeProps) {
+  if (!warns(warning)) return null;
+  return (
+    <Section name="result">
+      <Reasons {...warning}>{children}</Reasons>
+    </Section>
+  );
+}
+
+function Reasons({ few, weights, differs_by: difference, children }: SecrecyWarning & { children: ReactNode }) {
+  const t = useTranslations('result.warning');
+  return (
+    <Notice tone="warning" title={t('title')}>
+      {few !== undefined && <p>{t('few', { count: few })}</p>}
+      {weights && <p>{t('weights')}</p>}
+      {difference !== undefined && <p>{t('repeat', { count: difference })}</p>}
+      {children}
+    </Notice>
+  );
+}

@@ -1,0 +1,71 @@
+// What the chair and the projector see of a secret vote that would show how members voted.
+import { expect, it } from 'vitest';
+import type { Schemas } from 'voting-sdk/api/types';
+import { allByText, api, fill, find, gone, press, sees, shownText, signIn, signOut, tick, toggle, visit, voting } from './kit';
+
+const labelOf = (member: number): string => `owner${member}@example.org`;
+
+/** Opens a meeting of owners with these weights, at which all but the last are present. */
+async function inSession(weights: number[]) {
+  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Owners' });
+  const post = <T>(path: string, body: object = {}) => api<T>('POST', `/meetings/${id}${path}`, body);
+  await api('POST', `/elections/${id}/voters`, { voters: weights.map((weight, at) => ({ email: labelOf(at), weight })) });
+  await post('/open');
+  for (const at of weights.slice(1).keys()) await post('/check-in', { label: labelOf(at) });
+  return { id, post };
+}
+
+it('warns the chair before a vote, and offers to count it by head', async () => {
+  const { id, post } = await inSession([1, 2, 4, 8, 16]);
+  await post('/votes', { contests: [{ title: 'Roof', motion: true }], when: 'later' });
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await sees('The totals may add up in only one way');
+  await press('Give every member one vote');
+  await press('Give every member one vote', await find('dialog'));
+  await gone(() => allByText('This vote may not stay secret'));
+
+  await fill('Wording of the motion', 'Lift');
+  await sees('This vote may not stay secret');
+  await tick('Give every member one vote');
+  await gone(() => allByText('This vote may not stay secret'));
+  await press('Open the vote');
+  await sees('0 of 4 have voted');
+  const { current } = await api<Schemas['Meeting']>('GET', `/meetings/${id}`);
+  expect((await api<Schemas['Election']>('GET', `/elections/${current}`)).contests[0]?.by_head).toBe(true);
+});
+
+it('lets the chair announce only the outcome, and publish the figures later', async () => {
+  const { id, post } = await inSession([1, 1, 1, 1]);
+  const vote = await post<Schemas['MeetingVote']>('/votes', { contests: [{ title: 'Roof', motion: true }] });
+  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  voting(['vote', links.find(({ label }) => label === labelOf(0))?.url ?? '', '--choice', 'For']);
+  await post(`/votes/${vote.id}/close`);
+  const project = async (text: string): Promise<void> => {
+    signOut();
+    await visit(`/app/meetings/${id}/screen`);
+    await sees(text);
+  };
+  const chair = async (): Promise<void> => {
+    await signIn('admin');
+    await visit(`/app/admin/meetings/${id}`);
+  };
+  await project('The result is held back');
+  expect(shownText()).not.toContain('Carried');
+
+  await chair();
+  await sees('Only 1 person voted.');
+  expect(shownText()).not.toContain('Carried');
+  await toggle('Look at the figures privately');
+  await sees('Carried: 1 for, 0 against');
+  await press('Announce only the outcome');
+  await sees('Only the outcome is announced');
+  await project('Only the outcome is announced');
+  expect(shownText()).toMatch(/Carried\./);
+  expect(shownText()).not.toContain('1 for');
+
+  await chair();
+  await press('Publish the figures');
+  await gone(() => allByText('Publish the figures'));
+  await project('Carried: 1 for, 0 against');
+});
