@@ -26,8 +26,8 @@ pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
 pub use breach::{Breach, ImpossibleFigures, RecordedBreach};
 pub use effect::EntryEffect;
 pub use election::{
-    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, Voice, VoterRecord,
-    Withdrawal,
+    ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper, Voice,
+    VoterRecord, Withdrawal,
 };
 pub(crate) use election::{ArchivedElection, ArchivedVersion2};
 pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState};

@@ -15,37 +15,8 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_core::tally::{ContestReport, Decision};
 
-use super::service::Meetings;
-use crate::codes::Code;
 use crate::elections::disclosure::Disclosure;
 use crate::ledger::markers::Marker;
-use crate::problem::Problem;
-
-impl Meetings {
-    /// Makes the outcome of a held vote public, without its figures. Repeating it changes nothing.
-    pub(crate) async fn announce_verdict(&self, vote: &ElectionState) -> Result<(), Problem> {
-        match vote.phase() {
-            Phase::Published => Err(Problem::new(Code::WrongPhase, "the figures of this vote are already public")),
-            _ if is_held(vote) => self.ledgers.mark(vote.id(), Marker::VERDICT_ONLY).await,
-            _ => Err(Problem::new(Code::WrongPhase, "only a vote whose figures are held back can be announced without them")),
-        }
-    }
-
-    /// Publishes the figures of a counted vote, whatever they reveal. Repeating it changes nothing.
-    pub(crate) async fn publish_vote(&self, vote: &ElectionState) -> Result<(), Problem> {
-        match vote.phase() {
-            Phase::Published => Ok(()),
-            Phase::Tallied => self.elections.publish_result(vote).await,
-            _ => Err(Problem::new(Code::WrongPhase, "a vote can be published once it is counted")),
-        }
-    }
-
-    /// Returns the title of a vote whose decryption the meeting's bundle must not give away.
-    pub(crate) fn held_title(&self, meeting: &ElectionState) -> Option<String> {
-        let votes = self.ledgers.votes_of(meeting);
-        votes.iter().find(|vote| Disclosure::of(vote).is_some()).map(|vote| vote.definition().title.clone())
-    }
-}
 
 /// Whether a vote is counted, and waits for the chair.
 pub(crate) fn is_held(vote: &ElectionState) -> bool {

@@ -5,6 +5,7 @@
 
 mod audiences;
 mod by_head;
+mod disclosure;
 mod feed;
 mod held;
 mod names;
@@ -16,6 +17,7 @@ mod votes;
 mod warnings;
 
 pub(crate) use audiences::{declared_beside, why_fixed, with_audiences};
+pub(crate) use disclosure::Planned;
 pub(crate) use feed::Interest;
 #[cfg(feature = "minutes")]
 pub(crate) use held::{announced_at, is_held};
@@ -24,4 +26,3 @@ pub(crate) use view::audience_name;
 #[cfg(feature = "minutes")]
 pub(crate) use view::vote_model;
 pub(crate) use votes::check_on_agenda;
-pub(crate) use warnings::Planned;

@@ -10,47 +10,26 @@ use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
 use voting_core::time::Timestamp;
 
-use super::service::Meetings;
-use super::view::call_of;
 use crate::elections::disclosure::{Memo, forecast, telling_difference};
 use crate::problem::Problem;
 
 /// The warnings of votes that have been called. Nothing that they depend on changes after the call.
 static CALLED: LazyLock<Memo<SecrecyWarning>> = LazyLock::new(Memo::new);
 
-/// A vote that the chair is about to call.
-pub(crate) enum Planned<'a> {
-    /// One that is on the agenda or open ahead, or else the repeat of one that has been called.
-    Vote(&'a ElectionState),
-    /// A motion from the floor, for everybody or for one of the meeting's audiences.
-    Motion { audience: Option<&'a str>, is_by_head: bool },
+/// Returns what a vote may reveal if it is called now. `vote` is the one whose charter it has, if any.
+pub(super) fn warning_before(
+    state: &LedgerState,
+    meeting: &ElectionState,
+    charter: &Charter,
+    vote: Option<&ElectionState>,
+) -> SecrecyWarning {
+    let (ahead, earlier) = (vote.filter(|vote| !vote.is_called()), vote.filter(|vote| vote.is_called()));
+    examine(state, meeting, charter, &entitled(meeting, ahead, Timestamp::MAX), earlier)
 }
 
-impl Meetings {
-    /// Returns what a vote may reveal if it is called now.
-    pub(crate) async fn warning_before(&self, meeting: &ElectionState, planned: Planned<'_>) -> Result<SecrecyWarning, Problem> {
-        let (charter, vote) = match planned {
-            Planned::Vote(vote) => (vote.charter(), Some(vote.id())),
-            Planned::Motion { audience, is_by_head } => (motion(meeting, audience, is_by_head)?, None),
-        };
-        let meeting = meeting.id();
-        let state = self.ledgers.chains().of(meeting).replica.state();
-        let examined = tokio::task::spawn_blocking(move || {
-            let (meeting, vote) = (state.election(meeting)?, vote.and_then(|id| state.election(id)).map(|vote| &**vote));
-            let (ahead, earlier) = (vote.filter(|vote| !vote.is_called()), vote.filter(|vote| vote.is_called()));
-            Some(examine(&state, meeting, &charter, &entitled(meeting, ahead, Timestamp::MAX), earlier))
-        });
-        examined.await.map_err(Problem::internal)?.ok_or_else(|| Problem::no_election(meeting))
-    }
-
-    /// Returns what a vote may reveal, from its call to its close.
-    pub(crate) fn warning(&self, vote: &ElectionState) -> Option<SecrecyWarning> {
-        warning(&self.ledgers.chains().of(vote.id()).replica.state(), vote)
-    }
-}
-
+/// Returns what a vote may reveal, from its call to its close.
 pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<SecrecyWarning> {
-    let called_at = call_of(vote).filter(|_| vote.phase() == Phase::Open)?.timestamp;
+    let called_at = vote.vote()?.call().filter(|_| vote.phase() == Phase::Open)?.timestamp;
     let meeting = state.election(vote.meeting_id()?)?;
     let key = Digest::of_parts("voting/vote-warning/v1", &[&vote.context().0, &called_at.as_millis().to_be_bytes()]);
     let examine = || examine(state, meeting, &vote.charter(), &entitled(meeting, Some(vote), called_at), round_before(state, vote));
@@ -58,7 +37,7 @@ pub(super) fn warning(state: &LedgerState, vote: &ElectionState) -> Option<Secre
 }
 
 /// Returns a charter that is like a motion's in all that the policy looks at.
-fn motion(meeting: &ElectionState, audience: Option<&str>, is_by_head: bool) -> Result<Charter, Problem> {
+pub(super) fn motion(meeting: &ElectionState, audience: Option<&str>, is_by_head: bool) -> Result<Charter, Problem> {
     let names = meeting.terms().audiences();
     let index_of = |wanted: &str| {
         let found = (0..).zip(names).find_map(|(index, name)| (name == wanted).then_some(index));
@@ -82,8 +61,9 @@ fn examine(
         return SecrecyWarning::default();
     }
     let counted = std::iter::successors(earlier, |round| round_before(state, round)).filter(|round| round.report().is_some());
-    let difference =
-        |round: &ElectionState| telling_difference(charter, &entitled(meeting, Some(round), call_of(round)?.timestamp), voices);
+    let difference = |round: &ElectionState| {
+        telling_difference(charter, &entitled(meeting, Some(round), round.vote()?.call()?.timestamp), voices)
+    };
     let mut warning = forecast(charter, voices);
     warning.differs_by = counted.filter_map(difference).min();
     warning

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use serde::Serialize;
 use voting_client::api::{
-    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteDisclosure, VoteObstacle, VoteTime,
+    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteDisclosure, VoteObstacle,
+    VoteTime,
 };
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
