@@ -36,7 +36,7 @@ In every command:
   Irreversible steps ask for confirmation if stdin and stderr are terminals. --yes skips the
   question, and declining exits with 2. Passwords are never arguments, and never stored.";
 
-/// Run elections, vote, and verify them without trusting a server.
+/// Run elections, vote, and verify them offline.
 #[derive(Debug, Parser)]
 #[command(name = "voting", version = env!("VOTING_VERSION"), after_help = "`voting COMMAND --help` shows a command's options and examples.")]
 #[command(after_long_help = format!("{EXAMPLES}\n\n{CONVENTIONS}\n\n{}", Exit::help()))]

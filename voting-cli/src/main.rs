@@ -1,4 +1,4 @@
-//! The command `voting`: run elections, vote, and verify them without trusting a server.
+//! The command `voting`: run elections, vote, and verify them offline.
 //!
 //! ```text
 //!   args ──▶ commands/<name> ──▶ client (HTTP)          ──▶ output (stdout: results, stderr: the rest)

@@ -30,6 +30,7 @@ pub struct NetworkView {
     /// The store that names the coordinator, if the network has one.
     coordinator: Option<(Arc<dyn Store>, PartitionId)>,
     added: ChainDirectory,
+    is_one_process: bool,
 }
 
 /// One chain, as a gateway uses it.
@@ -85,12 +86,32 @@ impl NetworkView {
         replica: &Arc<Replica>,
     ) -> Self {
         let (clock, replica) = (Arc::clone(clock), Arc::clone(replica));
-        Self { members, clock, authorities, replica, redis: None, coordinator: None, added: ChainDirectory::default() }
+        Self {
+            members,
+            clock,
+            authorities,
+            replica,
+            redis: None,
+            coordinator: None,
+            added: ChainDirectory::default(),
+            is_one_process: false,
+        }
     }
 
     /// Widens the view of the main chain to the whole network. `directory` is the store that names the coordinator.
     pub(crate) fn of_network(self, added: &ChainDirectory, redis: Option<Redis>, directory: Option<Arc<dyn Store>>) -> Self {
         Self { redis, coordinator: directory.map(|store| (store, PartitionId::MAIN)), added: added.clone(), ..self }
+    }
+
+    /// Marks the view of a network whose authorities all run in this process.
+    pub(crate) fn in_one_process(self) -> Self {
+        Self { is_one_process: true, ..self }
+    }
+
+    /// Whether all authorities run in this process, so that one operator holds all their keys.
+    #[must_use]
+    pub const fn is_one_process(&self) -> bool {
+        self.is_one_process
     }
 
     /// Returns an added chain, once this process has started it.

@@ -417,6 +417,7 @@ async fn pages_health_and_metrics() {
     let network = gateway.get("/network", None).await.1;
     assert_eq!(["quorum", "byzantine_safe", "down_tolerated"].map(|field| network[field].as_u64()), [3, 1, 1].map(Some));
     assert_eq!(network["authorities"][3]["name"], "authority-3");
+    assert_eq!(network["single_server"], true);
 
     for path in ["/", "/docs", "/style.css", "/openapi.json", "/healthz", "/readyz", "/metrics", "/version", "/network", "/nothing"]
     {

@@ -276,6 +276,10 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
         .iter()
         .map(|authority| [authority.name.clone(), authority.fingerprint.clone(), authority.signatures.to_string()]);
     text.push_str(&format!("\n{}\n", table(["authority", "fingerprint of its key", "signatures"], rows)));
+    text.push_str(
+        "\nNo bundle shows who holds these keys. On a single server one operator holds them all, so these signatures do not prove that \
+         this is the election's only history.\n",
+    );
     text.extend(election.map(describe_history));
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));

@@ -603,7 +603,7 @@ impl Embedded {
     /// Returns the first authority's view of the network.
     #[must_use]
     pub fn view(&self) -> NetworkView {
-        self.main.view().of_network(&self.directory, self.redis.clone(), None)
+        self.main.view().of_network(&self.directory, self.redis.clone(), None).in_one_process()
     }
 
     /// Where entries are submitted.

@@ -54,6 +54,8 @@ pub(crate) trait Notes: ToJSON {
 
 impl Notes for ListItemNotes {}
 
+impl Notes for NetworkNotes {}
+
 impl Notes for ElectionNotes {
     fn merge_inner(registry: &mut Registry) {
         move_properties(registry, &WeightDisclosure::name(), &DisclosureModel::name());

@@ -12,8 +12,8 @@ use voting_core::epoch::Authority;
 use voting_core::ids::PartitionId;
 
 use super::models::{
-    AuthorityModel, ChainList, Change, DemoAccount, EpochModel, Epochs, Network, NetworkStatus, NewSealing, NewTrustee,
-    RestoreList, RestoreModel,
+    AuthorityModel, ChainList, Change, DemoAccount, EpochModel, Epochs, Network, NetworkNotes, NetworkStatus, NewSealing,
+    NewTrustee, Noted, RestoreList, RestoreModel,
 };
 use crate::accounts::Role;
 use crate::codes::Code;
@@ -36,12 +36,12 @@ enum ChangeResponse {
 impl NetworkApi {
     /// Get the authorities and the ledger's height
     #[oai(path = "/network", method = "get", operation_id = "getNetwork")]
-    async fn network(&self) -> Json<Network> {
+    async fn network(&self) -> Json<Noted<Network, NetworkNotes>> {
         let backend = self.0.backend();
         let state = backend.replica.state();
         let epoch = state.epoch();
         let head = backend.replica.head();
-        Json(Network {
+        let network = Network {
             network: backend.genesis.network.clone(),
             gateway: self.0.config.name.clone(),
             chain: backend.genesis.chain_id(backend.partition).to_string(),
@@ -56,7 +56,8 @@ impl NetworkApi {
             view: head.map(|head| head.view.0),
             trustees: self.0.config.trustees.as_ref().map(office_trustees),
             demo: self.0.config.is_demo.then(demo_accounts),
-        })
+        };
+        Json(Noted(network, NetworkNotes::new(backend.network.is_one_process())))
     }
 
     /// Get the network's status

@@ -176,6 +176,25 @@ impl Network {
     }
 }
 
+/// The fields of the network that [`Network`] lacks.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct NetworkNotes {
+    /// Whether all authorities run on the server that answers. Their signatures are then one operator's word. `false` does not prove
+    /// that they have different operators.
+    pub single_server: bool,
+}
+
+impl NetworkNotes {
+    /// Creates the notes of a network whose authorities do or do not all run on one server.
+    #[must_use]
+    pub const fn new(single_server: bool) -> Self {
+        Self { single_server }
+    }
+}
+
 /// The body of `POST /board/{id}/cosignatures`.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

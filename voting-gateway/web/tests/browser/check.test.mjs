@@ -39,6 +39,7 @@ test('a ballot is recorded, or not, or its receipt proves nothing', JOURNEY, asy
   assert.equal(await page.getByText('Signed by', { exact: true }).isVisible(), false, 'that is for experts');
   await openDetails(page);
   await page.getByText(/^\d of 4 authorities; 3 are needed/).waitFor();
+  await page.getByText('All the authorities run on this one server').waitFor();
   await audit(page, 'a recorded ballot');
 
   const open = async (value) => {

@@ -12,6 +12,7 @@ import { Details } from '../../ui/Details';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { BothZones, TimeText } from '../../ui/TimeText';
+import { Operators } from './Operators';
 import { Secrecy } from '../elections/Secrecy';
 import { QrCode } from './QrCode';
 import { saveReceipt } from './saveReceipt';
@@ -73,6 +74,7 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
               </>
             )}
           </dl>
+          {check && <Operators />}
           <p>
             <Link href={`/app/check?ballot=${receipt.ballot_hash}`}>{t('checkNow')}</Link>
           </p>

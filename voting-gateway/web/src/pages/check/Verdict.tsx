@@ -11,6 +11,7 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { BothZones, TimeText } from '../../ui/TimeText';
 import { useTranslated } from '../elections/useTranslated';
+import { Operators } from './Operators';
 
 interface VerdictProps {
   checked: CheckedReceipt;
@@ -74,6 +75,7 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
               <dt>{t('genesis')}</dt>
               <dd className="mono small">{shortHash(check.genesis)}</dd>
             </dl>
+            <Operators />
             <p>
               <Link href={`/app/elections/${check.electionId}/board`}>{t('toBoard')}</Link>
             </p>

@@ -10,6 +10,7 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
+import { Operators } from '../check/Operators';
 import { Authorities } from './Authorities';
 import { Chains } from './Chains';
 import { EventLog } from './EventLog';
@@ -53,6 +54,7 @@ function Dashboard({ history, since }: { history: History; since: number | undef
           </div>
         </div>
         <Authorities authorities={status.authorities} leader={status.leader} />
+        <Operators />
         <Chains />
         <div className="net-pair">
           <NewestBlock block={block} authorities={status.authorities.map(({ name }) => name)} />

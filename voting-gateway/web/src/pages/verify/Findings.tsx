@@ -9,6 +9,7 @@ import { formatNumber } from '../../ui/format';
 import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
+import { Operators } from '../check/Operators';
 import { Breaches, Incidents } from './History';
 import { PaperFindings } from './PaperFindings';
 import { MeetingFindings, VoteFacts } from './VoteFindings';
@@ -47,6 +48,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
           </li>
         ))}
       </ul>
+      <Operators />
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
       {ledger?.votes && <MeetingFindings votes={ledger.votes} />}
