@@ -28,6 +28,7 @@ mod mix_vectors;
 mod motions;
 mod paper_alone;
 mod peer;
+mod peer_forgeries;
 mod peer_meetings;
 mod peer_sealed;
 mod peer_statutes;

@@ -89,7 +89,7 @@ impl Trial {
     }
 
     #[track_caller]
-    fn pin_and_compare(self, name: &str, codes: &str) {
+    pub(crate) fn pin_and_compare(self, name: &str, codes: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/vectors/forks/{name}.json"));
         let vector = self.to_vector();
         if std::env::var_os("VOTING_BLESS").is_some_and(|value| value == "1") {

@@ -69,7 +69,7 @@ pub(crate) struct Trial {
 
 impl Trial {
     /// One authority, because checking certificates is what takes Python longest.
-    fn ready(charter: Charter, roll: u64) -> Self {
+    pub(crate) fn ready(charter: Charter, roll: u64) -> Self {
         Self::of(SealedChain::ready_under(TestChain::new(1), charter, roll).unwrap())
     }
 

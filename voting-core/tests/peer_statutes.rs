@@ -39,7 +39,7 @@ pub(crate) fn flipped<T: BorshSerialize + BorshDeserialize>(value: &T) -> Vec<T>
     places.flat_map(|at| [(at, 1), (at, 2)]).filter_map(flip).collect()
 }
 
-fn sizes(youth: (u64, u64), wardens: (u64, u64)) -> Act {
+pub(crate) fn sizes(youth: (u64, u64), wardens: (u64, u64)) -> Act {
     Act::CountAudiences { sizes: [youth, wardens].map(|(voters, weight)| Headcount { voters, weight }).into() }
 }
 
@@ -51,7 +51,7 @@ fn unmark(voter: u64) -> Act {
     Act::Paper(PaperStep::Unmark { voter: pseudonym(voter) })
 }
 
-fn tell(contest: u16, teller: &str, figures: PaperFigures) -> Act {
+pub(crate) fn tell(contest: u16, teller: &str, figures: PaperFigures) -> Act {
     Act::Paper(PaperStep::Count { contest, teller: teller.to_owned(), figures })
 }
 

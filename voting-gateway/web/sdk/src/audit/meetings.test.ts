@@ -15,7 +15,7 @@ import { NO_TERMS } from '../sealing/charter.js';
 import { type Bundle, readBundle, writeBundle } from './bundle.js';
 import { chainOf } from './election.js';
 import { decodeEntry } from './entries.js';
-import { verifyEverything, verifyResult } from './everything.js';
+import { counted, verifyEverything, verifyResult } from './everything.js';
 import { Fault } from './fault.js';
 import { digestOf, digestOfParts } from './hashing.js';
 import { historyOf } from './history.js';
@@ -177,6 +177,7 @@ async function judge(bundle: Bundle, { after, entries }: Fork): Promise<string> 
   try {
     for (const entry of entries) apply(Buffer.from(entry, 'base64'));
     await checkVotesAreHome(replay, 0);
+    if (replay.mixing) await counted(replay, replay.defined, quiet);
     return 'accepted';
   } catch (error) {
     if (error instanceof Fault) return error.code;
@@ -184,7 +185,7 @@ async function judge(bundle: Bundle, { after, entries }: Fork): Promise<string> 
   }
 }
 
-describe.each(['meeting', 'meeting-terms', 'quorum', 'proxies'])('forks/%s.json', (name) => {
+describe.each(['meeting', 'meeting-terms', 'quorum', 'proxies', 'mix', 'statutes'])('forks/%s.json', (name) => {
   const { bundle: encoded, forks } = vectors<{ bundle: string; forks: Fork[] }>(`forks/${name}.json`);
   const bundle = readBundle(Buffer.from(encoded, 'base64'));
 
