@@ -71,6 +71,20 @@ fn a_vote_that_contradicts_another_still_completes_a_quorum() {
 }
 
 #[test]
+fn an_idle_authority_tells_a_straggler_how_its_view_ended() {
+    let mut peer = Peer::new();
+    let ended = peer.certificate(skip(1), &QUORUM);
+    peer.hear(2, Message::Certificate(ended.clone()));
+    let answers = |outputs: Vec<Output>| {
+        let is_answer = |output: &&Output| matches!(output, Output::Send { to: AuthorityIndex(3), message: Message::Certificate(sent) } if *sent == ended);
+        outputs.iter().filter(is_answer).count()
+    };
+    let late = Message::Vote(peer.vote(3, skip(1)));
+    assert_eq!(answers(peer.hear(3, late.clone())), 1);
+    assert_eq!(answers(peer.hear(3, late)), 0, "not again at once");
+}
+
+#[test]
 fn a_certificate_counts_only_with_a_quorum_of_true_signatures() {
     let mut peer = Peer::new();
     let good = peer.certificate(skip(1), &QUORUM);

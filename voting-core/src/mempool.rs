@@ -5,7 +5,8 @@
 //!
 //! Only ready entries are work. Authorities skip a leader that proposes nothing although there is work, so a ready entry that no
 //! leader can propose would stall the chain. All authorities validate against the same finalized state and the agreed time, so
-//! they also agree on when the cluster is idle.
+//! they also agree on when the cluster is idle. Each final block rechecks the entries that it can affect. In case that misses one, or
+//! time alone has spoiled it, the oldest ready entries are also rechecked whenever no block comes.
 //!
 //! A voter's first ballot arrives together with the certification of its key. It is held, and enters a block right behind that
 //! certification.
@@ -37,6 +38,10 @@ pub const MAX_HOLD_TIME: Duration = Duration::from_millis(1_000);
 /// How often an authority that may be behind holds an entry again. That outlasts the lag of a busy machine. Without a limit, an entry
 /// that the others refused long ago could still enter a block.
 const MAX_EXTENSIONS: u8 = 2;
+/// How long ready entries wait for a block before they are rechecked: many times the time to finality.
+const RECHECK_AFTER: Duration = Duration::from_millis(1_000);
+/// The number of entries that are then rechecked. One valid entry is enough for a block, and an outage must not cost a full pool's checks each time.
+const MAX_RECHECKED: usize = 512;
 /// Extra delay before rechecking an act that is due: the agreed time may run slightly slower than monotonic time.
 const DUE_MARGIN: Duration = Duration::from_millis(2);
 
@@ -82,6 +87,11 @@ pub struct Mempool {
     accused: HashMap<(u32, PublicKey), EntryHash>,
     /// Changes of the authorities.
     changes: HashSet<EntryHash>,
+    /// Replacements of keys, which a voter's ballot can make invalid.
+    replacements: HashSet<EntryHash>,
+    /// When to recheck the ready entries, if this block is still the tip by then.
+    recheck: Option<(BlockHash, Duration)>,
+    is_observer: bool,
     next: u64,
     /// The wall time from the last [`Mempool::set_time`].
     time: Timestamp,
@@ -108,6 +118,12 @@ impl Mempool {
     /// deadline is then not refused. It is held a little longer, and finally left [undecided](Mempool::take_undecided).
     pub const fn set_may_be_behind(&mut self, may_be_behind: bool) {
         self.may_be_behind = may_be_behind;
+    }
+
+    /// Says whether this node is outside the authorities. It can never propose an entry, so it leaves those that no block takes
+    /// [undecided](Mempool::take_undecided).
+    pub const fn set_is_observer(&mut self, is_observer: bool) {
+        self.is_observer = is_observer;
     }
 
     /// Returns the entries that were removed without a decision since the last call. Another authority must judge them.
@@ -153,6 +169,9 @@ impl Mempool {
             }
             self.changes.insert(entry.hash());
         }
+        if matches!(entry.entry(), Entry::Replace(_)) {
+            self.replacements.insert(entry.hash());
+        }
         let number = self.next;
         self.next += 1;
         if let Some(voter) = voter_of(&entry) {
@@ -166,6 +185,7 @@ impl Mempool {
             Some(until) => drop(self.held.insert((until, entry.hash()))),
         }
         self.entries.insert(entry.hash(), Slot { entry, number, held_until, extensions: 0 });
+        self.schedule_recheck(tip, now);
         if held_until.is_some() { Admission::Held } else { Admission::Ready }
     }
 
@@ -241,7 +261,7 @@ impl Mempool {
         (chosen, effects)
     }
 
-    /// Removes the entries of a finalized block and revalidates those that it may affect: other ballots of its voters, all
+    /// Removes the entries of a finalized block and revalidates those that it may affect: other ballots of its voters, replacements of keys, all
     /// entries of an election with a new act, of a meeting or with proxies, and held entries. Returns the entries that are now refused.
     pub fn finalized(&mut self, block: &[Arc<VerifiedEntry>], tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
         let (mut suspects, mut meetings) = (Vec::new(), HashSet::new());
@@ -271,6 +291,9 @@ impl Mempool {
                 Entry::Accuse(_) => suspects.extend(self.accused.values()),
             }
         }
+        if block.iter().any(|entry| entry.ballot_hash().is_some()) {
+            suspects.extend(&self.replacements);
+        }
         if !changed.is_empty() {
             let affected = self.ready.values().filter(|entry| {
                 changed.get(&entry.entry().election()).is_some_and(|has_act| *has_act || entry.ballot_hash().is_none())
@@ -287,13 +310,36 @@ impl Mempool {
         refused
     }
 
-    /// Revalidates the held entries. Removes and returns those that are refused or past their deadline.
+    /// Revalidates the held entries, and ready ones that have waited too long for a block. Removes and returns those that are refused
+    /// or past their deadline.
     pub fn expire(&mut self, tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
-        let held: Vec<_> = self.held.iter().map(|(_, hash)| *hash).collect();
-        self.revalidate(held, tip, now)
+        let mut suspects: Vec<_> = self.held.iter().map(|(_, hash)| *hash).collect();
+        if self.recheck.take_if(|(block, due)| *block == tip.hash && *due <= now).is_some() {
+            let oldest: Vec<_> = self.ready.values().take(MAX_RECHECKED).map(|entry| entry.hash()).collect();
+            if self.is_observer {
+                oldest.iter().for_each(|hash| self.remove(hash));
+                self.undecided.extend(oldest);
+            } else {
+                suspects.extend(oldest);
+            }
+        }
+        let refused = self.revalidate(suspects, tip, now);
+        self.schedule_recheck(tip, now);
+        refused
     }
 
-    /// The earliest deadline of a held entry, at which to call [`Mempool::expire`].
+    fn schedule_recheck(&mut self, tip: &Tip, now: Duration) {
+        let running = self.recheck.filter(|(block, _)| *block == tip.hash);
+        self.recheck = self.has_work().then(|| running.unwrap_or((tip.hash, now + RECHECK_AFTER)));
+    }
+
+    /// When to call [`Mempool::expire`] next.
+    #[must_use]
+    pub fn next_check(&self) -> Option<Duration> {
+        self.next_expiry().into_iter().chain(self.recheck.map(|(_, due)| due)).min()
+    }
+
+    /// The earliest deadline of a held entry.
     #[must_use]
     pub fn next_expiry(&self) -> Option<Duration> {
         self.held.first().map(|(until, _)| *until)
@@ -351,7 +397,8 @@ impl Mempool {
             Entry::Prefer(request) => drop(self.lead_requests.remove(&request.content.authority)),
             Entry::Change(_) => drop(self.changes.remove(hash)),
             Entry::Accuse(accusation) => drop(self.accused.remove(&(accusation.epoch, accusation.key))),
-            Entry::Act(_) | Entry::Certify(_) | Entry::Replace(_) | Entry::Cast(_) | Entry::Trustee(_) | Entry::Challenge(_) => {}
+            Entry::Replace(_) => drop(self.replacements.remove(hash)),
+            Entry::Act(_) | Entry::Certify(_) | Entry::Cast(_) | Entry::Trustee(_) | Entry::Challenge(_) => {}
         }
         if let Some(voter) = sole_voter_of(&slot.entry).filter(|voter| self.certifying.get(voter) == Some(hash)) {
             self.certifying.remove(&voter);
@@ -465,6 +512,55 @@ mod tests {
         assert!(matches!(refused.as_slice(), [(hash, Refusal::AlreadyVoted { .. })] if *hash == second.to_bytes().hash()));
         assert!(pool.is_empty() && !pool.has_work());
         assert_eq!(pool.admit(verified(&chain, &first), &tip(&chain), NOW), Admission::Final);
+    }
+
+    /// A voter signs in on a second device while their ballot from the first is on its way.
+    #[test]
+    fn a_new_key_is_refused_once_a_ballot_under_the_old_one_is_final() {
+        let (mut chain, election) = opened_without_keys(2);
+        chain.append(&[chain.certification(election.id, [(pseudonym(0), 1, 0)].into_iter())]).unwrap();
+        let (from, to, registrar) = (key(0).public(), key(9).public(), chain.registrar.public());
+        let replacement = KeyReplacement { chain: chain.chain(), election: election.id, from, to, registrar };
+        let mut pool = Mempool::default();
+        assert_eq!(
+            pool.admit(verified(&chain, &Entry::replace(replacement, &chain.registrar)), &tip(&chain), NOW),
+            Admission::Ready
+        );
+
+        let cast = vote(&chain, &election, 0, 0);
+        let block = [verified(&chain, &cast)];
+        chain.append(&[cast]).unwrap();
+        assert!(matches!(pool.finalized(&block, &tip(&chain), NOW).as_slice(), [(_, Refusal::AlreadyVoted { .. })]));
+        assert_eq!((pool.has_work(), pool.next_check()), (false, None));
+    }
+
+    #[test]
+    fn an_entry_that_time_alone_has_spoiled_stops_being_work() {
+        let (mut chain, election) = (TestChain::new(4), ElectionDefinition { timing: Timing::Fixed, ..definition(1, &["A", "B"]) });
+        chain.open_election(&election, 2).unwrap();
+        let prolong = chain.act(election.id, Act::Prolong { until: election.closes_at.saturating_add(NOW) });
+        let mut pool = Mempool::default();
+        assert_eq!(pool.admit(verified(&chain, &prolong), &tip(&chain), NOW), Admission::Ready);
+        assert_eq!(pool.expire(&tip(&chain), pool.next_check().unwrap()), []);
+        assert!(pool.has_work(), "a valid entry waits for as long as it takes");
+
+        pool.set_time(election.closes_at);
+        while let Some(due) = pool.next_check().filter(|due| *due < 10 * RECHECK_AFTER) {
+            pool.expire(&tip(&chain), due);
+        }
+        assert!(pool.is_empty());
+    }
+
+    #[test]
+    fn an_observer_leaves_an_entry_that_no_block_takes_to_the_authorities() {
+        let (chain, election) = opened(2);
+        let cast = verified(&chain, &vote(&chain, &election, 0, 0));
+        let mut pool = Mempool::default();
+        pool.set_is_observer(true);
+        pool.admit(Arc::clone(&cast), &tip(&chain), NOW);
+        assert_eq!(pool.next_check(), Some(NOW + RECHECK_AFTER));
+        assert_eq!(pool.expire(&tip(&chain), NOW + RECHECK_AFTER), []);
+        assert_eq!((pool.has_work(), pool.take_undecided()), (false, vec![cast.hash()]));
     }
 
     #[test]

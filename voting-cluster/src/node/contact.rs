@@ -23,7 +23,9 @@ impl Shared {
     /// valid is not refused. It stays in the queue, which hands it out again.
     pub(super) fn revalidate_mempool(&self, finalized: &[Arc<VerifiedEntry>], tip: &Tip) -> Vec<(EntryHash, Refusal)> {
         let may_be_behind = !self.is_newest(tip.state.height());
+        let is_observer = self.seat().me.is_none();
         let mut mempool = self.mempool();
+        mempool.set_is_observer(is_observer);
         mempool.set_may_be_behind(may_be_behind);
         let refused = mempool.finalized(finalized, tip, self.clock.monotonic());
         self.taken.settle(mempool.take_undecided().into_iter());

@@ -361,7 +361,7 @@ impl Driver {
     }
 
     fn next_expiry(&self) -> Option<Instant> {
-        let at = self.shared.mempool().next_expiry()?;
+        let at = self.shared.mempool().next_check()?;
         Some(Instant::now() + at.saturating_sub(self.shared.clock.monotonic()).max(Duration::from_millis(1)))
     }
 

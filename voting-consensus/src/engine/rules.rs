@@ -334,6 +334,12 @@ pub(crate) trait Rules: Debug + Sync {
         routing == Routing::AllToAll || !view_has_skip
     }
 
+    /// A Skip vote for a view that has ended shows that its author has missed the certificate. An idle authority resends nothing by
+    /// itself, so it answers with that certificate. Otherwise an author who alone has work would wait in that view for ever.
+    fn voter_is_stranded(&self, statement: Statement, current: View, needs_block: bool) -> bool {
+        matches!(statement, Statement::Skip { view } if view < current) && !needs_block
+    }
+
     /// A vote at or below the head shows that its author is behind, and is answered with the head's certificate.
     ///
     /// A collector gets n − q votes for the head after their certificate has gone to all. Those need no answer.

@@ -96,17 +96,32 @@ impl Engine {
         self.out.push(Output::Broadcast(Message::Hello { height: self.head.height }));
     }
 
-    /// Sends our height and its certificate to a peer that is behind, at most once per [`SEND_HEAD_INTERVAL`].
+    /// Sends our height and its certificate to a peer that is behind.
     pub(super) fn send_head(&mut self, to: AuthorityIndex) {
-        let is_authority = self.is_authority(to);
-        let place = if is_authority { usize::from(to.0) } else { self.config.epoch.len() };
-        let Some(last) = self.timing.head_sent_at.get_mut(place) else { return };
-        if last.is_none_or(|last| self.now.saturating_sub(last) >= SEND_HEAD_INTERVAL) {
-            *last = Some(self.now);
-            let certificate = self.head_certificate.clone().filter(|_| is_authority);
+        if self.may_answer(to) {
+            let certificate = self.head_certificate.clone().filter(|_| self.is_authority(to));
             self.out.extend(certificate.map(|certificate| Output::Send { to, message: Message::Certificate(certificate) }));
             self.out.push(Output::Send { to, message: Message::Hello { height: self.head.height } });
         }
+    }
+
+    /// Sends the certificate that led into the current view to an authority that is still in an earlier one.
+    pub(super) fn send_last_certificate(&mut self, to: AuthorityIndex) {
+        if self.is_authority(to) && self.may_answer(to) {
+            let last = self.views.values().rev().find_map(|state| state.certificates().next()).cloned();
+            self.out.extend(last.map(|certificate| Output::Send { to, message: Message::Certificate(certificate) }));
+        }
+    }
+
+    /// Allows one answer to a peer that is behind per [`SEND_HEAD_INTERVAL`].
+    fn may_answer(&mut self, to: AuthorityIndex) -> bool {
+        let place = if self.is_authority(to) { usize::from(to.0) } else { self.config.epoch.len() };
+        let Some(last) = self.timing.head_sent_at.get_mut(place) else { return false };
+        let is_due = last.is_none_or(|last| self.now.saturating_sub(last) >= SEND_HEAD_INTERVAL);
+        if is_due {
+            *last = Some(self.now);
+        }
+        is_due
     }
 
     /// Whether the leader has been silent for too long, although a quorum is reachable.

@@ -19,6 +19,9 @@ impl Engine {
             }
             return;
         }
+        if self.rules.voter_is_stranded(vote.statement, self.view, self.needs_block()) {
+            self.send_last_certificate(from);
+        }
         let is_new = vote.authority != self.config.me && self.views.get(&view).is_none_or(|state| state.needs(&vote));
         if is_new && self.rules.vote_is_in_window(vote.statement, self.view) && self.rules.vote_is_authentic(&self.config, &vote) {
             self.add_vote(vote);

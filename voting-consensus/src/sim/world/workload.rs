@@ -127,12 +127,14 @@ impl World {
         drop(here.pool.admit(entry, &tip, now)); // no simulated client waits for refusals
     }
 
-    /// Rechecks the entries that the mempool is holding back.
+    /// Rechecks the entries that the mempool is holding back, or that no block has taken.
     pub(super) fn expire_pool(&mut self, node: usize) {
         let time = self.time_of_pool(node);
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
         here.next_expiry_check = None;
+        here.pool
+            .set_is_observer(!self.epochs.at(here.finalized.epoch).members.iter().any(|member| member.machine == here.machine));
         here.pool.set_time(time);
         drop(here.pool.expire(&tip, now));
     }
@@ -140,7 +142,7 @@ impl World {
     /// Schedules a check of the mempool for its next expiry.
     pub(super) fn schedule_expiry(&mut self, node: usize) {
         let here = &self.nodes[node];
-        let Some(due) = here.pool.next_expiry() else { return };
+        let Some(due) = here.pool.next_check() else { return };
         let wait = here.true_ms(due.saturating_sub(here.local_time(self.now))) + 1;
         if here.next_expiry_check.is_none_or(|at| at > self.now + wait) {
             self.nodes[node].next_expiry_check = Some(self.now + wait);
