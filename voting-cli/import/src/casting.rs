@@ -38,7 +38,9 @@ pub(crate) struct Casting<'a> {
 impl Casting<'_> {
     /// Casts every ballot that is not recorded yet.
     pub(crate) async fn cast_all(&self, selections: &[Selection], journal: &mut Journal) -> Result<CastStats> {
-        let missing: Vec<usize> = (0..selections.len()).filter(|ballot| !journal.has(*ballot as u64)).collect();
+        let mut missing: Vec<usize> = (0..selections.len()).filter(|ballot| !journal.has(*ballot as u64)).collect();
+        // Keys are random, and the file's order may be that of a member list.
+        missing.sort_by_cached_key(|ballot| journal.keys().of(*ballot as u64).public());
         (self.report)(Progress::Casting { recorded: journal.recorded() });
         let (started, ballots) = (Instant::now(), missing.len() as u64);
         let (keys, resent) = (&journal.keys().clone(), &AtomicU64::new(0));

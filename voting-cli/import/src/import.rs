@@ -221,7 +221,8 @@ impl<'a> Import<'a> {
     /// Registers every ballot's key. Registering a key again is harmless.
     async fn register(&self, id: ElectionId, journal: &Journal) -> Result<()> {
         (self.on_progress)(Progress::Registering);
-        let numbers: Vec<u64> = (0..self.ballots.count()).collect();
+        let mut numbers: Vec<u64> = (0..self.ballots.count()).collect();
+        numbers.sort_by_cached_key(|number| journal.keys().of(*number).public()); // the file's order may be that of a member list
         for some in numbers.chunks(KEYS_PER_REQUEST) {
             let credential = |number: &u64| NewCredential::new(format!("ballot-{number:07}"), journal.keys().of(*number).public());
             let body = NewCredentials { credentials: some.iter().map(credential).collect() };

@@ -125,10 +125,18 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
     })?;
     let election = managed(&context.client()?, &args.election).await?;
     let keys = list.into_keys();
+    let earlier = election.show().await?.election.model.certified;
     let bar = context.out.progress(keys.len() as u64, "registering keys {bar:40} {pos} of {len}");
     let registered = election.register_keys(&keys, |sent| bar.set_position(sent as u64)).await?;
     bar.finish_and_clear();
     let (added, total) = (registered.added, registered.roll_size);
+    if added > 0 && earlier > 0 {
+        context.out.warn(format!(
+            "the ledger shows that {} registered later than the others. Anyone who knows who was added can pick out their ballots. \
+             To avoid that, register one complete list in a new draft",
+            pluralize(added, "key was", "keys were")
+        ));
+    }
     context.out.result(&json!({ "election": election.id(), "added": added, "roll_size": total }), || {
         fields(&[("added", pluralize(added, "voter", "voters")), ("on the roll", pluralize(total, "voter", "voters"))])
     })

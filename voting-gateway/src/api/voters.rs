@@ -94,7 +94,8 @@ impl VotersApi {
     /// Pre-register credentials
     ///
     /// For those who run the election, until the election is published: each puts a voter on the roll and certifies their
-    /// key. Repeating the same list is harmless.
+    /// key. Repeating the same list is harmless. The ledger does not show the order within a request, but it shows which keys came
+    /// together. So sort a longer list by key before you split it, and never send members one by one.
     #[oai(path = "/elections/:id/credentials", method = "post", operation_id = "addCredentials")]
     async fn credentials(
         &self,

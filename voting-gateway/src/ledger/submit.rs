@@ -178,11 +178,12 @@ impl Ledgers {
         Entry::certify(Certification { chain, election, voters: voters.to_vec(), registrar: registrar.public() }, registrar)
     }
 
-    /// Certifies those of `voters` who have no key yet.
+    /// Certifies those of `voters` who have no key yet, in the order of their pseudonyms. A list's order would name them.
     ///
     /// The ledger takes all voters of an entry, or none. So if a concurrent request certifies some first, the rest are submitted
     /// again. Each round has fewer voters.
     pub(crate) async fn certify_missing(&self, election: ElectionId, mut voters: Vec<CertifiedVoter>) -> Result<(), Problem> {
+        voters.sort_by_key(|voter| voter.pseudonym);
         let mut heights = self.chains.of(election).replica.heights();
         let is_missing =
             |voter: &CertifiedVoter| self.chains.election(election).is_none_or(|now| now.voter(&voter.pseudonym).is_none());

@@ -25,7 +25,8 @@ impl Paper {
             pseudonym: secret.pseudonym(&voter.label),
             entitlement: self.rolls.entitlement(election, voter).to_certified(),
         };
-        let marks: Vec<_> = voters.iter().map(mark_of).collect();
+        let mut marks: Vec<_> = voters.iter().map(mark_of).collect();
+        marks.sort_by_key(|mark| mark.pseudonym); // the order of the office's list would name them
         let mut changed = 0;
         for some in marks.chunks(MAX_CERTIFIED_PER_ENTRY) {
             let missing = |paper: &PaperState| {
@@ -42,9 +43,10 @@ impl Paper {
     /// Takes voters' marks back. If one of them is unknown, nobody is unmarked.
     pub(crate) async fn unmark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
         let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        let secret = self.rolls.secret(roll_id(election)).await?;
+        let pseudonyms: BTreeSet<_> = voters.iter().map(|voter| secret.pseudonym(&voter.label)).collect();
         let mut changed = 0;
-        for Voter { label, .. } in &voters {
-            let voter = self.rolls.secret(roll_id(election)).await?.pseudonym(label);
+        for voter in pseudonyms {
             let taken = self.take(id, |paper| Ok(paper.is_marked(&voter).then_some(PaperStep::Unmark { voter }))).await?;
             changed += u64::from(taken.is_some());
         }

@@ -1,6 +1,10 @@
 //! `voting meetings check-in` and `check-out`.
 
+use std::collections::BTreeMap;
+use std::hash::{BuildHasher as _, RandomState};
+
 use voting_client::api::{MeetingMember, Presence, ProxyWarning, Standing};
+use voting_client::office::WarnedMember;
 use voting_client::{Link, Voter};
 
 use super::MeetingArg;
@@ -47,17 +51,24 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
     }
     refuse_link(&args.meeting)?;
     let meeting = MeetingArg { meeting: args.meeting.clone() }.managed(&context.client()?).await?;
-    let mut members = Vec::new();
-    for label in &args.members {
+    // The ledger shows the order of the steps, and that of a list would name the members.
+    let (mut shuffled, lot): (Vec<_>, _) = (args.members.iter().enumerate().collect(), RandomState::new());
+    shuffled.sort_by_key(|(at, _)| lot.hash_one(at));
+    let mut recorded: BTreeMap<usize, WarnedMember> = BTreeMap::new();
+    for (at, label) in shuffled {
         let member = match way {
             Way::In => meeting.check_in_warned(label).await,
             Way::Out => meeting.check_out_warned(label).await,
         };
-        members.push(member.map_err(CliError::from).map_err(|error| {
-            let earlier = if members.is_empty() { "" } else { " (those named earlier are recorded)" };
-            CliError { what: format!("{label}: {}{earlier}", error.what), ..error }
-        })?);
+        let member = member.map_err(CliError::from).map_err(|error| {
+            let labels: Vec<_> = recorded.values().map(|it| it.member.label.as_str()).collect();
+            let others = if labels.is_empty() { "nobody".to_owned() } else { labels.join(", ") };
+            let so_far = if args.members.len() > 1 { format!(" (recorded so far: {others})") } else { String::new() };
+            CliError { what: format!("{label}: {}{so_far}", error.what), ..error }
+        })?;
+        recorded.insert(at, member);
     }
+    let members: Vec<_> = recorded.into_values().collect();
     context.out.result(&members, || members_table(&members.iter().map(|it| it.member.clone()).collect::<Vec<_>>()))?;
     members.iter().for_each(|member| warn_of_proxies(&member.warnings, context));
     Ok(())

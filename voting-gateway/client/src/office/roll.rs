@@ -97,9 +97,13 @@ impl Election {
 
     /// Puts keys that were made beforehand on the roll, each under its label. `progress` is told how many have been sent.
     ///
-    /// They go in batches. After an error, repeat the call: no key is added twice.
+    /// They go in batches. After an error, repeat the call: no key is added twice. Give all keys in one call, because the ledger
+    /// shows which were registered together.
     pub async fn register_keys(&self, keys: &[(String, PublicKey)], mut progress: impl FnMut(usize)) -> Result<Registered> {
         let (mut registered, mut sent) = (Registered::default(), 0);
+        // Keys are random. In the list's order, a batch would show which part of the alphabet its voters belong to.
+        let mut keys: Vec<_> = keys.iter().collect();
+        keys.sort_by_key(|(_, key)| *key);
         for batch in keys.chunks(MAX_CERTIFIED_PER_ENTRY) {
             let credentials = batch.iter().map(|(label, key)| NewCredential::new(label.clone(), *key)).collect();
             let answer: CredentialsAdded = self.client().post(&self.path("/credentials"), &NewCredentials { credentials }).await?;
