@@ -159,6 +159,46 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
 }
 
 #[test]
+fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
+    let (network, server) = (Network::start(), MailServer::start());
+    let admin = network.person("admin@example.com", "adminpass");
+    let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n18;Fay;fay@example.org\n");
+    let extra = admin.path("extra").display().to_string();
+    admin.run(&["voters", "credentials", "--count", "1", "-o", &extra]).exits(0);
+    let announce = |title: &str, lists: &[&String], is_frozen: bool| {
+        admin.line(&format!("elections create --title {title} --open --motion")).exits(0);
+        for (at, keys) in lists.iter().enumerate() {
+            let registered = admin.line(&format!("voters register {keys}/public.json --election {title}")).exits(0);
+            assert_eq!(registered.stderr.contains("1 key was registered later"), at > 0, "{registered:?}");
+        }
+        if is_frozen {
+            admin.run(&["voters", "freeze", title]).exits(0);
+        }
+        admin.run(&["elections", "publish", title]).exits(0);
+    };
+
+    announce("Padded", &[&authority.keys, &extra], true);
+    authority.send("Padded", &[]).exits(5).says("has 3 voters, but only 2");
+    // The office must not escape the check by voting first.
+    admin.line("elections open Padded").exits(0);
+    admin.line(&format!("vote Padded --credential {extra}/0001.key --choice For")).exits(0);
+    authority.send("Padded", &[]).exits(3).says("cannot be checked");
+    assert!(server.taken().is_empty());
+    assert_eq!(authority.send("Padded", &["--accept-roll"]).exits(0).json()["sent"], 2);
+
+    announce("Unfrozen", &[&authority.keys], false);
+    authority.send("Unfrozen", &["--dry-run"]).exits(0).says("is not frozen");
+    announce("Exact", &[&authority.keys], true);
+    authority.send("Exact", &["--dry-run"]).exits(0).says("the roll is frozen, with exactly the keys");
+
+    admin.line("elections close Padded").exits(0);
+    let bundle = admin.path("padded.bundle").display().to_string();
+    admin.run(&["export", "Padded", "-o", &bundle]).exits(0);
+    admin.run(&["verify", &bundle]).exits(0).says("frozen: no further voter");
+    assert_eq!(admin.json(&["verify", &bundle])["roll_frozen"], true);
+}
+
+#[test]
 fn a_program_registers_and_sends_keys_with_a_token() {
     let (network, server) = (Network::start(), MailServer::start());
     let created =
@@ -199,6 +239,8 @@ fn killed_at_any_moment_only_the_mail_under_way_comes_twice() {
     let times = recipients(&taken);
     let twice = times.values().filter(|times| **times == 2).count();
     assert_eq!(times.len(), VOTERS);
+    let in_place = taken.iter().enumerate().filter(|(at, mail)| mail.to == format!("member-{at}@example.org"));
+    assert!(in_place.count() < VOTERS / 8, "the mails follow the list");
     assert!(times.values().all(|times| *times <= 2) && twice <= KILLS, "{twice} came twice");
 }
 

@@ -51,7 +51,8 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     assert_eq!(secretary.json(&["elections", "results", "Board"])["contests"][0]["options"][0]["name"], "Cyd");
     secretary.run(&["export", "Board", "-o", &bundle]).exits(0);
     secretary.run(&["verify", &bundle]).exits(0).says(SECRET);
-    assert_eq!(secretary.json(&["verify", &bundle])["secrecy"], "secret");
+    let verified = secretary.json(&["verify", &bundle]);
+    assert!(verified["secrecy"] == "secret" && verified["roll_frozen"] == false, "{verified}");
     secretary.run(&export).exits(0);
     let ballots = std::fs::read_to_string(&blt).unwrap();
     assert_eq!(ballots.lines().skip(1).take(4).collect::<Vec<_>>(), ["-1", "2 1 3 0", "1 2 1 0", "0"], "{ballots}");

@@ -154,6 +154,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     for caller in [None, Some(bob.as_str()), Some(admin.as_str())] {
         assert_eq!(gateway.get(&format!("{path}/results"), caller).await.1["code"], "results_hidden");
         assert_eq!(gateway.get(&format!("{path}/bundle"), caller).await.1["code"], "results_hidden");
+        assert_eq!(gateway.get(&format!("{path}/bundle?for_roll=true"), caller).await.1["code"], "results_hidden");
     }
     let (_, voted) = gateway.get("/user/voted-elections", Some(&alice)).await;
     assert_eq!((voted.as_array().unwrap().len(), &voted[0]["id"], &voted[0]["secrecy"]), (1, &json!(id), &json!("open")));

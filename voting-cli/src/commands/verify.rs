@@ -69,6 +69,8 @@ struct Shown<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     secrecy: Option<LevelOfSecrecy>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    roll_frozen: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
     /// The indices of the contests whose result is withheld.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -100,6 +102,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let shown = Shown {
         findings: &findings,
         secrecy,
+        roll_frozen: election.as_ref().map(|election| election.frozen_roll().is_some()),
         paper,
         withheld: election.as_deref().map(withheld).unwrap_or_default(),
         steps: election.as_deref().and_then(Steps::of),
@@ -270,6 +273,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
         let voters = format!("{} voted, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size);
         rows.extend([("ballots", counts.ballots.to_string()), ("voters", voters)]);
     }
+    rows.extend(election.map(|election| ("roll", describe_roll(election).to_owned())));
     let mut text = fields(&rows);
     let rows = summary
         .authorities
@@ -290,6 +294,13 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     text.push_str("\nEvery check holds.\n");
     text.extend(election.map(|election| describe_breaches(election.breaches())));
     text
+}
+
+const fn describe_roll(election: &ElectionState) -> &'static str {
+    match election.frozen_roll() {
+        Some(_) => "frozen: no further voter can get a key",
+        None => "not frozen: the server can certify voters' keys until the close",
+    }
 }
 
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.

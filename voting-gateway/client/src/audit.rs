@@ -60,10 +60,19 @@ impl Client {
     ///
     /// This needs up to a kilobyte of memory per voter. For less, save the [`Self::export`], and [`verify`] it with a scratch disk.
     pub async fn audit(&self, election: ElectionId) -> Result<VerifiedElection> {
+        self.audit_with(election, "short=true").await
+    }
+
+    /// Like [`Self::audit`], to check the roll. Until its first ballot, this also works for an open election whose results are hidden.
+    pub async fn audit_roll(&self, election: ElectionId) -> Result<VerifiedElection> {
+        self.audit_with(election, "short=true&for_roll=true").await
+    }
+
+    async fn audit_with(&self, election: ElectionId, query: &str) -> Result<VerifiedElection> {
         let options = Options { genesis: Some(self.genesis().await?.digest()), ..Options::default() };
         let cannot = |error| StorageError::io("write", std::env::temp_dir(), error);
         let mut file = tempfile::tempfile().map_err(cannot)?;
-        let mut download = self.export(election, Extent::Election).await?;
+        let mut download = self.request(Method::GET, format!("/elections/{election}/bundle?{query}")).download().await?;
         while let Some(piece) = download.chunk().await? {
             file.write_all(&piece).map_err(cannot)?;
         }

@@ -109,11 +109,19 @@ impl ResultsApi {
     /// A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
     /// While the figures of a vote are held, it is only for those who run the meeting and for its trustees.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
-    async fn bundle(&self, headers: &HeaderMap, id: Path<String>, short: Query<Option<bool>>) -> Result<Attachment<Body>, Problem> {
-        let election = self.exportable(headers, &id).await?;
+    async fn bundle(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        short: Query<Option<bool>>,
+        /// Asks for the bundle in order to check the roll. That needs no permission between the announcement and the first ballot.
+        for_roll: Query<Option<bool>>,
+    ) -> Result<Attachment<Body>, Problem> {
+        let is_for_roll = for_roll.unwrap_or(false);
+        let election = self.exportable(headers, &id, is_for_roll).await?;
         let body = self.0.ledgers.bundle(election.id(), short.unwrap_or(false)).await?;
-        // The bundle may end at a later block, which may have brought a decryption.
-        self.exportable(headers, &id).await?;
+        // The bundle may end at a later block, which may have brought a ballot or a decryption.
+        self.exportable(headers, &id, is_for_roll).await?;
         let name = format!("election-{}.bundle", election.id());
         Ok(Attachment::new(body).attachment_type(AttachmentType::Attachment).filename(name))
     }
@@ -121,10 +129,11 @@ impl ResultsApi {
 
 impl ResultsApi {
     /// Returns the election or meeting whose bundle has this id, if the caller may read that bundle now.
-    async fn exportable(&self, headers: &HeaderMap, id: &str) -> Result<Arc<ElectionState>, Problem> {
+    async fn exportable(&self, headers: &HeaderMap, id: &str, is_for_roll: bool) -> Result<Arc<ElectionState>, Problem> {
         let meeting = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
         if !meeting.is_meeting() {
-            return self.visible(headers, id, Viewer::sees_ballots).await;
+            let is_unused = matches!(meeting.phase(), Phase::Scheduled | Phase::Open) && meeting.ballots() == 0;
+            return if is_for_roll && is_unused { Ok(meeting) } else { self.visible(headers, id, Viewer::sees_ballots).await };
         }
         self.0.meetings.check_bundle_is_public(&meeting)?;
         if let Some(title) = self.0.meetings.held_title(&meeting)

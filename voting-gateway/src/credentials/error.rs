@@ -70,6 +70,19 @@ pub enum CredentialError {
         /// The voter's label.
         label: String,
     },
+    /// The roll on the ledger has voters whose keys are not in the folder.
+    #[error("the roll of `{title}` has {roll} voters, but only {own} of them have a key from this folder")]
+    OtherVoters {
+        /// The election's title.
+        title: String,
+        /// The number of voters on the roll.
+        roll: u64,
+        /// The number of keys in the folder.
+        own: u64,
+    },
+    /// The gateway hides the ledger, so the roll cannot be checked. This is the election's title.
+    #[error("the roll of `{0}` cannot be checked: the server says that voting has begun, and hides the ledger until the result")]
+    RollHidden(String),
     /// The mail settings have no transport.
     #[error("there is no mail server")]
     NoMailServer,

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   DIR/0001.key      one voter's key
-//!   DIR/public.json   labels and public keys, for the organiser
+//!   DIR/public.json   labels and public keys, for the organiser alone: it tells whose each ballot is
 //!   DIR/voters.csv    each label's name and e-mail address; never leaves this machine
 //!   DIR/sent-E.jsonl  the e-mails sent for election E
 //! ```
@@ -124,6 +124,17 @@ impl CredentialFolder {
             return Err(StorageError::damaged(&file, format!("it is not the key of `{label}` in {PUBLIC_FILE}")).into());
         }
         Ok(key)
+    }
+
+    /// Returns the labels and their public keys, in the order of the list.
+    pub(super) fn public_keys(&self) -> Vec<(&str, PublicKey)> {
+        let mut keys: Vec<_> = self.keys.iter().collect();
+        keys.sort_by_key(|(_, (place, _))| *place);
+        keys.into_iter().map(|(label, (_, key))| (label.as_str(), *key)).collect()
+    }
+
+    pub(super) fn public_key(&self, label: &str) -> Option<PublicKey> {
+        self.keys.get(label).map(|(_, key)| *key)
     }
 
     pub(super) fn path(&self) -> &Path {

@@ -1,7 +1,7 @@
 //! Mailing each voter a link with their key.
 //!
 //! ```text
-//!   skip if already sent ─▶ check that the key is registered and has not voted ─▶ send ─▶ log
+//!   skip if already sent ─▶ check that the link works ─▶ send ─▶ log
 //! ```
 //!
 //! Each e-mail is logged on disk before the next is sent. A rerun after an interruption therefore repeats at most one e-mail,
@@ -28,7 +28,9 @@ use voting_core::election::{Phase, Timing};
 
 use super::error::CredentialError;
 use super::folder::CredentialFolder;
+use super::roll::{self, RollCheck};
 use super::sent::{LogEntry, SentLog};
+use crate::codes::Code;
 use crate::mail::cause::Cause;
 use crate::mail::doubts::{Doubts, Others, Refusal, Verdict};
 use crate::mail::quota::DAY;
@@ -75,7 +77,7 @@ pub struct Outcome {
     pub sent: u64,
     /// Number of voters whose e-mail an earlier run sent.
     pub before: u64,
-    /// Number of voters who have already voted.
+    /// Number of voters who got no reminder, because they have voted.
     pub voted: u64,
     /// Those whose e-mail the mail server did not take.
     pub unreached: Vec<Unreached>,
@@ -214,6 +216,19 @@ impl<'a> Mailing<'a> {
         })
     }
 
+    /// Verifies the election's bundle, and checks that its roll has the folder's keys and no others. Call it before any link goes out.
+    ///
+    /// # Errors
+    /// If the roll differs, or the bundle is invalid. Also if the gateway hides it before the first invitation.
+    pub async fn check_roll(&self) -> Result<RollCheck, CredentialError> {
+        match self.client.audit_roll(self.election).await {
+            Ok(verified) => roll::compare(self.folder, verified.state()),
+            Err(error) if !error.has_code(Code::ResultsHidden.as_str()) => Err(error.into()),
+            Err(_) if self.invitation.reminds || self.log.times().next().is_some() => Ok(RollCheck::Hidden),
+            Err(_) => Err(CredentialError::RollHidden(self.invitation.title.clone())),
+        }
+    }
+
     /// Fetches the organisation's name, logo, colour and contact for the mails. If the gateway does not tell, they go without.
     pub async fn fetch_organisation(&mut self) {
         let Ok(appearance) = self.client.organisation().await else { return };
@@ -225,7 +240,7 @@ impl<'a> Mailing<'a> {
         }
     }
 
-    /// Those who are to get an e-mail, unless they have voted.
+    /// Those who are to get an e-mail. A reminder skips those who have voted.
     #[must_use]
     pub fn waiting(&self) -> &[Recipient] {
         &self.waiting
@@ -275,6 +290,8 @@ impl<'a> Mailing<'a> {
         let pause = Duration::from_secs(60) / self.post.per_minute.max(1);
         let (mut stop, mut next) = (pin!(stop), Instant::now());
         let (mut doubts, mut others) = (Doubts::new(), Others::Unknown);
+        // Many vote as soon as their mail comes. In the list's order, the times of the ballots would point to names.
+        self.waiting.sort_by_cached_key(|to| self.folder.public_key(&to.label));
         for tries in 1..=MAX_ATTEMPTS {
             // Each with whether it has waited before.
             let mut queue: VecDeque<_> = self.waiting.drain(..).map(|to| (to, tries > 1)).collect();
@@ -357,7 +374,7 @@ impl<'a> Mailing<'a> {
         Some(oldest.saturating_add(DAY).since(now())).filter(|wait| !wait.is_zero())
     }
 
-    /// Sends one e-mail, if the key is registered and has not voted.
+    /// Sends one e-mail, if the gateway knows the key.
     async fn deliver(&self, to: &Recipient) -> Result<Delivery, CredentialError> {
         let key = self.folder.key(&to.label)?;
         let seen = match self.client.clone().with_token(proof(self.election, &key)).election(self.election).await {
@@ -366,7 +383,8 @@ impl<'a> Mailing<'a> {
             }
             seen => seen?,
         };
-        if seen.election.model.has_voted {
+        // This is only the gateway's word, so it must not keep a key from its voter.
+        if self.invitation.reminds && seen.election.model.has_voted {
             return Ok(Delivery::Voted);
         }
         let letter = self.invitation.compose(to, self.link(key), &self.post, &self.occasion);

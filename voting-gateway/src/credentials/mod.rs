@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!  read_voters ─▶ CredentialFolder::create ─▶ public.json ─▶ the organiser registers the keys, and publishes the election
-//!                 CredentialFolder::open ─▶ Mailing::prepare ─▶ Mailing::send
+//!                 CredentialFolder::open ─▶ Mailing::prepare ─▶ Mailing::check_roll ─▶ Mailing::send
 //! ```
 //!
 //! No gateway learns a secret key or an address. This module is part of this crate because it uses a gateway's lists, templates
@@ -12,9 +12,11 @@ mod error;
 mod folder;
 mod list;
 mod mailing;
+mod roll;
 mod sent;
 
 pub use error::{CredentialError, ListError};
 pub use folder::{CredentialFolder, PUBLIC_FILE, PublicList, VOTERS_FILE};
 pub use list::{notes_on_voters, numbered_voters, read_voters};
 pub use mailing::{Mailing, MailingEvent, Message, Outcome, Unreached};
+pub use roll::RollCheck;

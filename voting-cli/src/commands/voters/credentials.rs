@@ -17,8 +17,8 @@ const LISTED_MAX: usize = 20;
 
 /// Generate voters' keys offline: one file per voter, and a list of the public keys (credential authority).
 ///
-/// Run this on a machine without a gateway. Give the list of public keys to the organiser. Give each voter their key, by email
-/// with `voting voters send` or as a file over a private channel. These voters need no account, and once the roll is frozen
+/// Run this on a machine without a gateway. Give the list of public keys to the organiser and to nobody else, because it tells
+/// whose each ballot is. Give each voter their key, by email with `voting voters send` or as a file over a private channel. These voters need no account, and once the roll is frozen
 /// nobody else can vote in their place.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
@@ -56,7 +56,8 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         } else {
             "Hand out the key files, each to its voter alone, and keep none. Give the list to whoever sets up the election."
         };
-        format!("{}{next}\n", fields(&[("made", pluralize(made, "key", "keys")), ("list", path.display().to_string())]))
+        let rows = fields(&[("made", pluralize(made, "key", "keys")), ("list", path.display().to_string())]);
+        format!("{rows}{next}\nDo not publish the list: it tells whose each ballot is.\n")
     })
 }
 
@@ -93,6 +94,13 @@ impl From<CredentialError> for CliError {
             }
             CredentialError::VoteOfMeeting(_) => (Exit::Usage, "name the meeting with --election"),
             CredentialError::NotRegistered { .. } => (Exit::Refused, "use the folder whose keys were registered for this election"),
+            CredentialError::OtherVoters { .. } => {
+                (Exit::Verification, "nothing was sent; ask the office who the others are, and add --accept-roll if they may vote")
+            }
+            CredentialError::RollHidden(_) => (
+                Exit::Refused,
+                "nothing was sent; ask the office who has voted before the invitations, and add --accept-roll if that is in order",
+            ),
             CredentialError::MailClosed(_) => {
                 (Exit::Unreachable, "fix that, and run the same command again: nobody gets a second mail")
             }

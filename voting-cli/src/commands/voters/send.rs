@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 
 use serde_json::json;
 use voting_cluster::deploy::{MailingSettings, Overrides};
-use voting_gateway::credentials::{CredentialFolder, Mailing, MailingEvent, Message, Outcome, Unreached, VOTERS_FILE};
+use voting_gateway::credentials::{
+    CredentialError, CredentialFolder, Mailing, MailingEvent, Message, Outcome, RollCheck, Unreached, VOTERS_FILE,
+};
 use voting_gateway::mail::{CustomTemplate, MailAccountSettings, Post, Recipient};
 
 use super::credentials::list_error;
@@ -13,7 +15,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
-use crate::output::{fields, pluralize, sanitize, table};
+use crate::output::{Output, fields, pluralize, sanitize, table};
 use crate::server::invalid_config;
 use crate::signals::stop_requested;
 use crate::state;
@@ -23,6 +25,9 @@ use crate::state;
 /// Run this where the keys were generated, after they are registered and the election is announced. The link opens the ballot
 /// without an account and signs it with the voter's key, which no gateway learns. Each voter gets one email. After an
 /// interruption or after correcting addresses, run the command again to reach the rest.
+///
+/// The command first verifies the election's ledger. It sends nothing unless the roll has exactly the folder's keys, and warns if
+/// the roll is not frozen.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -65,6 +70,9 @@ pub(super) struct SendArgs {
     /// Write names, postal addresses and links of voters without an email address to a CSV file, for printing letters
     #[arg(long, value_name = "FILE")]
     letters: Option<PathBuf>,
+    /// Send even if the roll differs from the folder's keys, or cannot be checked. The office may then hold keys of its own
+    #[arg(long)]
+    accept_roll: bool,
     /// Preview the mailing and its first email, and send nothing
     #[arg(long)]
     dry_run: bool,
@@ -87,9 +95,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let mut mailing = Mailing::prepare(&folder, recipients, &client, &shown, post, message)?;
     mailing.fetch_organisation().await;
     let title = &shown.election.model.title;
-    if shown.election.model.frozen_roll.is_none() {
-        context.out.warn(format!("the roll of `{title}` is not frozen, so its office could still certify keys for others"));
-    }
+    check_roll(&mailing, title, &args, &context.out).await?;
     let by_hand: Vec<_> = mailing.without_address().iter().map(|to| without_address(to, &args, &folder)).collect();
     if args.dry_run {
         return preview(&mailing, &by_hand, context);
@@ -110,6 +116,18 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
         context.out.result(&outcome, || describe(&outcome))?;
     }
     sent
+}
+
+async fn check_roll(mailing: &Mailing<'_>, title: &str, args: &SendArgs, out: &Output) -> Result<()> {
+    use CredentialError::{NotRegistered, OtherVoters, RollHidden};
+    match mailing.check_roll().await {
+        Ok(RollCheck::Frozen) => out.note("the ledger shows that the roll is frozen, with exactly the keys of this folder"),
+        Ok(RollCheck::Hidden) => out.note("the roll was not checked: the server hides the ledger until the result"),
+        Ok(_) => out.warn(format!("the roll of `{title}` is not frozen, so its office could still certify keys for others")),
+        Err(error @ (NotRegistered { .. } | OtherVoters { .. } | RollHidden(_))) if args.accept_roll => out.warn(error.to_string()),
+        Err(error) => return Err(error.into()),
+    }
+    Ok(())
 }
 
 async fn send(mailing: &mut Mailing<'_>, context: &Context) -> Result<()> {
