@@ -130,6 +130,7 @@ const fn for_link(error: LinkError) -> &'static str {
     match error {
         LinkError::NotForVoting => "put it in quotes, including the part after the #",
         LinkError::NotForTrustee => "copy the whole link, in single quotes: 'https://…/app/trustee/…#…'",
+        LinkError::NotForSealTest => "copy the whole link, in single quotes: 'https://…/app/check-seal#…'",
         LinkError::HoldsKey => "vote with it, without signing in: voting vote 'LINK' --choice NAME",
         _ => "copy the whole link from the mail, in single quotes: '…/vote/…#…'",
     }
@@ -180,6 +181,10 @@ fn for_vote(error: &VoteError, what: &mut String) -> Advice {
         VoteError::BrokenSeal(_) => {
             advise(Exit::Verification, "do not vote with this program: it seals something other than what it shows")
         }
+        VoteError::OtherSeal { .. } => advise(
+            Exit::Verification,
+            "if the link is exactly as you got it, do not vote with the device that made it, and tell whoever runs the election",
+        ),
         VoteError::Pending => advise(Exit::Unknown, format!("{RUN_AGAIN}; --wait waits longer")),
         VoteError::OutcomeUnknown { .. } => advise(Exit::Unknown, RUN_AGAIN),
         VoteError::NotTaken { .. } => advise(Exit::Unreachable, RUN_AGAIN),

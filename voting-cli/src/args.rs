@@ -5,9 +5,9 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 #[cfg(feature = "bench")]
 use crate::commands::bench;
 use crate::commands::{
-    account, audit, backup, board, cluster, completions, count, dev, doctor, elections, export, gateway, generate, import, keys,
-    login, logout, mail, man, meetings, members, node, organisation, paper, people, receipt, serve, simulate, tokens, trust,
-    trustee, verify, vote, voters, whoami, witness,
+    account, audit, backup, board, check_seal, cluster, completions, count, dev, doctor, elections, export, gateway, generate,
+    import, keys, login, logout, mail, man, meetings, members, node, organisation, paper, people, receipt, serve, simulate, tokens,
+    trust, trustee, verify, vote, voters, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -93,6 +93,7 @@ pub(crate) enum Command {
     Voters(voters::Args),
     Paper(paper::Args),
     Vote(vote::Args),
+    CheckSeal(check_seal::Args),
     Receipt(receipt::Args),
     Generate(generate::Args),
     Import(import::Args),
@@ -143,6 +144,7 @@ impl Command {
             Self::Voters(args) => voters::run(args, context).await,
             Self::Paper(args) => paper::run(args, context).await,
             Self::Vote(args) => vote::run(args, context).await,
+            Self::CheckSeal(args) => check_seal::run(args, context).await,
             Self::Receipt(args) => receipt::run(args, context).await,
             Self::Generate(args) => generate::run(args, context),
             Self::Import(args) => import::run(args, context).await,

@@ -43,6 +43,7 @@ mod question;
 mod restores;
 mod result;
 mod rules;
+mod selection;
 mod server;
 mod session;
 mod sign_in;

@@ -39,6 +39,7 @@ const COMMANDS: [&[&str]; 50] = [
     &["voters", "import"],
     &["voters", "add"],
     &["vote"],
+    &["check-seal"],
     &["receipt", "show"],
     &["receipt", "verify"],
     &["generate", "blt"],

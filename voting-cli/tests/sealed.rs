@@ -190,8 +190,19 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     shed.open();
 
     let alice = shed.voter("alice");
-    let voted = alice.run(&["vote", &shed.id, "--choice", "Yes", "--test-seal", "2", "--output", "json"]).exits(0);
-    assert_eq!(voted.stderr.matches("opened, recomputed by the authorities, and is void").count(), 2, "{voted:?}");
+    let tests = alice.path("tests").display().to_string();
+    let vote = ["vote", &shed.id, "--choice", "Yes", "--test-seal", "2", "--save-tests", &tests, "--output", "json"];
+    let voted = alice.run(&vote).exits(0);
+    assert_eq!(voted.stderr.matches("opened on this machine only, and is void").count(), 2, "{voted:?}");
+    assert_eq!(alice.json(&["elections", "show", &shed.id])["sealing"]["challenged"], 0);
+    // A second device needs only the link or the file.
+    let (second, link) =
+        (Person::at(&shed.network.url), voted.stderr.split_whitespace().find(|word| word.contains("/app/check-seal#")));
+    let checked = second.json(&["check-seal", link.unwrap()]);
+    let tested = checked["code"].as_str().unwrap();
+    assert!(checked["held"][0] == "Shed: Yes" && voted.stderr.contains(&format!("this ballot is {tested}")), "{checked}");
+    second.run(&["check-seal", &format!("{tests}/seal-test-{tested}.txt")]).exits(0).says("Shed: Yes");
+    second.run(&["check-seal", &link.unwrap()[..100]]).exits(2).says("a part of it is missing");
     assert_eq!(voted.stderr.matches("  Shed: Yes").count(), 2, "{voted:?}");
     let code = voted.json()["code"].as_str().unwrap().to_owned();
     assert!(voted.stderr.contains(&code), "the code is shown before the ballot is cast");

@@ -66,5 +66,6 @@ mod support;
 mod threats;
 mod together;
 mod trustee_mail;
+mod unlinkable;
 mod viable;
 mod withdrawals;

@@ -153,14 +153,15 @@ async fn a_sealed_election_runs_over_http() {
     }
     let (status, refused) = gateway.cast(&id, &Ballot::sign(forged, &voter)).await;
     assert_eq!((status, &refused["code"]), (422, &json!("sealed_range")));
-    // Challenge a ballot, which voids it.
+    // An earlier client's challenge succeeds and voids its ballot, but is not recorded.
     let (ballot, opening) = seal(b"tested").challenge();
     let challenge = Entry::challenge(Challenge { ballot: ballot.clone(), opening }, &voter);
     let challenges = format!("/elections/{id}/challenges");
-    assert_eq!(gateway.post(&challenges, None, body(&challenge)).await.0, 201);
+    assert_eq!(gateway.post(&challenges, None, body(&challenge)).await, (201, json!({"height": 0, "index": 0})));
     let (status, void) = gateway.cast(&id, &ballot.sign(&voter)).await;
     assert_eq!((status, &void["code"]), (409, &json!("ballot_voided")));
     assert_eq!(gateway.cast(&id, &seal(b"cast").cast(&voter)).await.0, 201);
+    assert_eq!(sealed.shown().await["sealing"]["challenged"], 0);
     for token in [None, Some(alice.as_str()), Some(admin.as_str())] {
         let (status, hidden) = gateway.get(&format!("/elections/{id}/results"), token).await;
         assert_eq!((status, &hidden["code"]), (403, &json!("results_hidden")), "nobody knows how it stands");

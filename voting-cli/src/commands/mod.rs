@@ -6,6 +6,7 @@ pub(crate) mod backup;
 #[cfg(feature = "bench")]
 pub(crate) mod bench;
 pub(crate) mod board;
+pub(crate) mod check_seal;
 pub(crate) mod cluster;
 pub(crate) mod completions;
 pub(crate) mod count;

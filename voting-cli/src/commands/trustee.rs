@@ -310,8 +310,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     };
     let Some(mut decryption) = trustee.prepare_decryption(&election).await? else { return not_needed(out, id) };
     let (number, ballots) = (decryption.trustee(), decryption.ballots());
-    let tests = election.state().sealed().map_or(0, |sealed| sealed.challenged());
-    out.note(format!("the bundle is valid; {ballots} ballots are added up here, {tests} were opened as tests"));
+    out.note(format!("the bundle is valid; {ballots} ballots are added up here"));
     let restore = decryption.allow_restore().inspect(|danger| out.warn(danger.to_string()));
     match decryption.other_sums()? {
         Some(danger) if args.allow_second_decryption => {

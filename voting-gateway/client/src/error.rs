@@ -234,6 +234,9 @@ pub enum LinkError {
     /// It does not look like a trustee's invitation.
     #[error("this is not a trustee's link")]
     NotForTrustee,
+    /// It is not the whole link of a test of the seal.
+    #[error("this is not a test of the seal, or a part of it is missing")]
+    NotForSealTest,
     /// The part after the `#` is missing.
     #[error("the link is cut off: the secret after its `#` is missing")]
     NoSecret,

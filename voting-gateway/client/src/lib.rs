@@ -23,6 +23,7 @@
 //! | run a meeting | [`Office::create_meeting`] |
 //! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
+//! | test a seal, and check it on a second device | [`voter::Marked::open_seal`], [`Client::check_seal`] |
 //! | check the receipts in a wallet | [`receipts::HeldBallots`] |
 //! | manage accounts | [`Client::people`], or [`Client::account`] for your own |
 //! | recount an election | [`Client::audit`] |

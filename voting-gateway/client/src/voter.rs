@@ -4,7 +4,7 @@
 //!  Voter ── booth ──▶ Booth ── plan ──┬── Recorded ────────────────────────────────────────────▶ Vote
 //!                                     ├── Resend ───────────────────────────▶ Signed ── send ──▶ Vote
 //!                                     └── Sign ── mark ──▶ Marked ── sign ──▶ Signed ── send ──▶ Vote
-//!                                                           └─ test_seal ─┘
+//!                                                           └─ open_seal ──▶ SealTest ──▶ Client::check_seal
 //! ```
 //!
 //! The order of the steps makes a lost connection harmless. The key is stored before it is certified, and the signed bytes are
@@ -22,6 +22,8 @@ mod marked;
 mod meeting;
 mod questions;
 mod restores;
+mod seal_check;
+mod seal_test;
 mod sealing;
 mod standing;
 
@@ -40,6 +42,8 @@ pub use self::cast::{Caster, RecordedBallot};
 pub use self::choice::{Choice, option_named};
 pub use self::marked::Marked;
 pub use self::meeting::OpenBallot;
+pub use self::seal_check::CheckedSeal;
+pub use self::seal_test::SealTest;
 pub use self::sealing::BallotSealer;
 use crate::client::Client;
 use crate::election::ShownElection;

@@ -1,4 +1,6 @@
-//! Routes for trustees, and for voters who challenge a sealed ballot. Their entries are signed, so they need no session.
+//! Routes for trustees, and for earlier clients that challenge a sealed ballot. Their entries are signed, so they need no session.
+
+use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -28,6 +30,14 @@ enum EntryResponse {
     /// It is recorded.
     #[oai(status = 201)]
     Recorded(Json<EntryPlace>),
+}
+
+/// A challenge is valid.
+#[derive(ApiResponse)]
+enum ChallengeResponse {
+    /// It is valid. It is not recorded, so `height` and `index` are 0.
+    #[oai(status = 201)]
+    Dropped(Json<EntryPlace>),
 }
 
 #[OpenApi]
@@ -98,15 +108,22 @@ impl TrusteesApi {
     /// A step of the ceremony, of a mix or of the decryption, signed with the key that the election names.
     #[oai(path = "/elections/:id/trustees", method = "post", operation_id = "postTrusteeStep")]
     async fn step(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<EntryResponse, Problem> {
-        self.record(&id, &body.entry, "trustee's act", |entry| matches!(entry, Entry::Trustee(_))).await
+        let act = self.verified(&id, &body.entry, "trustee's act", |entry| matches!(entry, Entry::Trustee(_)))?;
+        let position = self.0.elections.record(act).await?;
+        Ok(EntryResponse::Recorded(Json(EntryPlace { height: position.height.0, index: position.index })))
     }
 
     /// Challenge a sealed ballot
     ///
-    /// Opens the ballot instead of casting it, so that anyone can check its encryption. The ballot becomes void.
-    #[oai(path = "/elections/:id/challenges", method = "post", operation_id = "postChallenge")]
-    async fn challenge(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<EntryResponse, Problem> {
-        self.record(&id, &body.entry, "challenge", |entry| matches!(entry, Entry::Challenge(_))).await
+    /// Only for earlier clients. **Do not call this: it shows the ballot's choices to the gateway.** The gateway checks the
+    /// opening, and neither records nor keeps it. Test a seal on a second device instead, as docs/SPEC.md describes.
+    #[oai(path = "/elections/:id/challenges", method = "post", operation_id = "postChallenge", deprecated)]
+    async fn challenge(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<ChallengeResponse, Problem> {
+        let challenge = Arc::new(self.verified(&id, &body.entry, "challenge", |entry| matches!(entry, Entry::Challenge(_)))?);
+        if let Entry::Challenge(signed) = challenge.entry() {
+            self.0.elections.drop_challenge(&signed.content.ballot, &challenge).await?;
+        }
+        Ok(ChallengeResponse::Dropped(Json(EntryPlace { height: 0, index: 0 })))
     }
 }
 
@@ -124,8 +141,8 @@ impl TrusteesApi {
         }))
     }
 
-    /// Verifies a signed entry of the expected kind, submits it, and waits until it is final.
-    async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<EntryResponse, Problem> {
+    /// Verifies a signed entry of the expected kind and election.
+    fn verified(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<VerifiedEntry, Problem> {
         let malformed = |reason: String| Problem::new(Code::MalformedEntry, format!("entry: {reason}"));
         let bytes = STANDARD.decode(entry).map_err(|error| malformed(format!("not base64: {error}")))?;
         let chain = id
@@ -146,7 +163,6 @@ impl TrusteesApi {
         if entry.election() != Some(election.id()) {
             return Err(Problem::new(Code::WrongElection, format!("the {what} is for another election")));
         }
-        let position = self.0.elections.record(verified).await?;
-        Ok(EntryResponse::Recorded(Json(EntryPlace { height: position.height.0, index: position.index })))
+        Ok(verified)
     }
 }

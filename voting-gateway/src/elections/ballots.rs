@@ -38,6 +38,7 @@ impl Elections {
         let (id, deadline) = (election.id(), Instant::now() + self.ledgers.ballot_wait());
         let (cast, position) = match election.ballot_position(hash) {
             Some(position) => (Cast::AlreadyRecorded(position), position),
+            None if self.opened_ballots.contains(hash) => return Err(Code::BallotVoided.into()),
             None => {
                 let certification = self.first_key(election, &signed.ballot, voter).await?;
                 let election = match certification {
@@ -54,6 +55,16 @@ impl Elections {
         };
         let is_safe = self.ledgers.becomes_safe(id, position.height, deadline.saturating_duration_since(Instant::now())).await;
         Ok(if is_safe { cast } else { Cast::Pending })
+    }
+
+    /// Checks the challenge of `ballot`, which is how earlier clients test the seal, and drops it.
+    ///
+    /// It holds the voter's choices and signature, so it must not reach the ledger. But after a refusal those clients would not vote.
+    pub(crate) async fn drop_challenge(&self, ballot: &Ballot, challenge: &Arc<VerifiedEntry>) -> Result<(), Problem> {
+        self.check_rate(ballot, 0)?; // nothing checks the proxy that a challenged ballot names
+        self.ledgers.check_entry(challenge).await?;
+        self.opened_ballots.add(ballot.hash());
+        Ok(())
     }
 
     /// Returns the certification that goes with a voter's first ballot. If the two do not fit one block as things stand, the key is
@@ -90,7 +101,7 @@ impl Elections {
 
     /// Checks the rate of ballots and challenges under a ballot's key. One key signs for all votes of a meeting and for all
     /// proxies that its voter holds, so each of those has its own limit.
-    pub(super) fn check_rate(&self, ballot: &Ballot, proxy: u32) -> Result<(), Problem> {
+    fn check_rate(&self, ballot: &Ballot, proxy: u32) -> Result<(), Problem> {
         if self.ballot_rates.take_one(&(ballot.election, ballot.voter, proxy)) {
             return Ok(());
         }

@@ -1,9 +1,9 @@
-//! Records what trustees and voters sign around the key of a sealed election, and ends the phases of its ceremony.
+//! Records what trustees sign around the key of a sealed election, and ends the phases of its ceremony.
 
 use std::sync::Arc;
 
 use voting_cluster::EntryStatus;
-use voting_core::entry::{Act, Entry, VerifiedEntry};
+use voting_core::entry::{Act, VerifiedEntry};
 use voting_core::state::{ElectionState, Position, SealedState};
 
 use super::service::Elections;
@@ -12,11 +12,8 @@ use crate::ledger::submit::undecided;
 use crate::problem::Problem;
 
 impl Elections {
-    /// Submits a trustee's act or a voter's challenge, and returns where it was recorded.
+    /// Submits a trustee's act, and returns where it was recorded.
     pub(crate) async fn record(&self, verified: VerifiedEntry) -> Result<Position, Problem> {
-        if let Entry::Challenge(signed) = verified.entry() {
-            self.check_rate(&signed.content.ballot, 0)?; // nothing checks the proxy that a challenged ballot names
-        }
         let verified = Arc::new(verified);
         self.ledgers.check_entry(&verified).await?;
         match self.ledgers.submit(verified.entry(), self.ledgers.act_wait()).await? {

@@ -6,6 +6,7 @@ mod charters;
 pub(crate) mod custody;
 pub(crate) mod disclosure;
 pub(crate) mod forget;
+mod opened;
 pub(crate) mod phases;
 pub(crate) mod preconditions;
 pub(crate) mod run_off;

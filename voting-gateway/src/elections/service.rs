@@ -8,6 +8,7 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Clock, Store};
 
 use super::custody::Custody;
+use super::opened::OpenedBallots;
 use crate::buckets::{Buckets, per_minute};
 use crate::files::Files;
 use crate::ledger::Ledgers;
@@ -33,6 +34,7 @@ pub(crate) struct Elections {
     pub(super) ballot_rates: Buckets<(ElectionId, PublicKey, u32)>,
     /// Ballots that come with a new key, by voter.
     pub(super) first_ballot_rates: Buckets<Pseudonym>,
+    pub(super) opened_ballots: OpenedBallots,
     pub(super) custody: Custody,
     /// Wakes the server's work as a trustee, if this gateway is on duty.
     pub(super) work_for_server: Notify,
@@ -63,6 +65,7 @@ impl Elections {
             files,
             ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
+            opened_ballots: OpenedBallots::default(),
             custody: Custody::new(store, secret),
             work_for_server: Notify::new(),
             counts: Arc::new(Semaphore::new(MAX_COUNTS)),

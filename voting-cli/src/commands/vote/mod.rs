@@ -10,13 +10,13 @@ use std::time::Duration;
 use serde::Serialize;
 use voting_client::api::{CastBallot, ParsedElection};
 use voting_client::error::VoteError;
-use voting_client::voter::{Booth, Marked, NewBallot, Plan};
-use voting_client::{Error, Link, Vote, Voter, json_body};
+use voting_client::voter::{Booth, Marked, NewBallot, Plan, SealTest};
+use voting_client::{Error, Link, Vote, Voter, files, json_body};
 use voting_cluster::deploy::read_key;
 use voting_core::election::{Precedence, Secrecy, Terms};
 use voting_core::{BallotHash, Digest, ElectionId, Height, Timestamp};
 
-use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice, read_back};
+use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice};
 use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
@@ -26,6 +26,8 @@ use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, fields};
 use crate::question::{self, conditions, has_files, indented, wording};
+use crate::selection::read_back;
+use crate::state;
 
 /// The message when the voter does not confirm.
 const NOTHING_CAST: &str = "no ballot was cast";
@@ -103,10 +105,13 @@ pub(crate) struct Args {
     for_all: bool,
     #[command(flatten)]
     consent: Consent,
-    /// In a sealed election, first test the encryption of this many ballots. Each is opened publicly, so that anyone can
-    /// recompute it, and does not count
+    /// In a sealed election, first test the encryption of this many ballots. Each is opened on this machine and never
+    /// sent. You get a link for checking it on a second device
     #[arg(long, value_name = "TIMES", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=20))]
     test_seal: u8,
+    /// Also save each test of the seal as a file in this folder. The file shows what you chose
+    #[arg(long, value_name = "DIR")]
+    save_tests: Option<PathBuf>,
     /// Vote without an account, with a pre-registered key file from the credential authority
     #[arg(long, value_name = "FILE")]
     credential: Option<PathBuf>,
@@ -322,17 +327,31 @@ async fn confirm(
             _ => "t".to_owned(),
         };
         tests = tests.saturating_sub(1);
-        let held = match answer.as_str() {
+        let test = match answer.as_str() {
             "y" | "yes" => break,
-            "t" | "test" => marked.test_seal().await?,
+            "t" | "test" => marked.open_seal()?,
             _ => return Err(declined(NOTHING_CAST)),
         };
-        out.note(format!("the ballot {code} was opened, recomputed by the authorities, and is void; it contained:"));
-        for line in read_back(questions, &held) {
-            out.note(format!("  {line}"));
-        }
+        hand_over(&test, questions, args, out)?;
     }
     Ok(marked)
+}
+
+/// Shows what a tested ballot held, and how to check that on a second device.
+fn hand_over(test: &SealTest, questions: &[OwnQuestion], args: &Args, out: &Output) -> Result<()> {
+    out.note(format!("the ballot {} was opened on this machine only, and is void; it contained:", test.code()));
+    for line in read_back(questions, test.selections()) {
+        out.note(format!("  {line}"));
+    }
+    out.note("to be sure, open this link on a second device, or give it to `voting check-seal` there; it shows what you chose:");
+    out.note(format!("  {test}"));
+    if let Some(folder) = &args.save_tests {
+        std::fs::create_dir_all(folder).map_err(|error| state::io_error("make", folder, &error))?;
+        let path = folder.join(format!("seal-test-{}.txt", test.code()));
+        files::write(&path, format!("{test}\n").as_bytes())?;
+        out.note(format!("the test is saved in {}", path.display()));
+    }
+    Ok(())
 }
 
 impl VoteSummary {

@@ -138,7 +138,7 @@ impl<'a> Request<'a> {
         Attempts { last: self.send_once().await, may_have_worked }
     }
 
-    /// Sends a trustee's step or a challenge, and succeeds if it is recorded, even by an earlier attempt that seemed to fail.
+    /// Sends a trustee's step, and succeeds if it is recorded, even by an earlier attempt that seemed to fail.
     pub(crate) async fn record(self, entry: &Entry) -> Result<()> {
         match self.json(&SignedEntry::from(entry)).send().await {
             Err(error) if error.has_code("duplicate_ballot") => Ok(()),

@@ -120,6 +120,12 @@ pub enum VoteError {
     /// A tested ballot does not hold what was sealed.
     #[error("the seal is not valid: {0}")]
     BrokenSeal(OpeningError),
+    /// Sealing what a test says does not give the ballot's code.
+    #[error("the ballot {code} did not contain what this test says")]
+    OtherSeal {
+        /// The code that the test names.
+        code: String,
+    },
     /// The wait ended while the gateway held the ballot. Send it again to learn its outcome.
     #[error("{}", CastError::Pending)]
     Pending,

@@ -10,6 +10,7 @@ use super::cast::{Caster, Key, RecordedBallot};
 use super::key::{KEY_NOT_CERTIFIED, KEY_REPLACED, Keyring};
 use super::standing::{Seat, Standing};
 use super::{Vote, Voter};
+use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::{CastError, Error, Result, TrustError, VoteError};
 use crate::missing::MissingBallot;
@@ -80,8 +81,7 @@ impl Voter {
         let contests = shown.rules().map_err(|error| self.client.malformed(error))?;
         let ShownElection { election, notes } = shown;
         let trusted = self.client.verifier(election.chain).await?;
-        let terms = self.terms(&election, &notes).await?;
-        check_context(&election, terms.clone())?;
+        let terms = self.client.terms_of(&election, &notes).await?;
         if election.id != self.election {
             return Err(self.client.malformed("it shows another election"));
         }
@@ -89,16 +89,19 @@ impl Voter {
         let lock = self.wallet.lock().await?;
         Ok(Booth { voter: self.clone(), trusted, election, notes, terms, contests, standing, seat, keyring, _lock: lock })
     }
+}
 
-    /// Returns the terms that the gateway claims. Those for questions and paper come from what the voter is shown, so the context
-    /// confirms exactly that. Only the context tells that there is a term for the key.
-    async fn terms(&self, election: &ParsedElection, notes: &ElectionNotes) -> Result<Terms> {
-        let shown = notes.terms().map_err(|error| self.client.malformed(error))?;
-        if election.ceremony.is_none() || check_context(election, shown.clone()).is_ok() {
-            return Ok(shown);
+impl Client {
+    /// Returns the terms that give the election its context. Those for questions and paper come from what the voter is shown, so the
+    /// context confirms exactly that. Only the context tells that there is a term for the key.
+    pub(super) async fn terms_of(&self, election: &ParsedElection, notes: &ElectionNotes) -> Result<Terms> {
+        let mut terms = notes.terms().map_err(|error| self.malformed(error))?;
+        if election.ceremony.is_some() && check_context(election, terms.clone()).is_err() {
+            let ceremony: CeremonyModel = self.get(&format!("/elections/{}/ceremony", election.id)).await?;
+            terms = terms.with_key_terms_of(&ceremony.charter().map_err(|error| self.malformed(error))?.terms);
         }
-        let ceremony: CeremonyModel = self.client.get(&format!("/elections/{}/ceremony", self.election)).await?;
-        Ok(shown.with_key_terms_of(&ceremony.charter().map_err(|error| self.client.malformed(error))?.terms))
+        check_context(election, terms.clone())?;
+        Ok(terms)
     }
 }
 

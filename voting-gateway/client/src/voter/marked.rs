@@ -1,24 +1,30 @@
 //! Filling in a new ballot, testing its seal, and signing it.
 
-use http::Method;
 use voting_core::BallotHash;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::crypto::SigningKey;
-use voting_core::entry::{Challenge, Entry};
 use voting_core::sealed::PreparedBallot;
+use zeroize::Zeroizing;
 
 use super::Vote;
 use super::booth::{Booth, NewBallot, Plan, Signed};
 use super::cast::Key;
+use super::seal_test::SealTest;
 use super::sealing::BallotSealer;
-use crate::client::Auth;
 use crate::error::{Result, VoteError};
+use crate::system::random_seed;
 
 /// A ballot that is filled in, and sealed if the election is. It is not signed yet, so dropping it casts nothing.
 pub struct Marked {
     new: NewBallot,
     key: SigningKey,
-    seal: Option<(BallotSealer, PreparedBallot)>,
+    seal: Option<(BallotSealer, Seal)>,
+}
+
+/// A sealed ballot, and the seed of its randomness.
+struct Seal {
+    prepared: PreparedBallot,
+    seed: Zeroizing<[u8; 32]>,
 }
 
 impl Plan {
@@ -53,8 +59,13 @@ impl NewBallot {
             Key::Certified => self.booth.keyring.certified_key().await?,
             Key::First => self.booth.keyring.key()?,
         };
-        let prepared = sealer.as_ref().map(|sealer| sealer.seal(key.public(), self.sequence, &self.selections)).transpose()?;
-        Ok(Marked { new: self, key, seal: sealer.zip(prepared) })
+        let seal = sealer.as_ref().map(|sealer| self.seal(sealer, &key)).transpose()?;
+        Ok(Marked { new: self, key, seal: sealer.zip(seal) })
+    }
+
+    fn seal(&self, sealer: &BallotSealer, key: &SigningKey) -> Result<Seal> {
+        let seed = random_seed()?;
+        Ok(Seal { prepared: sealer.seal_from(&seed, key.public(), self.sequence, &self.selections)?, seed })
     }
 }
 
@@ -62,22 +73,25 @@ impl Marked {
     /// The hash of the sealed ballot, or `None` if ballots are open. Show its code before the voter decides to test or to cast.
     #[must_use]
     pub fn sealed_hash(&self) -> Option<BallotHash> {
-        self.seal.as_ref().map(|(_, prepared)| prepared.hash())
+        self.seal.as_ref().map(|(_, seal)| seal.prepared.hash())
     }
 
-    /// Opens the sealed ballot instead of casting it, and seals the same selections anew. Returns what the opened one held.
+    /// Opens the sealed ballot instead of casting it, and seals the same selections anew. Returns the test, for a second device.
     ///
-    /// The ledger records the opened ballot, so that anyone can recompute it. It does not count, but its contents are public.
+    /// Nothing is sent or stored. The opened ballot is never signed, so it cannot be cast.
+    pub fn open_seal(&mut self) -> Result<SealTest> {
+        let (sealer, seal) = self.seal.as_mut().ok_or(VoteError::NoSeal)?;
+        let Seal { prepared, seed } = std::mem::replace(seal, self.new.seal(sealer, &self.key)?);
+        let (ballot, opening) = prepared.challenge();
+        let (code, selections) = (ballot.hash().ballot_code(), sealer.open(&ballot, &opening)?);
+        let server = self.new.booth.voter.client.address().to_owned();
+        Ok(SealTest { server, code, seed, plain: Ballot { selections, ..ballot } })
+    }
+
+    /// Like [`Self::open_seal`], but returns only what the opened ballot held.
+    #[allow(clippy::unused_async, reason = "programs await it")]
     pub async fn test_seal(&mut self) -> Result<Vec<Selection>> {
-        let NewBallot { booth, selections, sequence } = &self.new;
-        let (sealer, prepared) = self.seal.as_mut().ok_or(VoteError::NoSeal)?;
-        let fresh = sealer.seal(self.key.public(), *sequence, selections)?;
-        let (ballot, opening) = std::mem::replace(prepared, fresh).challenge();
-        let held = sealer.open(&ballot, &opening)?;
-        let entry = Entry::challenge(Challenge { ballot, opening }, &self.key);
-        let path = format!("/elections/{}/challenges", booth.election.id);
-        booth.voter.client.request(Method::POST, path).auth(Auth::IfSignedIn).record(&entry).await?;
-        Ok(held)
+        Ok(self.open_seal()?.plain.selections)
     }
 
     /// Signs the ballot and stores it. From now on it is in doubt until it has been sent.
@@ -85,7 +99,7 @@ impl Marked {
         let Self { new: NewBallot { booth, selections, sequence }, key, seal } = self;
         let Booth { voter, election, terms, .. } = &booth;
         let ballot = match seal {
-            Some((_, prepared)) => prepared.cast(&key),
+            Some((_, seal)) => seal.prepared.cast(&key),
             None => {
                 Ballot { election: election.id, context: election.context, voter: key.public(), sequence, selections }.sign(&key)
             }

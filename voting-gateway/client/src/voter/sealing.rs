@@ -48,7 +48,7 @@ impl BallotSealer {
 
     /// Seals a voter's choices with fresh randomness, which is never stored.
     pub fn seal(&self, voter: PublicKey, sequence: u32, selections: &[Selection]) -> Result<PreparedBallot> {
-        self.seal_with(voter, sequence, selections, &mut HashRng::new(random_seed()?.as_slice()))
+        self.seal_from(&*random_seed()?, voter, sequence, selections)
     }
 
     /// Seals with randomness derived from the voter's secret key, so whoever has that key can read the ballot. An import needs
@@ -56,7 +56,7 @@ impl BallotSealer {
     pub fn seal_deterministically(&self, voter: &SigningKey, sequence: u32, selections: &[Selection]) -> Result<PreparedBallot> {
         let (secret, sequence_bytes) = (Zeroizing::new(voter.to_seed()), sequence.to_le_bytes());
         let seed = Digest::of_parts("voting/import-seal/v1", &[secret.as_slice(), &sequence_bytes]);
-        self.seal_with(voter.public(), sequence, selections, &mut HashRng::new(&seed.0))
+        self.seal_from(&seed.0, voter.public(), sequence, selections)
     }
 
     /// Recomputes an opened ballot and returns its selections.
@@ -64,8 +64,15 @@ impl BallotSealer {
         Ok(self.sealer.open(ballot, opening).map_err(VoteError::BrokenSeal)?)
     }
 
-    fn seal_with(&self, voter: PublicKey, sequence: u32, selections: &[Selection], rng: &mut HashRng) -> Result<PreparedBallot> {
-        Ok(self.sealer.seal(voter, sequence, selections, rng).map_err(VoteError::Unsealable)?)
+    /// The same seed gives the same ballot, so whoever has the seed can read it.
+    pub(super) fn seal_from(
+        &self,
+        seed: &[u8; 32],
+        voter: PublicKey,
+        sequence: u32,
+        selections: &[Selection],
+    ) -> Result<PreparedBallot> {
+        Ok(self.sealer.seal(voter, sequence, selections, &mut HashRng::new(seed)).map_err(VoteError::Unsealable)?)
     }
 }
 

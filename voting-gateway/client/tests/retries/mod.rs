@@ -65,7 +65,7 @@ async fn vote(server: &Server, election: &Election, choices: &[&str]) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_trustees_steps_and_a_voters_challenges_succeed() {
+async fn a_trustees_steps_and_a_voters_tested_ballots_succeed() {
     let server = listening().await;
     let client = impatient(&server, Vec::new());
     let draft = Draft::new("Chair").question(Question::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob"]));
