@@ -12,6 +12,8 @@ import { fetchGenesis, Gateway } from './vote/gateway.js';
 import { parseLink } from './vote/link.js';
 import { LinkSession } from './vote/linkSession.js';
 import { checkSavedReceipt } from './vote/receipts.js';
+import { type CheckedSeal, checkSeal } from './vote/sealed/check.js';
+import { parseSealTest } from './vote/sealed/sealTest.js';
 import { textWallet } from './vote/textWallet.js';
 import type { Wallet } from './vote/wallet.js';
 import { Voter } from './voter.js';
@@ -80,6 +82,22 @@ export class Client {
     const check = await checkSavedReceipt(new Gateway(this.api, this.api, () => this.genesis()), receipt);
     if (check.verdict === 'recorded') return check;
     throw new Problem({ code: 'receipt_invalid', status: 422, detail: `the receipt is invalid: ${check.reason}` });
+  }
+
+  /**
+   * Checks a test of the seal that another device has made, given as its link or the text of its file. The test is not sent.
+   * Throws `other_seal` if the ballot held something else.
+   */
+  async checkSeal(link: string): Promise<CheckedSeal> {
+    const test = parseSealTest(link);
+    const id = test.plain.election;
+    const gateway = new Gateway(this.api, this.api, () => this.genesis());
+    const election = await responseBody(this.api.GET('/elections/{id}', { params: { path: { id } } }));
+    return checkSeal(test, election, {
+      gateway,
+      trusted: () => gateway.trustRoot(id),
+      isKnownNetwork: (digest) => digest === this.pinned,
+    });
   }
 
   private async signIn(link: string): Promise<{ booth: Booth; signedIn: Api; id: string }> {

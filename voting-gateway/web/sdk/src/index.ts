@@ -12,6 +12,7 @@ export type { Member } from './meeting/member.js';
 export type { Holder, Mandate, Standing } from './meeting/standing.js';
 export { type FallbackWallet, fallbackWallet } from './vote/fallbackWallet.js';
 export { parseReceipt } from './vote/receipts.js';
+export type { CheckedSeal } from './vote/sealed/check.js';
 export { type TextStore, textWallet } from './vote/textWallet.js';
 export { browserWallet, type Wallet } from './vote/wallet.js';
 export type { CastOptions, Voter } from './voter.js';

@@ -40,21 +40,15 @@ async function inOrder(page, what) {
   await page.setViewportSize({ width: 1280, height: 900 });
 }
 
-/** Records the messages that a page signs, their signatures, and its requests. */
-const noteSignatures = (page) =>
+/** Records a page's requests. */
+const noteRequests = (page) =>
   page.addInitScript(() => {
-    [window.signed, window.sent] = [[], []];
+    window.sent = [];
     const send = window.fetch;
     window.fetch = async (...asked) => {
       const request = new Request(...asked);
       if (request.method !== 'GET') window.sent.push({ method: request.method, path: new URL(request.url).pathname, body: await request.clone().text() });
       return send(request);
-    };
-    const sign = crypto.subtle.sign.bind(crypto.subtle);
-    crypto.subtle.sign = async (algorithm, key, message) => {
-      const signature = await sign(algorithm, key, message);
-      window.signed.push([[...new Uint8Array(message)], [...new Uint8Array(signature)]]);
-      return signature;
     };
   });
 
@@ -94,10 +88,9 @@ const kept = (page) =>
 test.describe('voting', () => {
   test('alice reads who decrypts, tests the seal of a ballot, and votes with another', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
-    await noteSignatures(page);
+    await noteRequests(page);
     const sent = async (which) => (await page.evaluate(() => window.sent)).filter(which).map(({ body }) => JSON.parse(body));
     const puts = () => sent(({ method }) => method === 'PUT');
-    const challenges = () => sent(({ path }) => path.endsWith('/challenges'));
     await startSession(page, PEOPLE.alice, `/app/elections/${shed}`);
     await openDetails(page);
     await page.getByRole('heading', { name: 'Secret, guarded by trustees' }).waitFor();
@@ -121,23 +114,16 @@ test.describe('voting', () => {
     await button(page, 'Check that this device is honest').click();
     await page.getByRole('heading', { name: 'Open this ballot instead of casting it?' }).waitFor();
     assert.equal(await inDialog(page, 'Go back').evaluate((one) => one === document.activeElement), true, 'the focus is on the way back');
-    assert.equal((await challenges()).length, 0, 'nothing is opened before the question');
+    const requests = [];
+    page.on('request', (request) => requests.push(request.url()));
     await inOrder(page, 'question before the test');
     await inDialog(page, 'Open this ballot').click();
     await page.getByRole('heading', { level: 1, name: 'You have not voted yet' }).waitFor();
     await page.getByText('The ballot said what you chose').waitFor();
     await page.getByRole('region', { name: 'This ballot contained:' }).getByText('Later').waitFor();
     assert.equal(await codeIn(page.locator('main')), voided);
-    const opened = await challenges();
-    assert.deepEqual(opened.map(({ entry }) => Buffer.from(entry, 'base64')[0]), [7]);
-    assert.equal((await puts()).length, 0);
+    assert.deepEqual(requests.filter((url) => !url.includes('/assets/')), [], 'the server hears nothing of a test');
     await inOrder(page, 'outcome of a test');
-
-    // A challenged ballot can never be cast, even with a valid signature.
-    const [message, signature] = (await page.evaluate(() => window.signed)).find(([bytes]) => String.fromCharCode(...bytes.slice(1, 17)) === 'voting/ballot/v1');
-    const void64 = Buffer.from([...message.slice(17), ...signature]).toString('base64');
-    const refused = await api('PUT', `/votes/${shed}`, { ballot: void64 });
-    assert.equal(refused.body.code, 'ballot_voided');
 
     await button(page, 'Vote now').click();
     await ready(page);
@@ -163,10 +149,6 @@ test.describe('voting', () => {
     assert.deepEqual((await puts()).map((put) => Object.keys(put)), [['ballot']], 'nothing is said in clear');
     assert.equal(await page.locator('main').getByText('Later').count(), 0);
     assert.deepEqual(faults, []);
-
-    await page.goto(`/app/elections/${shed}`);
-    await openDetails(page);
-    await page.getByText('1 seal has been tested').waitFor();
     await context.close();
   });
 
@@ -175,7 +157,7 @@ test.describe('voting', () => {
     await startSession(page, PEOPLE.bob);
     let sent = 0;
     page.on('request', (request) => {
-      if (request.method() === 'PUT' || /\/(key|challenges)$/.test(request.url())) sent += 1;
+      if (request.method() === 'PUT' || request.url().endsWith('/key')) sent += 1;
     });
     const other = await (await fetch(`${app.url}/elections/${await demoElection(app.url, 'Board election')}/proof`)).json();
     const real = (await (await fetch(`${app.url}/elections/${shed}/proof`)).json()).proof;
@@ -214,19 +196,15 @@ test.describe('voting', () => {
     await context.close();
   });
 
-  test('an opened ballot whose answer is lost is sent again, and what is not what was chosen is called so', async ({ browser }) => {
+  test('a test needs no connection, and what is not what was chosen is called so', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await startSession(page, PEOPLE.carol);
     await toReview(page, shed, /^No/);
-    await page.route('**/challenges', async (route) => {
-      await route.fetch();
-      await route.abort();
-    });
+    await ready(page);
+    await context.setOffline(true);
     await challenge(page);
-    await page.getByRole('alert').waitFor();
-    await page.unroute('**/challenges');
-    await button(page, 'Try again').click();
     await page.getByText('The ballot said what you chose').waitFor();
+    await context.setOffline(false);
 
     // Simulate a dishonest page: swap the displayed choice on its way to the sealing worker.
     await page.evaluate(() => {

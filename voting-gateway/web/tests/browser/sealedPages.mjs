@@ -112,7 +112,7 @@ export async function sealTestPages(page, url, shot) {
   await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
   await page.getByText('The ballot said what you chose').waitFor();
   await shot('92-sealed-test');
-  await page.goto(await page.locator('a[href*="/app/check-seal/"]').getAttribute('href'));
+  await page.goto(await page.locator('a[href*="/app/check-seal#"]').getAttribute('href'));
   await page.getByText('This is what the ballot contained').waitFor({ timeout: 60_000 });
   await shot('93-sealed-second-device');
 }

@@ -53,8 +53,7 @@ test.describe('a secret ranking', () => {
       await button(page, 'Check that this device is honest').click();
       await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
       await page.getByText('The ballot said what you chose').waitFor();
-      const code = await page.locator('main [data-code]').getAttribute('data-code');
-      await visit(`/app/check-seal/${id}/${code}`, async (other) => {
+      await visit(await page.getByRole('link', { name: 'Link to this test' }).getAttribute('href'), async (other) => {
         assert.match(await other.getByRole('region', { name: 'This ballot contained:' }).innerText(), /No.*Bob.*Ada/s);
       });
       await button(page, 'Vote now').click();

@@ -184,7 +184,7 @@ test('shows an adult the rules, the candidates and the motion, but not the youth
     await button(page.getByRole('dialog'), 'Open this ballot').click();
     await shows(page, 'The ballot said what you chose');
     assert.deepEqual(await titlesIn(page), own);
-    await visit(await page.locator('a[href*="/app/check-seal/"]').getAttribute('href'), async (other) => {
+    await visit(await page.locator('a[href*="/app/check-seal#"]').getAttribute('href'), async (other) => {
       await shows(other.locator('.paper'), 'Abstain');
       assert.deepEqual(await titlesIn(other), own);
     });

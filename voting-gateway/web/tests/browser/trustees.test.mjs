@@ -371,14 +371,14 @@ test.describe('a test of the seal', () => {
     await page.getByText('The ballot said what you chose').waitFor();
     await page.getByRole('img', { name: 'QR code for repeating this check' }).waitFor();
     const code = await page.locator('main [data-code]').getAttribute('data-code');
-    const address = await page.locator('a[href*="/app/check-seal/"]').getAttribute('href');
-    assert.equal(address, `/app/check-seal/${shed}/${code}`, 'no more than what finds it');
+    const address = await page.locator('a[href*="/app/check-seal#"]').getAttribute('href');
     await inOrder(page, 'a tested seal with its code to photograph');
 
     const second = await openWindow(browser, app.url);
     await second.page.goto(address);
     await second.page.getByText('This is what the ballot contained').waitFor();
     await second.page.getByRole('region', { name: 'This ballot contained:' }).getByText('Later').waitFor();
+    assert.equal(await second.page.locator('main [data-code]').getAttribute('data-code'), code);
     await inOrder(second.page, 'a test recomputed elsewhere');
     await second.page.goto(`/app/check-seal/${shed}/0000-0000-0000-0000-0000-0000-0000-0000`);
     await second.page.getByText('No opened ballot has this code').waitFor();

@@ -42,7 +42,7 @@ describe('casting', () => {
   });
 
   it('never sends a ballot whose seal was tested', () => {
-    const opened: CastEvent[] = [...prepared, { type: 'test' }, { type: 'opened', tested: { held: [], holds: true } }];
+    const opened: CastEvent[] = [...prepared, { type: 'test' }, { type: 'opened', tested: { held: [], test: null, holds: true } }];
     expect(run(opened)).toMatchObject({ state: { at: 'tested' }, effects: ['prepare', 'open'] });
     const failing: CastEvent[] = [...prepared, { type: 'test' }, { type: 'openFailed', problem: offline }];
     for (const before of [opened, failing, [...prepared, { type: 'test' } as CastEvent]]) {
@@ -55,7 +55,8 @@ describe('casting', () => {
     // Only another ballot can be cast.
     const again = run([...opened, { type: 'again' }, { type: 'prepared', ballot }, { type: 'confirm' }]);
     expect(again.effects).toEqual(['prepare', 'open', 'prepare', 'forget', 'save', 'send']);
-    expect(run([...failing, { type: 'test' }]).effects).toEqual(['prepare', 'open', 'open']);
+    expect(run([...failing, { type: 'again' }]).effects).toEqual(['prepare', 'open', 'prepare']);
+    for (const events of [opened, failing]) expect(run(events).state).not.toHaveProperty('ballot');
     expect(run([...prepared, { type: 'test' }, { type: 'test' }]).effects).toEqual(['prepare', 'open']);
   });
 

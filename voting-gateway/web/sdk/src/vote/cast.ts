@@ -8,19 +8,22 @@
  *                 └─ tested ◀┘
  *
  * Preparing signs the ballot, after encrypting it in a sealed election. Only `confirm` sends it for the first time. Retries
- * resend the same bytes, which count once. A missing response means `unknown`, never `refused`. A challenged ballot is void, and
- * no transition sends it.
+ * resend the same bytes, which count once. A missing response means `unknown`, never `refused`. Of a tested ballot only the code
+ * is kept. Its signature is gone before it is opened, so nobody can cast it.
  */
 import { Problem } from '../api/problem.js';
 import type { BallotStatus, Receipt } from '../api/types.js';
 import type { ReceiptCheck, SignedBallot, Selection } from '../ballot/index.js';
 import type { Cast } from './gateway.js';
+import type { SealTest } from './sealed/sealTest.js';
 
 /** The outcome of challenging a sealed ballot. */
 export interface ChallengeOutcome {
   /** Computed from the opening; null if that does not open the ballot. */
   held: Selection[] | null;
-  /** Whether they equal the voter's choices. */
+  /** What a second device needs to check `held`. */
+  test: SealTest | null;
+  /** Whether `held` equals the voter's choices. */
   holds: boolean;
 }
 
@@ -30,8 +33,8 @@ export type CastState =
   | { at: 'unprepared'; problem: Problem }
   | { at: 'prepared'; ballot: SignedBallot }
   /** In a sealed election: opened instead of cast. */
-  | { at: 'opening'; ballot: SignedBallot; problem: Problem | null }
-  | { at: 'tested'; ballot: SignedBallot; tested: ChallengeOutcome }
+  | { at: 'opening'; code: string; problem: Problem | null }
+  | { at: 'tested'; code: string; tested: ChallengeOutcome }
   | { at: 'sending'; ballot: SignedBallot; received: boolean; slow: boolean }
   /** `pending`: when last asked, the gateway held the ballot and had not recorded it. That can last for minutes. */
   | { at: 'unknown'; ballot: SignedBallot; checking: boolean; problem: Problem | null; pending?: boolean }
@@ -64,7 +67,7 @@ export type CastEvent =
 
 export type Effect =
   | { do: 'prepare' }
-  | { do: 'open'; ballot: SignedBallot }
+  | { do: 'open' }
   /** Discards the choices and the opening. */
   | { do: 'forget' }
   | { do: 'save'; ballot: SignedBallot }
@@ -103,10 +106,9 @@ export function step(state: CastState, event: CastEvent): Step {
     case 'confirm':
       return state.at === 'prepared' ? send(state.ballot, [{ do: 'forget' }, { do: 'save', ballot: state.ballot }]) : stay;
     case 'test':
-      if (state.at === 'prepared') return [{ at: 'opening', ballot: state.ballot, problem: null }, [{ do: 'open', ballot: state.ballot }]];
-      return state.at === 'opening' && state.problem ? [{ ...state, problem: null }, [{ do: 'open', ballot: state.ballot }]] : stay;
+      return state.at === 'prepared' ? [{ at: 'opening', code: state.ballot.code, problem: null }, [{ do: 'open' }]] : stay;
     case 'opened':
-      return state.at === 'opening' ? [{ at: 'tested', ballot: state.ballot, tested: event.tested }, []] : stay;
+      return state.at === 'opening' ? [{ at: 'tested', code: state.code, tested: event.tested }, []] : stay;
     case 'openFailed':
       return state.at === 'opening' ? [{ ...state, problem: event.problem }, []] : stay;
     case 'again':

@@ -61,10 +61,9 @@ export function createCasting(given: Booth, paper: Paper): Casting {
       paper.onSealed?.(certified);
       return ballot;
     },
-    async open(ballot) {
+    async open() {
       if (!sealed) throw new Problem({ code: 'seal_failed', status: 422 });
-      if (hasNoKey()) await certify(ballot);
-      return sealed.open(ballot, paper.selections());
+      return sealed.open(paper.selections());
     },
     forget() {
       forget();

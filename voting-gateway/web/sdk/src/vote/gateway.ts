@@ -64,11 +64,6 @@ export class Gateway {
     return responseBody(this.signedIn.GET('/elections/{id}/entitlement', { params: { path: { id }, query: { key } } }));
   }
 
-  /** Opens a ballot instead of casting it: it is void from then on. */
-  async challenge(id: string, entry: string): Promise<void> {
-    await responseBody(this.signedIn.POST('/elections/{id}/challenges', { params: { path: { id } }, body: { entry } }));
-  }
-
   /** Casts a ballot. The same bytes count once however often they are sent. With `certify`, its key becomes the voter's first. */
   async submit({ electionId, base64, selections }: SignedBallot, certify?: true): Promise<Cast> {
     const isOpen = selections.every((selection): selection is Selection => selection === 'blank' || !('sealed' in selection));

@@ -19,8 +19,8 @@ const PENDING_MS = 3_000;
 interface CastSeams {
   /** Builds and signs the ballot. In a sealed election it encrypts the selections first. */
   prepare(): Promise<SignedBallot>;
-  /** Opens the ballot that was sealed last, which voids it. */
-  open(ballot: SignedBallot): Promise<ChallengeOutcome>;
+  /** Opens the ballot that was sealed last, on this device only. */
+  open(): Promise<ChallengeOutcome>;
   forget(): void;
   save(ballot: SignedBallot): Promise<void>;
   clear(ballot: SignedBallot): Promise<void>;
@@ -106,7 +106,7 @@ export class CastRun {
       case 'prepare':
         return this.dispatchResult(seams.prepare(), (ballot) => ({ type: 'prepared', ballot }), (problem) => ({ type: 'prepareFailed', problem }));
       case 'open':
-        return this.dispatchResult(seams.open(effect.ballot), (tested) => ({ type: 'opened', tested }), (problem) => ({ type: 'openFailed', problem }));
+        return this.dispatchResult(seams.open(), (tested) => ({ type: 'opened', tested }), (problem) => ({ type: 'openFailed', problem }));
       case 'forget':
         return seams.forget();
       case 'save':

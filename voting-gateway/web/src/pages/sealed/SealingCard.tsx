@@ -19,7 +19,7 @@ export function ServerCard({ sealing: { min_ballots: least, challenged } }: { se
       </h2>
       <p>{t('server')}</p>
       {least > 1 && <p className="small muted">{t('minBallots', { count: least })}</p>}
-      <p className="small muted">{t('challenged', { count: challenged })}</p>
+      {challenged > 0 && <p className="small muted">{t('challenged', { count: challenged })}</p>}
     </section>
   );
 }
@@ -29,7 +29,6 @@ export function SealingCard({ election, sealing }: { election: Election; sealing
   const t = useTranslations('sealed');
   const { threshold, trustees, min_ballots: least, challenged } = sealing;
   const { phase } = election;
-  const announced = phase !== 'draft' && phase !== 'ready';
   const level = secrecyLevel(election) === 'guarded' ? 'guarded' : 'secret';
   const { data: status } = useQuery({ ...secrecyQuery(election), enabled: phase === 'ready' || (isOver(phase) && isMixed(election)), placeholderData: keepPreviousData });
   return (
@@ -64,7 +63,7 @@ export function SealingCard({ election, sealing }: { election: Election; sealing
           </p>
         )}
       </div>
-      {announced && <p className="small muted">{t('challenged', { count: challenged })}</p>}
+      {challenged > 0 && <p className="small muted">{t('challenged', { count: challenged })}</p>}
     </section>
   );
 }

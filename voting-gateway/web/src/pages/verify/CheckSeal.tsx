@@ -1,93 +1,118 @@
-/** Recomputes a challenged ballot on a second device, and shows its selections. */
+/** Checks on a second device what a tested ballot held. The test comes in the link's fragment or in a file, and stays here. */
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useParams } from 'wouter';
-import '../../styles/verify.css';
+import '../../styles/receipt.css';
 import '../../styles/vote.css';
-import type { Progress } from 'voting-sdk/audit/everything';
-import type { ChallengedBallot } from 'voting-sdk/audit/challenged';
-import type { Contest } from 'voting-sdk/api/types';
-import { normalizeCode } from 'voting-sdk/ballot/code';
-import { NotFound } from '../NotFound';
-import { Held } from '../vote/sealed/Held';
+import { type Problem, problemFrom } from 'voting-sdk/api/problem';
+import { type CheckedSeal, checkSeal } from 'voting-sdk/vote/sealed/check';
+import { CHECK_PAGE, MAX_TEST_BYTES, parseSealTest } from 'voting-sdk/vote/sealed/sealTest';
+import { getElectionDetails } from '../../services/elections';
+import { gateway } from '../../services/gateway';
+import { isKnownNetwork } from '../../services/network';
 import { BallotCode } from '../../ui/BallotCode';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { Failure } from './Failure';
-import { ProgressBar } from './ProgressBar';
-import { Verification } from './verification';
+import { ProblemNotice } from '../../ui/problems';
+import { FileField } from '../trustee/FileField';
+import { SealContents } from './SealContents';
 
-type State = { at: 'running'; progress: Progress | null } | { at: 'found'; found: ChallengedBallot } | { at: 'failed'; error: unknown };
+/** Shorter fragments are anchors, such as that of the link that skips the header. */
+const linkedTest = (): string | null => (location.hash.length > 12 ? CHECK_PAGE + location.hash : null);
 
 export default function CheckSeal() {
-  const { id = '', code: typed = '' } = useParams();
   const t = useTranslations('sealed.check');
-  const code = normalizeCode(typed);
-  if (code === null || !/^[0-9a-f]{32}$/.test(id)) return <NotFound />;
+  const [link, setLink] = useState(linkedTest);
+  useEffect(() => {
+    const take = (): void => {
+      const linked = linkedTest();
+      if (!linked) return;
+      setLink(linked);
+      // The address shows the choices. It must neither stay on view nor go along to the page for signing in.
+      history.replaceState(history.state, '', location.pathname);
+    };
+    take();
+    addEventListener('hashchange', take);
+    return () => removeEventListener('hashchange', take);
+  }, []);
+  const read = (file: File): void => {
+    const text = file.slice(0, 2 * MAX_TEST_BYTES).text();
+    void text.then(setLink, () => setLink(''));
+  };
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
-      <Outcome id={id} code={code} />
+      <div className="stack-wide">
+        {link !== null && <Outcome key={link} link={link} />}
+        <FileField label={t('file')} hint={t('fileHint')} onFile={read} />
+      </div>
     </Page>
   );
 }
 
-function Outcome({ id, code }: { id: string; code: string }) {
-  const t = useTranslations();
-  const [state, setState] = useState<State>({ at: 'running', progress: null });
-  const [tries, setTries] = useState(0);
+async function check(link: string): Promise<CheckedSeal> {
+  const test = parseSealTest(link);
+  const id = test.plain.election;
+  return checkSeal(test, await getElectionDetails(id), { gateway, trusted: () => gateway.trustRoot(id), isKnownNetwork });
+}
+
+function Outcome({ link }: { link: string }) {
+  const t = useTranslations('sealed');
+  const [outcome, setOutcome] = useState<{ checked: CheckedSeal } | { problem: Problem } | null>(null);
   useEffect(() => {
-    const verification = new Verification();
-    let isCurrent = true;
-    const show = (next: State): void => {
-      if (isCurrent) setState(next);
-    };
-    show({ at: 'running', progress: null });
-    verification.opened(id, code, (progress) => show({ at: 'running', progress })).then(
-      (found) => show({ at: 'found', found }),
-      (error: unknown) => show({ at: 'failed', error }),
+    if (outcome) return;
+    check(link).then(
+      (checked) => setOutcome({ checked }),
+      (error: unknown) => setOutcome({ problem: problemFrom(error) }),
     );
-    return () => {
-      isCurrent = false;
-      verification.cancel();
-    };
-  }, [id, code, tries]);
-  const retry = (): void => setTries(tries + 1);
+  }, [link, outcome]);
+  if (!outcome) return <Notice title={t('vote.opening')} />;
+  if ('problem' in outcome) return <Failed problem={outcome.problem} onRetry={() => setOutcome(null)} />;
+  const { election, code, held } = outcome.checked;
   return (
-    <div className="stack-wide">
+    <>
+      <SealContents title={election.title} contests={election.contests} held={held} />
       <div className="code-box">
-        <p className="code-label">{t('sealed.vote.testedCode')}</p>
+        <p className="code-label">{t('vote.testedCode')}</p>
         <BallotCode code={code} />
+        <p>{t('check.compareCode')}</p>
       </div>
-      {state.at === 'running' && <ProgressBar progress={state.progress} />}
-      {state.at === 'failed' && <Failure error={state.error} onRetry={retry} />}
-      {state.at === 'found' && <ChallengedChoices found={state.found} onRetry={retry} />}
-    </div>
+    </>
   );
 }
 
-function ChallengedChoices({ found: { held, title, contests }, onRetry }: { found: ChallengedBallot; onRetry: () => void }) {
+function Failed({ problem, onRetry }: { problem: Problem; onRetry: () => void }) {
   const t = useTranslations();
-  if (held === 'cast' || held === 'unknown') {
-    return (
-      <Notice tone="warning" title={t(`sealed.check.${held}Title`)} urgent>
-        <p>{t(`sealed.check.${held}`)}</p>
-        <Button onClick={onRetry}>{t('common.retry')}</Button>
-      </Notice>
-    );
+  const retry = <Button onClick={onRetry}>{t('common.retry')}</Button>;
+  switch (problem.code) {
+    case 'invalid_link':
+      return (
+        <Notice tone="warning" title={t('sealed.check.damagedTitle')} urgent>
+          <p>{t('sealed.check.damaged')}</p>
+        </Notice>
+      );
+    case 'other_seal':
+      return (
+        <Notice tone="danger" title={t('sealed.check.brokenTitle')} urgent>
+          <p>{t('sealed.check.broken')}</p>
+        </Notice>
+      );
+    case 'unknown_election':
+      return (
+        <Notice tone="warning" title={t('sealed.check.hiddenTitle')} urgent>
+          <p>{t('sealed.check.hidden')}</p>
+          {retry}
+        </Notice>
+      );
+    case 'seal_differs':
+    case 'seal_unproven':
+    case 'seal_other_network':
+      return (
+        <Notice tone="danger" title={t('sealed.vote.dontBody')} urgent>
+          <p>{t(`sealed.problems.${problem.code}`, { detail: problem.detail })}</p>
+          {retry}
+        </Notice>
+      );
+    default:
+      return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
   }
-  return (
-    <>
-      <Notice tone="success" title={t('sealed.check.holds')} urgent>
-        <p>{t('sealed.check.compare')}</p>
-      </Notice>
-      <section className="stack" aria-labelledby="held">
-        <h2 id="held" className="h3">
-          {t('sealed.vote.testedBody')}
-        </h2>
-        <p className="muted">{title}</p>
-        <Held contests={contests as Contest[]} held={held} />
-      </section>
-    </>
-  );
 }

@@ -7,38 +7,34 @@ import type { Election } from '../../api/types.js';
 import { absent } from '../../ballot/absent.js';
 import { makeBallot, parseSignedBallot, type Selection } from '../../ballot/ballot.js';
 import { fromBase64, toBase64 } from '../../ballot/base64.js';
-import { decode, encode, hex } from '../../ballot/codec.js';
+import { encode, hex } from '../../ballot/codec.js';
 import { contextOf } from '../../ballot/definition.js';
 import { electionProof, stateRoot, type Summary } from '../../ballot/election.js';
 import { chainId, genesisDigest } from '../../ballot/genesis.js';
 import { pending } from '../../ballot/pending.js';
 import { encodedGenesis, network, receiptOf } from '../../ballot/testing.js';
 import { type ShownQuestion, statutesOf } from '../../ballot/statutes.js';
-import { publicKey, verify } from '../../ballot/strict.js';
+import { publicKey } from '../../ballot/strict.js';
 import { charterContext, encodeCharter, NO_TERMS, SHORT_CEREMONY, type Terms } from '../../sealing/charter.js';
-import { ballotContext, challengeBytes, challengeCodec, electionHash, verify as verifyBallot } from '../../sealing/index.js';
+import { ballotContext, electionHash, verify as verifyBallot } from '../../sealing/index.js';
 import type { BallotError } from '../../ballot/ballot.js';
 import type { Booth } from '../booth.js';
 import { browserWallet } from '../wallet.js';
 import { requireCertified } from '../requireCertified.js';
 import { verifySealing } from './certified.js';
+import { checkSeal } from './check.js';
 import { inlineThread } from './inline.js';
 import type { SealingThread } from './sealer.js';
+import { parseSealTest, pathOfTest, type SealTest } from './sealTest.js';
 import { createTaskHandler } from './task.js';
 import { SealedVoting } from './voting.js';
 
 const gateway = {
   proof: '',
-  challenges: [] as string[],
-  refuse: null as unknown,
   keys: [] as string[],
   charters: [] as string[],
   electionProof: async () => gateway.proof,
   charter: async () => gateway.charters.pop() ?? Promise.reject(new Problem({ code: 'not_found', status: 404 })),
-  challenge: async (_: string, entry: string) => {
-    gateway.challenges.push(entry);
-    if (gateway.refuse) throw gateway.refuse;
-  },
   certifyKey: async (_: string, key: string) => void gateway.keys.push(key),
 };
 
@@ -56,6 +52,8 @@ const booth = { accountId: 'account', gateway, wallet: browserWallet, trusted, i
 const KEY = 'e2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d76';
 const CHOICE: Selection[] = [{ marks: [1] }];
 let election: Election;
+
+const onSecondDevice = (test: SealTest | null, shown = election) => checkSeal(parseSealTest(pathOfTest(test!)), shown, booth);
 
 async function proofOf(context: string, id = election.id): Promise<string> {
   const summary: Summary = { id, context, phase: 'open', acts: 4, rollSize: 3n, certified: 0n, ballots: 0n, voted: 0n, log: '0f'.repeat(32) };
@@ -114,7 +112,7 @@ beforeAll(async () => {
   election = { ...election, context, ballot_context: ballotContext(hash) };
 });
 beforeEach(async () => {
-  Object.assign(gateway, { proof: await proofOf(election.ballot_context), challenges: [], refuse: null, keys: [], charters: [] });
+  Object.assign(gateway, { proof: await proofOf(election.ballot_context), keys: [], charters: [] });
 });
 
 describe('what ballots are sealed to', () => {
@@ -193,8 +191,7 @@ describe('a sealed ballot', () => {
 
     // Once the decision is made nothing can open it any more.
     voting.forget();
-    await expect(voting.open(ballot, CHOICE)).rejects.toMatchObject({ code: 'seal_failed' });
-    expect(gateway.challenges).toEqual([]);
+    await expect(voting.open(CHOICE)).rejects.toMatchObject({ code: 'seal_failed' });
     expect(JSON.stringify(voting)).not.toMatch(/marks|randomness/);
   });
 
@@ -212,35 +209,30 @@ describe('a sealed ballot', () => {
     expect(gateway.keys).toEqual([]);
   });
 
-  it('is opened by a challenge that its voter signs, once', async () => {
+  it('is opened without a request, and a second device finds the same code and choice', async () => {
     const voting = new SealedVoting(booth, inlineThread);
     const { ballot } = await voting.seal(election, CHOICE);
-    gateway.refuse = new Problem({ code: 'network', status: 0 });
-    await expect(voting.open(ballot, CHOICE)).rejects.toMatchObject({ code: 'network' });
-    // The challenge arrived, but the response was lost.
-    gateway.refuse = new Problem({ code: 'ballot_voided', status: 409 });
-    expect(await voting.open(ballot, CHOICE)).toEqual({ held: CHOICE, holds: true });
-    const [first = '', second] = gateway.challenges;
-    expect(second).toBe(first);
-    const entry = fromBase64(first, 65_536);
-    expect(entry[0]).toBe(7);
-    const challenge = decode(challengeCodec, entry.subarray(1, -64), 65_536);
-    expect(challenge.opening[0]?.map(({ value }) => value)).toEqual([0, 1, 0, 0]);
-    const voter = Uint8Array.from(ballot.voter.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
-    expect(verify(voter, challengeBytes(challenge), entry.subarray(-64))).toBe(true);
+    gateway.keys = [];
+    const opened = await voting.open(CHOICE);
+    expect(opened).toMatchObject({ held: CHOICE, holds: true });
+    expect(gateway.keys).toEqual([]);
+    expect(await onSecondDevice(opened.test)).toMatchObject({ code: ballot.code, held: CHOICE });
   });
 
-  it('that a gateway refuses to open is not called opened', async () => {
-    const voting = new SealedVoting(booth, inlineThread);
+  it('is found out by a second device if its test claims anything else', async () => {
+    const voting = new SealedVoting(booth, cheatingThread);
     const { ballot } = await voting.seal(election, CHOICE);
-    gateway.refuse = new Problem({ code: 'too_many_challenges', status: 422 });
-    await expect(voting.open(ballot, CHOICE)).rejects.toMatchObject({ code: 'too_many_challenges' });
+    const test = (await voting.open(CHOICE)).test!;
+    const lies = [{ selections: CHOICE }, { selections: ballot.selections }, { selections: [] }, { sequence: 2 }, { election: '7b'.repeat(16) }];
+    for (const lie of lies) await expect(onSecondDevice({ ...test, plain: { ...test.plain, ...lie } })).rejects.toMatchObject({ code: 'other_seal' });
+    const otherKey = { ...election, sealing: { ...election.sealing!, key: '6a493210f7499cd17fecb510ae0cea23a110e8d5b901f8acadd3095c73a3b919' } };
+    await expect(onSecondDevice(test, otherKey)).rejects.toMatchObject({ code: 'seal_differs' });
   });
 
   it('that holds something else is found out', async () => {
     const voting = new SealedVoting(booth, cheatingThread);
-    const { ballot } = await voting.seal(election, CHOICE);
-    expect(await voting.open(ballot, CHOICE)).toEqual({ held: [{ marks: [0] }], holds: false });
+    await voting.seal(election, CHOICE);
+    expect(await voting.open(CHOICE)).toMatchObject({ held: [{ marks: [0] }], holds: false });
   });
 });
 
@@ -266,7 +258,9 @@ describe('an election in format version 2', () => {
     const voting = new SealedVoting(booth, inlineThread);
     const { ballot, certified: known } = await voting.seal(shown, chosen);
     verifyBallot(known.sealing, { election: shown.id, context: shown.ballot_context, voter: ballot.voter, sequence: 1, selections: ballot.selections });
-    expect(await voting.open(ballot, chosen)).toEqual({ held: [...CHOICE, { ranking: [[0, 2], [1]] }], holds: true });
+    const { held, holds, test } = await voting.open(chosen);
+    expect([held, holds]).toEqual([[...CHOICE, { ranking: [[0, 2], [1]] }], true]);
+    expect((await onSecondDevice(test, shown)).held).toEqual(held);
   });
 
   it('needs no further request for a short ceremony', async () => {
@@ -301,7 +295,9 @@ describe('an election in format version 2', () => {
       const content = { election: shown.id, context: shown.ballot_context, voter: ballot.voter, sequence: 1, selections: ballot.selections };
       expect(verifyBallot(known.sealing, content).map((pairs) => pairs.length)).toEqual([4, 0]);
       expect(() => verifyBallot(known.sealing, { ...content, selections: [absent(), absent()] })).toThrow('sealed_open');
-      expect(await voting.open(ballot, chosen)).toEqual({ held: chosen, holds: true });
+      const opened = await voting.open(chosen);
+      expect(opened).toMatchObject({ held: chosen, holds: true });
+      expect((await onSecondDevice(opened.test, shown)).held).toEqual(chosen);
       await expect(voting.seal(shown, [absent(), absent()])).rejects.toMatchObject({ code: 'seal_failed' });
     });
 

@@ -1,6 +1,9 @@
 /** The tasks of the sealing worker: seal a ballot, and open the last one. */
 import type { BallotContent, Selection } from '../../ballot/ballot.js';
+import { hex } from '../../ballot/codec.js';
 import { open, OpeningError, seal, type Challenge, type PreparedBallot, type Sealing } from '../../sealing/index.js';
+import { browserRandom, seededRandom } from '../../sealing/random.js';
+import { SEED_BYTES, type SealTest } from './sealTest.js';
 
 export interface SealTask {
   do: 'seal';
@@ -12,30 +15,32 @@ export interface SealTask {
 
 export type Task = SealTask | { do: 'open' };
 
-/** A challenge and its selections. `held` is null if the opening does not match. */
+/** What an opened ballot held, and its test for a second device. Both are null if the opening does not match. */
 export interface OpenedBallot {
-  challenge: Challenge;
   held: Selection[] | null;
+  test: SealTest | null;
 }
 
 export type Answer = { sealed: BallotContent } | { opened: OpenedBallot } | { failed: string };
 
 /** Returns a task handler. It holds the last sealed ballot until that is opened. */
 export function createTaskHandler(): (task: Task) => Answer {
-  let last: { prepared: PreparedBallot; election: Sealing } | null = null;
+  let last: { prepared: PreparedBallot; election: Sealing; seed: Uint8Array } | null = null;
   return (task) => {
     try {
       if (task.do === 'seal') {
         const { election, voter, sequence, selections } = task;
-        const prepared = seal(election, voter, sequence, selections);
-        last = { prepared, election };
+        const seed = browserRandom(SEED_BYTES);
+        const prepared = seal(election, voter, sequence, selections, seededRandom(seed));
+        last = { prepared, election, seed };
         return { sealed: prepared.ballot };
       }
       const challenge = last?.prepared.challenge();
       if (!last || !challenge) return { failed: 'there is no ballot to open' };
-      const { election } = last;
+      const { prepared, election, seed } = last;
       last = null;
-      return { opened: { challenge, held: recomputeSelections(election, challenge) } };
+      const held = recomputeSelections(election, challenge);
+      return { opened: { held, test: held && { hash: prepared.hash, seed: hex(seed), plain: { ...challenge.ballot, selections: held } } } };
     } catch (error) {
       return { failed: error instanceof Error ? error.message : String(error) };
     }

@@ -1,10 +1,7 @@
-/** Voting in a sealed election: verifies the key, then seals and signs a ballot, or challenges it. */
-import { Problem, problemFrom } from '../../api/problem.js';
+/** Voting in a sealed election: verifies the key, then seals and signs a ballot, or opens it as a test. */
+import { Problem } from '../../api/problem.js';
 import type { Election } from '../../api/types.js';
 import { BallotError, signBallot, type SignedBallot, type Selection } from '../../ballot/ballot.js';
-import { toBase64 } from '../../ballot/base64.js';
-import { concat, encode } from '../../ballot/codec.js';
-import { challengeBytes, challengeCodec, type Challenge } from '../../sealing/index.js';
 import { nextSequence } from '../../api/elections.js';
 import type { Booth } from '../booth.js';
 import { certifiedKey } from '../ownKey.js';
@@ -12,20 +9,12 @@ import type { ChallengeOutcome } from '../cast.js';
 import { verifySealing, type CertifiedSealing } from './certified.js';
 import { Sealer, type SealingThread } from './sealer.js';
 
-/** The variant number of a challenge entry. */
-const CHALLENGE = 7;
-/** Codes for a challenge that is already recorded. */
-const ALREADY_RECORDED = new Set(['duplicate_ballot', 'ballot_voided', 'ciphertext_seen']);
-
 interface PreparedVote {
   ballot: SignedBallot;
   certified: CertifiedSealing;
 }
 
 export class SealedVoting {
-  /** The pending challenge, stored for retries. */
-  private opened: { hash: string; entry: string; held: Selection[] | null } | null = null;
-  private tries = 0;
   private readonly sealer: Sealer;
 
   constructor(
@@ -48,33 +37,15 @@ export class SealedVoting {
     return { ballot, certified: verified };
   }
 
-  /** Publishes the opening of the last ballot, and compares its selections with `chosen`. */
-  async open(ballot: SignedBallot, chosen: Selection[]): Promise<ChallengeOutcome> {
-    if (this.opened?.hash !== ballot.hash) {
-      const { challenge, held } = await this.sealer.open();
-      this.opened = { hash: ballot.hash, entry: await this.entryOf(challenge), held };
-      this.tries = 0;
-    }
-    const { entry, held } = this.opened;
-    const isRepeated = this.tries > 0;
-    this.tries += 1;
-    await this.booth.gateway.challenge(ballot.electionId, entry).catch((error: unknown) => {
-      const problem = problemFrom(error);
-      if (!(isRepeated && ALREADY_RECORDED.has(problem.code))) throw problem;
-    });
-    return { held, holds: held !== null && JSON.stringify(held.map(normalized)) === JSON.stringify(chosen.map(normalized)) };
+  /** Opens the last ballot on this device, and compares its selections with `chosen`. Nothing is sent. */
+  async open(chosen: Selection[]): Promise<ChallengeOutcome> {
+    const { held, test } = await this.sealer.open();
+    return { held, test, holds: held !== null && JSON.stringify(held.map(normalized)) === JSON.stringify(chosen.map(normalized)) };
   }
 
   /** Drops the choices and the randomness. */
   forget(): void {
     this.sealer.forget();
-    this.opened = null;
-  }
-
-  private async entryOf(challenge: Challenge): Promise<string> {
-    const key = await (this.booth.ownKey?.() ?? this.booth.wallet.voterKey(this.booth.accountId, challenge.ballot.election));
-    const signature = await key.sign(challengeBytes(challenge));
-    return toBase64(concat(Uint8Array.of(CHALLENGE), encode(challengeCodec, challenge), signature));
   }
 }
 

@@ -39,5 +39,5 @@ function Offer({ election, run }: { election: Election; run: CastRun }) {
   const test = (): void => run.dispatch({ type: 'test' });
   if (cast.at === 'prepared') return <ChallengeOffer ballot={cast.ballot} certified={null} onTest={test} />;
   if (cast.at !== 'opening' && cast.at !== 'tested') return null;
-  return <SealTest election={election} cast={cast} onRetry={test} onAgain={() => run.dispatch({ type: 'again' })} />;
+  return <SealTest election={election} cast={cast} onAgain={() => run.dispatch({ type: 'again' })} />;
 }

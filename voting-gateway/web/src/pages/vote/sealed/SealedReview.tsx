@@ -1,24 +1,22 @@
 /** The review page of a sealed election. The voter casts the ballot, or challenges it to test the device. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Link } from 'wouter';
 import '../../../styles/receipt.css';
 import type { Election } from 'voting-sdk/api/types';
 import type { Problem } from 'voting-sdk/api/problem';
 import type { SignedBallot } from 'voting-sdk/ballot';
 import type { MessageKey } from '../../../i18n/messages';
-import { HOME } from '../../../basePath';
 import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Details } from '../../../ui/Details';
 import { Dialog } from '../../../ui/Dialog';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
-import { QrCode } from '../../check/QrCode';
 import type { CastState, ChallengeOutcome } from 'voting-sdk/vote/cast';
 import type { ReviewProps } from '../Paper';
 import { Review } from '../Review';
 import { Held } from './Held';
+import { SecondDevice } from './SecondDevice';
 import type { CertifiedSealing } from 'voting-sdk/vote/sealed/certified';
 
 interface SealedReviewProps extends ReviewProps {
@@ -28,7 +26,7 @@ interface SealedReviewProps extends ReviewProps {
 export default function SealedReview({ certified, ...props }: SealedReviewProps) {
   const { election, cast, run } = props;
   if (cast.at === 'opening' || cast.at === 'tested') {
-    return <SealTest election={election} cast={cast} onRetry={() => run.dispatch({ type: 'test' })} onAgain={() => run.dispatch({ type: 'again' })} />;
+    return <SealTest election={election} cast={cast} onAgain={() => run.dispatch({ type: 'again' })} />;
   }
   return (
     <Review {...props} problemNotice={(problem, onRetry) => <SealProblem problem={problem} onRetry={onRetry} />}>
@@ -108,12 +106,11 @@ export function ChallengeOffer({ ballot, certified, onTest }: ChallengeOfferProp
 interface SealTestProps {
   election: Election;
   cast: Extract<CastState, { at: 'opening' | 'tested' }>;
-  onRetry: () => void;
   onAgain: () => void;
 }
 
 /** Shows the outcome of a challenge. The ballot is void, so its code and choices may appear together. */
-export function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
+export function SealTest({ election, cast, onAgain }: SealTestProps) {
   const t = useTranslations('sealed.vote');
   const box = useRef<HTMLDivElement>(null);
   const isDone = cast.at === 'tested' || cast.problem !== null;
@@ -125,38 +122,21 @@ export function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
       {cast.at === 'tested' ? (
         <Verdict election={election} tested={cast.tested} />
       ) : cast.problem ? (
-        <SealProblem problem={cast.problem} onRetry={onRetry} />
+        <SealProblem problem={cast.problem} onRetry={onAgain} />
       ) : (
         <Notice title={t('opening')} />
       )}
-      {isDone && (cast.at !== 'tested' || cast.tested.holds) && (
+      {cast.at === 'tested' && cast.tested.holds && (
         <Button variant="primary" large className="stretch" onClick={onAgain}>
           {t('again')}
         </Button>
       )}
       <div className="code-box">
         <p className="code-label">{t('testedCode')}</p>
-        <BallotCode code={cast.ballot.code} />
-        {cast.at === 'tested' && <SecondDevice id={election.id} code={cast.ballot.code} />}
+        <BallotCode code={cast.code} />
       </div>
+      {cast.at === 'tested' && cast.tested.test && <SecondDevice test={cast.tested.test} />}
     </div>
-  );
-}
-
-/** A link for checking the published challenge on another device. */
-function SecondDevice({ id, code }: { id: string; code: string }) {
-  const t = useTranslations('sealed.check');
-  const path = `/app/check-seal/${id}/${code}`;
-  return (
-    <>
-      <p>{t('second')}</p>
-      <QrCode text={HOME + path} label={t('qr')} />
-      <p className="small">
-        <Link href={path} target="_blank" rel="noreferrer">
-          {HOME + path}
-        </Link>
-      </p>
-    </>
   );
 }
 
@@ -165,7 +145,7 @@ function Verdict({ election, tested: { held, holds } }: { election: Election; te
   return (
     <>
       <Notice tone={holds ? 'success' : 'danger'} title={t(holds ? 'tested' : 'broken')}>
-        <p>{t(holds ? 'testedPublic' : 'brokenBody')}</p>
+        <p>{t(holds ? 'testedVoid' : 'brokenBody')}</p>
       </Notice>
       {held && (
         <section className="stack" aria-labelledby="held">
