@@ -6,7 +6,9 @@ pub mod live;
 mod models;
 pub mod office;
 pub mod proofs;
+mod scale;
 pub mod uploads;
 
 pub use codes::{CODES, Code};
 pub use models::*;
+pub use scale::{ParseVotesError, Scale};

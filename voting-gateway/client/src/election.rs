@@ -5,7 +5,9 @@ use std::ops::Deref;
 use http::Method;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use voting_api::{ElectionNotes, ElectionResult, InvalidField, ParsedElection, ParsedListItem, ResultNotes, SecrecyModel, merged};
+use voting_api::{
+    ElectionNotes, ElectionResult, InvalidField, ParsedElection, ParsedListItem, ResultNotes, RollUnits, SecrecyModel, merged,
+};
 use voting_core::ElectionId;
 use voting_core::election::{Charter, Contest};
 
@@ -114,6 +116,11 @@ impl Client {
 
     /// Fetches an election with all its details.
     pub async fn election(&self, id: ElectionId) -> Result<ShownElection> {
+        self.get(&format!("/elections/{id}")).await
+    }
+
+    /// Fetches what the weights of an election, a meeting or a vote stand for. All other figures are in the ledger's whole units.
+    pub async fn units(&self, id: ElectionId) -> Result<RollUnits> {
         self.get(&format!("/elections/{id}")).await
     }
 

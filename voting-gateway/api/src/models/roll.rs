@@ -114,7 +114,7 @@ pub struct ImportProgress {
 pub struct VoterFacts {
     /// Name.
     pub name: Option<String>,
-    /// Weight of their ballot, in the roll's units. It can change only until the roll is fixed.
+    /// Weight of their ballot, in the ledger's whole units unless the request gives `decimals`. It can change only until the roll is fixed.
     pub weight: Option<u64>,
     /// E-mail address.
     pub email: Option<String>,

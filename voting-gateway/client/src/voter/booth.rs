@@ -1,6 +1,6 @@
 //! Deciding what to do about a voter's ballot, given those in the wallet, and sending it.
 
-use voting_api::{CannotVoteReason, CeremonyModel, ElectionNotes, ParsedElection};
+use voting_api::{CannotVoteReason, CeremonyModel, ElectionNotes, ParsedElection, RollUnits};
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::election::{Charter, Contest, Order, Phase, RevoteRule, Terms};
@@ -116,6 +116,11 @@ impl Booth {
     #[must_use]
     pub const fn notes(&self) -> &ElectionNotes {
         &self.notes
+    }
+
+    /// Fetches what the election's weights stand for, such as the voter's own.
+    pub async fn units(&self) -> Result<RollUnits> {
+        self.voter.client.units(self.election.id).await
     }
 
     /// The seed of the lot for this voter's order of the options.
