@@ -30,6 +30,7 @@ mod pending;
 mod plan;
 mod progress;
 mod service;
+mod units;
 mod voter;
 mod weights;
 mod write;
@@ -39,6 +40,7 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
+use voting_api::Scale;
 use voting_core::count::Roll;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::ElectionId;
@@ -144,9 +146,10 @@ impl Size {
 
     /// Returns the size after `changes`.
     fn with(self, changes: &[Change]) -> Self {
-        changes.iter().fold(self, |Self { voters, weight }, change| Self {
+        changes.iter().fold(self, |Self { voters, weight, .. }, change| Self {
             voters: (voters + u64::from(change.replaces.is_none())).saturating_sub(u64::from(change.is_struck_out)),
             weight: weight.saturating_sub(change.weighed).saturating_add(change.weighs()),
+            scale: change.voter.scale(),
         })
     }
 }
@@ -167,6 +170,7 @@ pub(crate) struct Size {
     pub(crate) voters: u64,
     /// The sum of all weights.
     pub(crate) weight: u64,
+    pub(crate) scale: Scale,
 }
 
 /// The prefix of a voter's path in the store.
@@ -267,11 +271,6 @@ pub(crate) async fn len(store: &dyn Store, election: ElectionId) -> Result<u64, 
     Ok(try_join_all(counts).await?.into_iter().sum())
 }
 
-/// Returns the number of decimals in the roll's weights.
-async fn decimals(store: &dyn Store, election: ElectionId) -> Result<u8, StoreError> {
-    Ok(page(store, election, None, 1).await?.first().map_or(0, |(_, voter)| voter.decimals))
-}
-
 /// Returns a page of voters in key order, each with its cursor.
 pub(crate) async fn page(
     store: &dyn Store,
@@ -318,12 +317,16 @@ pub(crate) async fn weigh(store: &dyn Store, election: ElectionId) -> Result<Siz
         while let Some(page) = all.page().await? {
             for (_, found) in &page {
                 let voter: Voter = from_json(&found.value)?;
-                size = Size { voters: size.voters + 1, weight: size.weight.saturating_add(voter.weight) };
+                size = Size { voters: size.voters + 1, weight: size.weight.saturating_add(voter.weight), scale: voter.scale() };
             }
         }
         Ok::<_, StoreError>(size)
     }));
-    let sum = |all: Size, one: Size| Size { voters: all.voters + one.voters, weight: all.weight.saturating_add(one.weight) };
+    let sum = |all: Size, one: Size| Size {
+        voters: all.voters + one.voters,
+        weight: all.weight.saturating_add(one.weight),
+        scale: all.scale.max(one.scale),
+    };
     Ok(buckets.await?.into_iter().fold(Size::default(), sum))
 }
 

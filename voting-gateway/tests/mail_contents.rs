@@ -114,9 +114,9 @@ async fn any_language_can_be_the_default_and_an_organisers_text_reaches_those_wh
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_result_is_in_its_mail_once_it_is_published() {
     let server = MailServer::start();
-    let club = club(&server, "Email\nalice@example.com\n", |new| {
+    let club = club(&server, "Email,Weight\nalice@example.com,1312.5\n", |new| {
         *new = json!({"title": "Meeting", "secrecy": "open", "results": "after-close", "contests": [
-            {"title": "Chair", "method": "plurality", "options": [{"name": "<u>Ada</u>"}, {"name": "Bob"}]},
+            {"title": "Chair", "method": "plurality", "by_head": true, "options": [{"name": "<u>Ada</u>"}, {"name": "Bob"}]},
             {"title": "New roof", "motion": true},
         ]});
     })
@@ -138,7 +138,7 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
         "{text}"
     );
     assert!(
-        text.contains("New roof\nThe motion is rejected.\nVotes:\n- For: 0 (0.0%)\n- Against: 1 (100.0%)\n- Abstentions: 0"),
+        text.contains("New roof\nThe motion is rejected.\nVotes:\n- For: 0 (0.0%)\n- Against: 1,312.5 (100.0%)\n- Abstentions: 0"),
         "{text}"
     );
     assert!(html.contains("&lt;u&gt;Ada") && !html.contains("<u>"), "{html}");

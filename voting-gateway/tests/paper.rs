@@ -343,3 +343,33 @@ async fn only_the_settlement_shows_that_nobody_voted() {
     desk.reaches(Phase::Cancelled).await;
     desk.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn shares_with_decimals_count_in_full_on_paper() {
+    let ranked = Question::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob"]);
+    let draft =
+        Draft::new("Owners").question(Question::motion("Roof")).question(ranked).open_ballots().paper(Precedence::PaperWins);
+    let weigh = async |election: &Election| {
+        let rows = (0..).zip(["187.5", "120.25", "200", "100"]).map(|(voter, weight)| format!("{},{weight}\n", label(voter)));
+        let path = format!("/elections/{}/voters", election.id());
+        let list = format!("email,weight\n{}", rows.collect::<String>());
+        election.client().request(Method::POST, &path).bytes("text/csv", list).fetch::<serde_json::Value>().await.unwrap();
+    };
+    let desk = Desk::open_with(draft, 4, weigh).await;
+    desk.vote(0, vec![Choice::one("Against"), Choice::ranked(["Bob"])]).await.unwrap();
+    desk.vote(1, vec![Choice::one("For"), Choice::ranked(["Bob"])]).await.unwrap();
+    desk.mark([2, 3]).await;
+    desk.ann.close().await.unwrap();
+    desk.ann.settle_paper(None).await.unwrap();
+
+    let scale = desk.ann.client().units(desk.ann.id()).await.unwrap().scale();
+    refused(desk.ann.count_paper(0, &figures(300, 0)).await, "paper_figures");
+    desk.agree(0, &figures(scale.parse("300").unwrap(), 0)).await;
+    let read = async |file: &str| desk.ann.read_ballot_file(1, file.as_bytes()).await.map(|read| read.figures);
+    assert_eq!(read("Rank 1,Rank 2\nAda,Bob\nBob,Ada\n").await.unwrap().valid, 200, "each row is one vote");
+    refused(read("0.125: Ada > Bob\n").await, "invalid_ballot_file");
+    desk.agree(1, &read("299.75: Ada > Bob\n0,25: Bob\n").await.unwrap()).await;
+    desk.reaches(Phase::Published).await;
+    assert_eq!((desk.votes(0).await, desk.votes(1).await), (vec![42_025, 18_750], vec![29_975, 30_800]));
+    desk.stop().await;
+}

@@ -1,7 +1,10 @@
 //! Importing real-world membership lists, and correcting their voters.
 
+use std::sync::Arc;
+
 use reqwest::Method;
 use serde_json::{Value, json};
+use voting_cluster::store::MemoryStore;
 use voting_core::testing::workbooks::{Value as Cell, xlsx};
 
 use crate::support::{Gateway, key_of};
@@ -119,6 +122,48 @@ async fn a_roll_counts_in_tenths_from_the_first_half_vote_on() {
     let (status, refused) = other.list("", "text/csv", "email;weight\ncyd@example.org;0,5\n").await;
     assert_eq!((status, &refused["errors"][0]["line"]), (422, &json!(2)), "{refused}");
     other.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn weights_have_up_to_four_decimals_within_the_limits() {
+    let office = Office::open().await;
+    office.add("Member no;Votes\n1;123,456\n2;80,25\n3;20000\n").await;
+    assert_eq!(office.ledger().await.1, 20_203_706, "80,25 shows what the comma means");
+    assert_eq!(office.ask(Method::PUT, "/voters/2?decimals=4", Some(json!({"weight": 802_501}))).await.0, 200);
+    let (_, election) = office.ask(Method::GET, "", None).await;
+    assert_eq!((&election["roll_weight"], &election["weight_decimals"]), (&json!(202_037_061), &json!(4)));
+    let (_, heavy) = office.list("", "text/csv", "Member no;Votes\n4;100001\n").await;
+    assert!(heavy.to_string().contains("no weight can be above 100000;"), "{heavy}");
+
+    let secret = Office { id: office.gateway.draft(&office.admin, |new| new["secrecy"] = json!("secret")).await, ..office };
+    let (_, refused) = secret.list("", "text/csv", "Member no;Votes\n1;0,0001\n2;10000\n").await;
+    let detail = refused["detail"].as_str().unwrap();
+    assert!(detail.contains("is 10000.0001, but sealed ballots allow at most 10000 in steps of 0.0001"), "{refused}");
+    secret.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn without_its_roll_an_election_has_its_units_from_the_ledger_or_says_that_they_are_lost() {
+    let mut office = Office::open().await;
+    let store = Arc::new(MemoryStore::new(Arc::clone(office.gateway.network.clock())));
+    let bare = office.gateway.another(|backend| backend.store = store).await;
+    for (weight, is_erased, decimals, is_unknown) in
+        [("0.5", false, Some(1), false), ("1", false, None, false), ("5", false, None, true), ("5", true, None, false)]
+    {
+        office.id = office.gateway.draft(&office.admin, |_| {}).await;
+        office.add(&format!("email,weight\nann@example.org,{weight}\n")).await;
+        assert_eq!(office.ask(Method::POST, "/publish", Some(json!({}))).await.0, 200);
+        if is_erased {
+            assert_eq!(office.ask(Method::POST, "/cancel", Some(json!({"reason": "Not needed."}))).await.0, 200);
+            assert_eq!(office.ask(Method::POST, "/erasure", Some(json!({}))).await.0, 200);
+        }
+        let (status, shown) =
+            office.gateway.ask_at(bare.address, Method::GET, &format!("/elections/{}", office.id), None, None).await;
+        let units = (shown["weight_decimals"].as_u64(), shown["weight_decimals_unknown"] == true);
+        assert_eq!((status, units), (200, (decimals, is_unknown)), "{weight}: {shown}");
+    }
+    bare.stop().await;
+    office.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

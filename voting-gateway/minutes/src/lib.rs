@@ -8,6 +8,7 @@ mod layout;
 mod model;
 mod pages;
 mod pdf;
+mod units;
 mod unopened;
 mod wording;
 
@@ -15,6 +16,7 @@ pub use catalogue::Language;
 pub use font::FontError;
 pub use held::HeldVote;
 pub use model::*;
+pub use units::Units;
 pub use unopened::Unopened;
 
 impl Minutes {
@@ -31,8 +33,16 @@ impl Minutes {
     /// # Errors
     /// [`FontError`] if this crate was built with damaged fonts.
     pub fn to_pdf_with_held(&self, language: Language, held: &[HeldVote]) -> Result<Vec<u8>, FontError> {
+        self.to_pdf_in(language, held, Units::WHOLE)
+    }
+
+    /// Like [`Self::to_pdf_with_held`], for a roll whose weights may not be whole votes.
+    ///
+    /// # Errors
+    /// [`FontError`] if this crate was built with damaged fonts.
+    pub fn to_pdf_in(&self, language: Language, held: &[HeldVote], units: Units) -> Result<Vec<u8>, FontError> {
         let (texts, fonts) = (catalogue::Catalogue::of(language), font::Fonts::new()?);
-        let document = wording::document(self, held, &texts);
+        let document = wording::document(self, held, &texts, units);
         let page_label =
             |page: usize, pages: usize| texts.fill("page", &[("page", &page.to_string()), ("pages", &pages.to_string())]);
         let pages = layout::pages(&document, &self.organisation, &fonts, page_label);

@@ -196,6 +196,16 @@ fn a_long_count_gives_its_first_and_final_figures() {
 }
 
 #[test]
+fn votes_have_the_rolls_decimals_or_a_warning() {
+    let minutes = election(vec![question("Treasurer", &[("Ada", 12_345_678), ("Bob", 5)])]);
+    let read = |units, name, language| {
+        pages_of(name, &minutes.to_pdf_in(Language::find(language).expect("a language"), &[], units).expect("a PDF"))
+    };
+    assert_has(&read(Units::Decimals(4), "shares", "de").concat(), &["Ada 1.234,5678", "Bob 0,0005", "--decimals 4"]);
+    assert_has(&read(Units::Unknown, "erased", "en").concat(), &["Ada 12,345,678", "If its weights had decimals"]);
+}
+
+#[test]
 fn a_withheld_question_has_no_figures() {
     let withheld = Question { decision: Decision::Withheld, ..question("Chair", &[("Ada", 2), ("Grace", 1)]) };
     let text = read("withheld", &election(vec![withheld]), "en").concat();

@@ -75,8 +75,7 @@ impl AttendanceApi {
         }
         let members = self.0.door.members(&meeting, search, limit).await?;
         Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
-            let first = self.0.rolls.page(meeting.id(), None, 1).await?;
-            MembersContent::Csv(PlainText(sheet(members, first.first().map_or(0, |(_, voter)| voter.decimals))))
+            MembersContent::Csv(PlainText(sheet(members, self.0.rolls.units(&meeting).await.scale())))
         } else {
             MembersContent::Json(Json(MeetingMembers { members }))
         }))

@@ -488,7 +488,7 @@ impl ElectionsApi {
             my_sequence: status.sequence,
             reason: reason(caller, &status, election).map(word),
         };
-        Ok(Json(Noted(shown, notes)))
+        Ok(Json(Noted(Noted(shown, notes), self.0.rolls.units(election).await)))
     }
 
     async fn notes(&self, election: &ElectionState, disclosure: Option<Disclosure>) -> ElectionNotes {

@@ -17,7 +17,10 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::elections::ElectionsApi;
-use super::models::{Meeting, MeetingList, NewCharter, NewElection, NewMeeting, NotedMeeting, SecrecyRule, TimingRule};
+use super::models::{
+    Meeting, MeetingList, MeetingListNotes, NewCharter, NewElection, NewMeeting, Noted, NotedMeeting, SecrecyRule, TimingRule,
+    WithUnits,
+};
 use crate::accounts::Role;
 use crate::codes::Code;
 use crate::ledger::visibility::is_visible;
@@ -52,7 +55,7 @@ impl MeetingsApi {
     ///
     /// Lists every announced meeting that the caller may see. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/meetings", method = "get", operation_id = "listMeetings")]
-    async fn list(&self, headers: &HeaderMap) -> Result<Json<MeetingList>, Problem> {
+    async fn list(&self, headers: &HeaderMap) -> Result<Json<Noted<MeetingList, MeetingListNotes>>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let run = self.0.access.run_by(caller.as_ref()).await?;
         let (state, mut shown) = (self.0.ledgers.chains().snapshot(), BTreeSet::new());
@@ -67,7 +70,12 @@ impl MeetingsApi {
             let start = meeting.opened_at.as_ref().or(meeting.starts_at.as_ref()).and_then(|time| time.parse().ok());
             (start.unwrap_or(Timestamp::MAX), meeting.title.clone())
         });
-        Ok(Json(MeetingList { meetings }))
+        let mut notes = MeetingListNotes { meetings: Vec::new() };
+        for Meeting { id, .. } in &meetings {
+            let meeting = self.0.meetings.current(id.parse().map_err(Problem::internal)?)?;
+            notes.meetings.push(self.0.rolls.units(&meeting).await);
+        }
+        Ok(Json(Noted(MeetingList { meetings }, notes)))
     }
 
     /// Create a meeting
@@ -98,7 +106,7 @@ impl MeetingsApi {
         }
         // The draft may have been deleted since the first attempt.
         self.0.access.election_for(Some(&caller), &id.to_string()).await?;
-        Ok(CreateResponse::Created(MeetingJson(self.0.meetings.feeds.view(id)?.json())))
+        Ok(CreateResponse::Created(self.json(id).await?))
     }
 
     /// Get a meeting, or wait for it to change
@@ -135,7 +143,7 @@ impl MeetingsApi {
                 () = self.0.live.stopping() => {}
             }
         }
-        self.show(id)
+        self.show(id).await
     }
 
     /// Replace a meeting's draft
@@ -150,7 +158,7 @@ impl MeetingsApi {
             None => self.0.meetings.audiences_beside(&meeting, &[], None).await?,
         };
         self.0.meetings.replace_draft(&meeting, charter, &audiences).await?;
-        self.show(meeting.id())
+        self.show(meeting.id()).await
     }
 
     /// Announce a meeting
@@ -161,7 +169,7 @@ impl MeetingsApi {
     async fn announce(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
         self.0.meetings.announce(id).await?;
-        self.show(id)
+        self.show(id).await
     }
 
     /// Open a meeting
@@ -171,7 +179,7 @@ impl MeetingsApi {
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
         self.0.meetings.open(id).await?;
-        self.show(id)
+        self.show(id).await
     }
 
     /// Close a meeting
@@ -183,7 +191,7 @@ impl MeetingsApi {
     async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;
         self.0.meetings.close(id).await?;
-        self.show(id)
+        self.show(id).await
     }
 }
 
@@ -192,8 +200,14 @@ impl MeetingsApi {
         Ok(as_meeting(self.0.access.require_confirmed_manager(headers, id).await?.1)?.id())
     }
 
-    fn show(&self, id: ElectionId) -> Result<MeetingResponse, Problem> {
-        Ok(MeetingResponse::Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json())))
+    async fn show(&self, id: ElectionId) -> Result<MeetingResponse, Problem> {
+        Ok(MeetingResponse::Ok(self.json(id).await?))
+    }
+
+    async fn json(&self, id: ElectionId) -> Result<MeetingJson, Problem> {
+        let meeting = self.0.meetings.current(id)?;
+        let units = self.0.rolls.units(&meeting).await;
+        Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json(units)))
     }
 
     fn charter(&self, id: ElectionId, new: &NewMeeting, before: Option<&ElectionState>) -> Result<Charter, Problem> {
@@ -238,7 +252,7 @@ impl Payload for MeetingJson {
     }
 
     fn register(registry: &mut Registry) {
-        NotedMeeting::register(registry);
+        WithUnits::<NotedMeeting>::register(registry);
     }
 }
 

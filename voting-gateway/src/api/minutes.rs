@@ -108,7 +108,9 @@ impl MinutesApi {
         // Without a public address, the one that the caller used is the best that is known.
         let host = || headers.get(poem::http::header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default().to_owned();
         let home = self.0.public_url.clone().unwrap_or_else(host);
-        let issuer = Issuer { ledgers: &self.0.ledgers, organisation: &self.0.organisation, office: &self.0.config.office, home };
+        let units = self.0.rolls.units(election).await;
+        let issuer =
+            Issuer { ledgers: &self.0.ledgers, organisation: &self.0.organisation, office: &self.0.config.office, home, units };
         let pdf = issuer.minutes(election, names, reader).await?;
         Ok(MinutesResponse::Made(Contents::Pdf(Binary(pdf)), format!("attachment; filename=\"minutes-{}.pdf\"", election.id())))
     }

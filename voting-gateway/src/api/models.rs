@@ -27,7 +27,8 @@ pub(crate) const fn is_counted(phase: Phase) -> bool {
 #[derive(Debug)]
 pub(crate) struct Noted<Model, N>(pub(crate) Model, pub(crate) N);
 
-pub(crate) type NotedElection = Noted<Election, ElectionNotes>;
+pub(crate) type WithUnits<Model> = Noted<Model, RollUnits>;
+pub(crate) type NotedElection = WithUnits<Noted<Election, ElectionNotes>>;
 pub(crate) type NotedListItem = Noted<ElectionListItem, ListItemNotes>;
 pub(crate) type NotedNewElection = Noted<NewElection, NewElectionNotes>;
 pub(crate) type NotedNewVote = Noted<NewVote, NewVoteNotes>;
@@ -46,6 +47,12 @@ pub(crate) struct EventNotes {
     pub(crate) events: Vec<BallotNotes>,
 }
 
+/// The units of each meeting in a list.
+#[derive(Debug, poem_openapi::Object)]
+pub(crate) struct MeetingListNotes {
+    pub(crate) meetings: Vec<RollUnits>,
+}
+
 /// Further fields of a model.
 pub(crate) trait Notes: ToJSON {
     /// Merges the schemas of notes on the objects inside the model.
@@ -55,6 +62,14 @@ pub(crate) trait Notes: ToJSON {
 impl Notes for ListItemNotes {}
 
 impl Notes for NetworkNotes {}
+
+impl Notes for RollUnits {}
+
+impl Notes for MeetingListNotes {
+    fn merge_inner(registry: &mut Registry) {
+        move_properties(registry, &RollUnits::name(), &Meeting::name());
+    }
+}
 
 impl Notes for ElectionNotes {
     fn merge_inner(registry: &mut Registry) {

@@ -98,7 +98,8 @@ impl PaperApi {
     /// Enter a teller's figures
     ///
     /// For people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on the
-    /// ledger under the caller's name. When two tellers' figures are equal, they are final.
+    /// ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
+    /// if that is more than half of the paper's weight, they are refused with `paper_figures`.
     #[oai(path = "/elections/:id/paper/figures/:contest", method = "put", operation_id = "countPaper")]
     async fn count(
         &self,
@@ -117,7 +118,8 @@ impl PaperApi {
     /// Read a file of ranked paper ballots
     ///
     /// For those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot is
-    /// refused. A ballot with irregular marks counts as far as its order is clear.
+    /// refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
+    /// figures are in the ledger's whole units.
     #[oai(path = "/elections/:id/paper/ballot-file", method = "post", operation_id = "readBallotFile")]
     async fn read(
         &self,
@@ -131,7 +133,9 @@ impl PaperApi {
         let contest = contest.ok_or_else(|| Problem::new(Code::PaperContest, format!("there is no contest {}", body.contest)))?;
         let bytes = STANDARD.decode(&body.file);
         let bytes = bytes.map_err(|error| Problem::new(Code::InvalidRequest, format!("`file` is not Base64: {error}")))?;
-        let read = tokio::task::spawn_blocking(move || read_ballot_file(&contest, &bytes)).await.map_err(Problem::internal)?;
+        let scale = self.0.paper.scale(&election, body.contest).await;
+        let read =
+            tokio::task::spawn_blocking(move || read_ballot_file(&contest, &bytes, scale)).await.map_err(Problem::internal)?;
         Ok(Json(read?))
     }
 }

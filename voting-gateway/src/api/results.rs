@@ -23,7 +23,7 @@ use super::elections::refuse_meeting;
 use super::models::{
     BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted, NotedEvents,
     NotedResult, PairsModel, PaperShare, ResultNotes, RollModel, RoundModel, TieModel, UnopenedNotes, VerdictModel, VoteRecord,
-    WithdrawalModel, is_counted, word,
+    WithUnits, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
 use crate::codes::Code;
@@ -51,7 +51,7 @@ impl ResultsApi {
         id: Path<String>,
         votes: Query<Option<usize>>,
         votes_after: Query<Option<String>>,
-    ) -> Result<Json<NotedResult>, Problem> {
+    ) -> Result<Json<WithUnits<NotedResult>>, Problem> {
         refuse_meeting(&*self.0.ledgers.election(&id, false)?)?;
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
@@ -67,7 +67,7 @@ impl ResultsApi {
             result.0.0.votes = scan.found.into_iter().flatten().collect();
             result.0.0.votes_next = Some(cursor::format(scan.until));
         }
-        Ok(Json(result))
+        Ok(Json(Noted(result, self.0.rolls.units(&election).await)))
     }
 
     /// List an election's events

@@ -7,12 +7,13 @@ use poem_openapi::payload::Json;
 
 use super::links::link_model;
 use super::models::{
-    FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, ListReview, RowWindow, VoterCorrection,
+    FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, ListReview, RowWindow, Scale, VoterCorrection,
     VoterFacts, VoterItem, VoterStruckOut, VotingLink,
 };
 use super::upload::{VoterList, describe_list, read_list};
 use super::voters::voter_model;
 use crate::audit::note_voter;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::columns::ParsedList;
 use crate::roll::{Correction, Difference, Progress};
@@ -60,12 +61,17 @@ impl RollApi {
         headers: &HeaderMap,
         id: Path<String>,
         label: Path<String>,
+        /// The decimal places of `weight`, from 0 to 4: with 2, a weight of 1275 means 12.75 votes. If the roll has fewer, all its
+        /// weights are converted. Default: those of the roll.
+        decimals: Query<Option<u8>>,
         body: Json<VoterFacts>,
     ) -> Result<Json<VoterItem>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         note_voter(&self.0.rolls.audit_id(election.id(), &label).await?);
         let VoterFacts { name, weight, email, language, postal, undeliverable } = body.0;
-        let correction = Correction { name, weight, email, language, postal, undeliverable, has_new_link: false };
+        let too_fine = || Problem::new(Code::InvalidWeight, "a weight can have at most four decimals");
+        let scale = decimals.0.map(|decimals| Scale::new(decimals).ok_or_else(too_fine)).transpose()?;
+        let correction = Correction { name, weight, scale, email, language, postal, undeliverable, has_new_link: false };
         let voter = self.0.rolls.correct_voter(election.id(), &label, &correction).await?;
         Ok(Json(voter_model(&self.0, &election, voter)?))
     }
@@ -136,17 +142,14 @@ async fn review(mut list: ParsedList, window: Option<RowWindow>, difference: Dif
 }
 
 fn weights_in_parts(decimals: u8) -> ListFinding {
-    let parts = 10u64.pow(u32::from(decimals));
-    let name = if parts == 10 { "tenths" } else { "hundredths" };
+    let scale = Scale::new(decimals).unwrap_or_default();
     ListFinding {
         code: "weights_in_parts".to_owned(),
         is_warning: false,
-        value: parts.to_string(),
+        value: scale.one().to_string(),
         other: String::new(),
-        count: 0,
-        message: format!(
-            "weights have decimals, so this roll counts them in {name}: one vote is shown as {parts}, also in the result"
-        ),
+        count: decimals.into(),
+        message: format!("weights have decimals, so votes are counted exactly, in steps of {}", scale.format(1_u64)),
         remedy: None,
     }
 }

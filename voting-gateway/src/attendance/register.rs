@@ -1,6 +1,6 @@
 //! Describes the members to the door and the office, and writes the attendance sheet.
 
-use voting_api::{MeetingMember, MemberName, MemberStep, Presence, StepChange};
+use voting_api::{MeetingMember, MemberName, MemberStep, Presence, Scale, StepChange};
 use voting_core::entry::AttendanceChange;
 use voting_core::state::{ElectionState, StepRecord};
 
@@ -61,8 +61,8 @@ impl Door {
     }
 }
 
-/// Formats the attendance sheet as CSV. `decimals` are those of the roll's weights.
-pub(crate) fn sheet(members: Vec<MeetingMember>, decimals: u8) -> String {
+/// Formats the attendance sheet as CSV.
+pub(crate) fn sheet(members: Vec<MeetingMember>, scale: Scale) -> String {
     let row = |member: MeetingMember| {
         let times = |change: StepChange| {
             let times = member.steps.iter().filter(|step| step.change == change).map(|step| step.at.as_str());
@@ -75,18 +75,12 @@ pub(crate) fn sheet(members: Vec<MeetingMember>, decimals: u8) -> String {
             Presence::Absent => "absent",
         };
         let (holder, holder_name) = member.holder.map(|holder| (holder.label, holder.name)).unwrap_or_default();
-        let (weight, holds) = (in_votes(member.weight, decimals), member.holds.to_string());
+        let (weight, holds) = (scale.format(member.weight), member.holds.to_string());
         [member.label, member.name, weight, status.to_owned(), arrived, left, holder, holder_name, holds]
     };
     let headings = ["label", "name", "weight", "status", "arrived", "left", "holder", "holder_name", "proxies_held"];
     // Without the byte order mark, Excel garbles names that are not ASCII.
     format!("\u{feff}{}", table(headings, members.into_iter().map(row)))
-}
-
-/// Writes a weight as the roll's list had it: 125 with one decimal is `12.5`.
-fn in_votes(weight: u64, decimals: u8) -> String {
-    let (unit, width) = (10u64.saturating_pow(u32::from(decimals)), usize::from(decimals));
-    if decimals == 0 { weight.to_string() } else { format!("{}.{:0width$}", weight / unit, weight % unit) }
 }
 
 fn step_model(step: &StepRecord) -> Option<MemberStep> {

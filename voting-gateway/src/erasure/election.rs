@@ -26,6 +26,7 @@ impl Erasures {
         let (id, votes) = (election.id(), self.ledgers.votes_of(election));
         let mut report = self.begin(election).await?;
         let is_first = self.ledgers.erased_at(id).is_none();
+        self.rolls.record_scale(election).await?;
         self.ledgers.mark(id, Marker::ERASED).await?;
         if is_first {
             self.mail.ask_to_delete_keys(election).await?;

@@ -5,6 +5,7 @@
 
 use std::time::Duration;
 
+use voting_api::Scale;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, ResultVisibility, RevoteRule, Secrecy, Timing};
 use voting_core::ids::{Digest, ElectionId, PartitionId};
@@ -37,6 +38,18 @@ impl Marker {
         title: "Outcome without figures",
         reason: "This is not an election. It records that the outcome of the vote it names was announced without its figures.",
     };
+
+    /// Returns the marker which records that an election's weights have this scale.
+    pub(crate) const fn of_scale(scale: Scale) -> Self {
+        let (tag, title) = match scale.decimals() {
+            0 => ("voting/weight-decimals-0/v1", "Weights without decimals"),
+            1 => ("voting/weight-decimals-1/v1", "Weights with 1 decimal"),
+            2 => ("voting/weight-decimals-2/v1", "Weights with 2 decimals"),
+            3 => ("voting/weight-decimals-3/v1", "Weights with 3 decimals"),
+            _ => ("voting/weight-decimals-4/v1", "Weights with 4 decimals"),
+        };
+        Self { tag, title, reason: "This is not an election. It records the decimals of the weights in the election it names." }
+    }
 
     /// Returns the id of an election's marker.
     pub(crate) fn id(self, election: ElectionId) -> ElectionId {
@@ -83,7 +96,18 @@ impl Marker {
 }
 
 pub(crate) fn is_marker(draft: &ElectionState) -> bool {
-    [Marker::ERASED, Marker::MEMBERS_ONLY, Marker::VERDICT_ONLY].iter().any(|marker| marker.subject_of(draft).is_some())
+    let mut markers =
+        [Marker::ERASED, Marker::MEMBERS_ONLY, Marker::VERDICT_ONLY].into_iter().chain(scales().map(Marker::of_scale));
+    markers.any(|marker| marker.subject_of(draft).is_some())
+}
+
+/// Returns the scale of an election's weights, if it was recorded.
+pub(super) fn marked_scale(state: &LedgerState, election: ElectionId) -> Option<Scale> {
+    scales().find(|scale| Marker::of_scale(*scale).set_at(state, election).is_some())
+}
+
+fn scales() -> impl Iterator<Item = Scale> {
+    (0..=Scale::FINEST.decimals()).filter_map(Scale::new)
 }
 
 /// Returns when the erasure of an election's personal data was recorded.

@@ -1,11 +1,12 @@
 //! Writes and reads the [markers](super::markers) on an election's chain.
 
+use voting_api::Scale;
 use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
-use super::markers::Marker;
+use super::markers::{Marker, marked_scale};
 use super::service::Ledgers;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -17,6 +18,10 @@ impl Ledgers {
 
     pub(crate) fn marked_at(&self, election: ElectionId, marker: Marker) -> Option<Timestamp> {
         marker.set_at(&self.chains.of(election).replica.state(), election)
+    }
+
+    pub(crate) fn marked_scale(&self, election: ElectionId) -> Option<Scale> {
+        marked_scale(&self.chains.of(election).replica.state(), election)
     }
 
     /// Guards what needs an election's voters.

@@ -112,7 +112,8 @@ async fn with_link(
     let mut draft = draft(wording(kind, election), words, language, values);
     if kind == Kind::Result {
         let votes: Vec<_> = election.votes().iter().filter_map(|vote| mail.ledgers.chains().election(*vote)).collect();
-        draft.figures = Figures::published(std::iter::once(election).chain(votes.iter().map(|vote| &**vote)), language);
+        let scale = mail.rolls.units(election).await.scale();
+        draft.figures = Figures::published(std::iter::once(election).chain(votes.iter().map(|vote| &**vote)), scale, language);
     }
     if mail.rolls.shares_address(election, voter).await? {
         draft.addressee = Some(if voter.name.is_empty() { &voter.label } else { &voter.name }.clone());

@@ -13,7 +13,7 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::watch;
-use voting_api::{Meeting, MeetingDisclosure, merge_notes};
+use voting_api::{Meeting, MeetingDisclosure, RollUnits, merge_notes};
 use voting_core::ids::{ElectionId, Height};
 
 use super::view::{agenda_height, meeting_disclosure, meeting_model};
@@ -38,17 +38,21 @@ pub(crate) enum Interest {
 pub(crate) struct View {
     model: Meeting,
     disclosure: MeetingDisclosure,
-    json: OnceLock<Bytes>,
+    /// Its JSON, and the units in it.
+    json: OnceLock<(RollUnits, Bytes)>,
 }
 
 impl View {
-    pub(crate) fn json(&self) -> Bytes {
+    pub(crate) fn json(&self, units: RollUnits) -> Bytes {
         let serialise = || {
             let mut json = self.model.to_json().unwrap_or_default();
             merge_notes(&mut json, self.disclosure.to_json().unwrap_or_default());
-            json.to_string().into()
+            merge_notes(&mut json, units.to_json().unwrap_or_default());
+            Bytes::from(json.to_string())
         };
-        self.json.get_or_init(serialise).clone()
+        // A draft's voters, who have the units, are written after the act that changes the view.
+        let (written_with, json) = self.json.get_or_init(|| (units, serialise()));
+        if *written_with == units { json.clone() } else { serialise() }
     }
 }
 

@@ -5,11 +5,12 @@ mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
+use voting_api::RollUnits;
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
-use voting_minutes::{Count, Election, Headcount, Incident, Language, Logo, Minutes, Secrecy, Subject, Time, Verification};
+use voting_minutes::{Count, Election, Headcount, Incident, Language, Logo, Minutes, Secrecy, Subject, Time, Units, Verification};
 
 use self::meeting::RollCalls;
 use crate::codes::Code;
@@ -36,6 +37,8 @@ pub(crate) struct Issuer<'a> {
     pub(crate) office: &'a str,
     /// The address of the pages, without a final slash.
     pub(crate) home: String,
+    /// What the weights of the roll stand for.
+    pub(crate) units: RollUnits,
 }
 
 impl Issuer<'_> {
@@ -58,7 +61,8 @@ impl Issuer<'_> {
         };
         let organisation = self.letterhead().await?;
         let minutes = Minutes { organisation, title: texts.title, description: texts.description, subject, verification };
-        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with_held(reader.language, &held)).await;
+        let units = if self.units.is_known() { Units::Decimals(self.units.scale().decimals()) } else { Units::Unknown };
+        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_in(reader.language, &held, units)).await;
         pdf.map_err(Problem::internal)?.map_err(Problem::internal)
     }
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::io::Cursor;
 
-use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES};
+use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scale};
 use voting_ballot_files::ballots::{self, Advice, Ballots, ReadError, ReadOptions, listed};
 use voting_core::ballot::Selection;
 use voting_core::count::BallotForm;
@@ -23,7 +23,7 @@ use crate::problem::Problem;
 const UNLISTED: &str = " is not on the list of candidates";
 
 /// Reads the ballots of a ranked question from a file in any known format. It blocks.
-pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8]) -> Result<BallotFileFigures, Problem> {
+pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {
     if contest.method.form() != BallotForm::Ranking {
         return Err(unreadable(format!("`{}` is not a ranked question: enter the votes of each option", contest.title)));
     }
@@ -33,7 +33,10 @@ pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8]) -> Result<Ballot
     let standing = (0..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option));
     let (places, candidates): (Vec<_>, Vec<_>) = standing.map(|(option, choice)| (Some(option), choice.name.clone())).unzip();
     let options = ReadOptions { method: Some(contest.method), candidates, ..ReadOptions::default() };
-    let file = ballots::read(&mut Cursor::new(bytes), &options).map_err(|error| unreadable(explain(&error)))?;
+    let lines = lines_in_units(bytes, scale)?;
+    let (bytes, units_each) = lines.as_ref().map_or((bytes, scale.one()), |lines| (lines.as_bytes(), 1));
+    let hint = if scale == Scale::WHOLE { "" } else { "; votes with decimals need lines such as `12.5: Ada > Bob`" };
+    let file = ballots::read(&mut Cursor::new(bytes), &options).map_err(|error| unreadable(explain(&error) + hint))?;
 
     let strangers: Vec<&str> = file.notes.iter().filter_map(|note| Some(note.0.split_once(UNLISTED)?.0)).collect();
     if !strangers.is_empty() {
@@ -41,14 +44,38 @@ pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8]) -> Result<Ballot
         return Err(unreadable(format!("the file has names that are not on the ballot ({strangers}); the ballot has {known}")));
     }
     let Ballots::Rankings(ballots) = &file.ballots else { return Err(unreadable("the file has scores, not rankings")) };
-    let (figures, shortened) = add_up(contest, ballots.iter().map(|ballot| (ballot.ranking.renumbered(&places), ballot.count)));
+    let (figures, shortened) =
+        add_up(contest, ballots.iter().map(|ballot| (ballot.ranking.renumbered(&places), ballot.count.saturating_mul(units_each))));
     check_size(&figures)?;
 
     let mut notes: Vec<String> = file.notes.iter().map(|note| note.parts().0.to_owned()).collect();
     if shortened > 0 {
-        notes.push(format!("ballots that count only in part, because they share a rank or rank too many: {shortened}"));
+        notes.push(format!(
+            "ballots that count only in part, because they share a rank or rank too many: {}",
+            scale.format(shortened)
+        ));
     }
     Ok(BallotFileFigures { figures: figures_model(&figures), notes })
+}
+
+/// Converts lines such as `12.5: Ada > Bob` to units, since ballot files count in whole numbers. Returns `None` for any other file.
+fn lines_in_units(bytes: &[u8], scale: Scale) -> Result<Option<String>, Problem> {
+    let Some(text) = str::from_utf8(bytes).ok().filter(|_| scale != Scale::WHOLE) else { return Ok(None) };
+    let mut converted = String::new();
+    for line in text.trim_start_matches('\u{feff}').lines() {
+        if line.trim().is_empty() || line.starts_with('#') {
+            converted += line;
+        } else {
+            let Some((votes, ranking)) = line.split_once(':') else { return Ok(None) };
+            match scale.parse(votes) {
+                Ok(units) => converted += &format!("{units}:{ranking}"),
+                Err(ParseVotesError::Malformed) => return Ok(None),
+                Err(error) => return Err(unreadable(format!("`{}` {error}", votes.trim().chars().take(40).collect::<String>()))),
+            }
+        }
+        converted.push('\n');
+    }
+    Ok(Some(converted))
 }
 
 /// Returns the figures, and the weight of the valid ballots that count only in part.
@@ -114,11 +141,11 @@ mod tests {
     }
 
     fn read(file: impl AsRef<[u8]>) -> FiguresModel {
-        read_ballot_file(&chair(), file.as_ref()).unwrap().figures
+        read_ballot_file(&chair(), file.as_ref(), Scale::WHOLE).unwrap().figures
     }
 
     fn refusal(file: impl AsRef<[u8]>) -> String {
-        format!("{:?}", read_ballot_file(&chair(), file.as_ref()).unwrap_err())
+        format!("{:?}", read_ballot_file(&chair(), file.as_ref(), Scale::WHOLE).unwrap_err())
     }
 
     #[test]

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::{CountedRanking, FiguresModel};
+use voting_api::{CountedRanking, FiguresModel, Scale};
 use voting_core::election::MAX_OPTIONS;
 use voting_core::entry::{MAX_ENTRY_BYTES, PaperStep};
 use voting_core::ids::ElectionId;
 use voting_core::ranking::Ranking;
-use voting_core::state::PaperState;
+use voting_core::state::{ElectionState, PaperState};
 use voting_core::tally::PaperFigures;
 
+use super::plausible;
 use super::service::Paper;
 use super::teller::Teller;
 use crate::codes::Code;
@@ -21,7 +22,8 @@ const MAX_RANKINGS_BYTES: usize = MAX_ENTRY_BYTES - 1_024;
 impl Paper {
     /// Records a teller's figures for a question, in place of their earlier ones.
     pub(crate) async fn count(&self, id: ElectionId, contest: u16, teller: &Teller, model: FiguresModel) -> Result<(), Problem> {
-        let figures = parse(model)?;
+        let (election, figures) = (self.election(id)?, parse(model)?);
+        plausible::check(&election, contest.into(), &figures, self.scale(&election, contest).await)?;
         let due = |paper: &PaperState| {
             let is_recorded = paper.contests().get(usize::from(contest)).is_some_and(|count| match count.agreed() {
                 Some((_, agreed)) => *agreed == figures,
@@ -30,6 +32,11 @@ impl Paper {
             Ok((!is_recorded).then(|| PaperStep::Count { contest, teller: teller.name().to_owned(), figures: figures.clone() }))
         };
         self.take(id, due).await.map(drop)
+    }
+
+    /// Returns the scale of a question's figures.
+    pub(crate) async fn scale(&self, election: &ElectionState, contest: u16) -> Scale {
+        self.rolls.units(election).await.scale().in_question(election.terms().question(contest.into()).is_by_head)
     }
 }
 

@@ -9,6 +9,7 @@
 mod ballot_file;
 mod figures;
 mod marks;
+mod plausible;
 mod service;
 mod teller;
 mod voters;

@@ -44,6 +44,7 @@ use super::max_weight::{check_mixable, check_weight};
 use super::plan::Edit;
 use super::progress::Progress;
 use super::service::Rolls;
+use super::units::stored_scale;
 use super::write::write;
 use super::{Change, Difference, ImportSummary, List, Size, len, pending, register, weigh};
 use crate::codes::Code;
@@ -199,7 +200,9 @@ impl Rolls {
             let is_frozen = election.frozen_roll().is_some();
             let size = match stated {
                 // On a frozen roll, only the certified voters may vote.
-                Roll { voters, weight } if is_frozen => Size { voters, weight: weight.unwrap_or(voters) },
+                Roll { voters, weight } if is_frozen => {
+                    Size { voters, weight: weight.unwrap_or(voters), scale: stored_scale(store, id).await?.unwrap_or_default() }
+                }
                 _ => weigh(store, id).await?,
             };
             check(&election, size)?;
@@ -215,6 +218,10 @@ impl Rolls {
             }
             if self.current_election(id)?.phase() == Phase::Scheduled {
                 pending::sweep(store, id).await?;
+                // The election is announced all the same: its roll has the scale, and an erasure tries again.
+                if let Err(problem) = self.record_decimals(id).await {
+                    tracing::warn!(election = %id, code = problem.code(), "cannot record the decimals of the weights");
+                }
             }
         }
         Err(Problem::new(Code::ActSequence, "others keep changing this election; check it and try again"))
@@ -322,7 +329,9 @@ fn size_act(Roll { voters: size, weight }: Roll) -> Act {
 async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, StoreError> {
     let voters = len(store, election.id()).await?;
     match election.roll() {
-        Roll { voters: stated, weight: Some(weight) } if stated == voters => Ok(Size { voters, weight }),
+        Roll { voters: stated, weight: Some(weight) } if stated == voters => {
+            Ok(Size { voters, weight, scale: stored_scale(store, election.id()).await?.unwrap_or_default() })
+        }
         _ => weigh(store, election.id()).await,
     }
 }

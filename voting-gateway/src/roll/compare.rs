@@ -11,7 +11,8 @@ use super::columns::{Weight, display_address};
 use super::directory::Directory;
 use super::issue::{Issue, Kind};
 use super::progress::Progress;
-use super::{Change, List, ListedVoter, READ_BATCH_LEN, Voter, decimals, page, voter_key};
+use super::units::stored_scale;
+use super::{Change, List, ListedVoter, READ_BATCH_LEN, Voter, page, voter_key};
 use crate::store::from_json;
 
 /// Maximum number of corrections to report in detail.
@@ -59,7 +60,7 @@ pub(crate) async fn compare(
     known: Option<&Directory>,
     progress: &Progress,
 ) -> Result<Difference, StoreError> {
-    let before = decimals(store, election).await?;
+    let before = stored_scale(store, election).await?.unwrap_or_default().decimals();
     let after = before.max(list.decimals);
     let mut difference = Difference { decimals: after, ..Difference::default() };
     let others = known.map(AliasIndex::of);
@@ -71,7 +72,7 @@ pub(crate) async fn compare(
         for (listed, found) in some.iter().zip(found.into_iter().chain(std::iter::repeat(None))) {
             if listed.weight.is_some_and(|weight| weight.in_parts(after) > MAX_WEIGHT) {
                 let weight = listed.weight.map(|weight| weight.to_string()).unwrap_or_default();
-                difference.issues.push(Issue::at(&listed.place(), Kind::WeightRange, weight));
+                difference.issues.push(Issue::at(&listed.place(), Kind::WeightTooLarge, weight).with(Weight::largest(after)));
                 continue;
             }
             let Some(found) = found else {
@@ -122,7 +123,7 @@ impl Difference {
 }
 
 /// Rescales the weights of the voters who are not on the list to the list's number of decimals.
-async fn rescale_weights(
+pub(super) async fn rescale_weights(
     store: &dyn Store,
     election: ElectionId,
     list: &List,
@@ -142,16 +143,18 @@ async fn rescale_weights(
         for found in found.into_iter().flatten() {
             let stored: Voter = from_json(&found.value)?;
             let voter = in_parts(&stored, difference.decimals);
-            let kind = match voter.weight {
-                _ if voter.key.is_some() => Kind::WeightCertified,
-                weight if weight > MAX_WEIGHT => Kind::WeightDecimals,
+            let issue = match voter.weight {
+                _ if voter.key.is_some() => Issue::new(line, Kind::WeightCertified, weight.to_string()).with(&voter.label),
+                units if units > MAX_WEIGHT => {
+                    Issue::new(line, Kind::WeightTooLarge, voter.scale().format(units)).with(Weight::largest(voter.decimals))
+                }
                 _ => {
                     let (replaces, weighed) = (Some(found.version), stored.weight);
                     difference.changes.push(Change { voter, replaces, weighed, is_struck_out: false });
                     continue;
                 }
             };
-            difference.issues.push(Issue::new(line, kind, weight.to_string()).with(&voter.label));
+            difference.issues.push(issue);
             return Ok(());
         }
     }

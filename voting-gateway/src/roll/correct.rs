@@ -63,7 +63,7 @@ impl Rolls {
         for _ in 0..MAX_ATTEMPTS {
             let (stored, version) = find_version(store, id, label).await?.ok_or_else(|| unknown_voter(label))?;
             let voter = correction.applied(&stored)?;
-            if voter.weight != stored.weight {
+            if (voter.weight, voter.decimals) != (stored.weight, stored.decimals) {
                 may_change()?;
             }
             if voter == stored || replace(store, id, (&stored, version), voter.clone()).await? {

@@ -1,9 +1,10 @@
 //! Validates a correction and applies it to a voter's record.
 
+use voting_api::Scale;
 use voting_core::election::MAX_WEIGHT;
 use voting_core::text::check_paragraph;
 
-use super::columns::{normalized_address, one_line, parse_language};
+use super::columns::{Weight, normalized_address, one_line, parse_language};
 use super::issue::check_text;
 use super::{MAX_POSTAL_BYTES, Voter};
 use crate::codes::Code;
@@ -14,6 +15,8 @@ use crate::problem::Problem;
 pub(crate) struct Correction {
     pub(crate) name: Option<String>,
     pub(crate) weight: Option<u64>,
+    /// The scale of `weight`, unless it is the roll's. If it is finer, the whole roll must follow.
+    pub(crate) scale: Option<Scale>,
     pub(crate) email: Option<String>,
     pub(crate) language: Option<String>,
     pub(crate) postal: Option<String>,
@@ -33,12 +36,17 @@ impl Correction {
                 check_text(&voter.name).map_err(|reason| wrong("name", reason))?;
             }
         }
-        if let Some(weight) = self.weight {
-            if !(1..=MAX_WEIGHT).contains(&weight) {
-                let detail = format!("the weight is {weight}; it must be between 1 and {MAX_WEIGHT}");
-                return Err(Problem::new(Code::InvalidWeight, detail));
+        if let Some(units) = self.weight {
+            let weight = Weight { units, decimals: self.scale.map_or(stored.decimals, Scale::decimals) };
+            voter.decimals = stored.decimals.max(weight.decimals);
+            voter.weight = weight.in_parts(voter.decimals);
+            if !(1..=MAX_WEIGHT).contains(&voter.weight) {
+                let (least, most) = (voter.scale().format(1_u64), Weight::largest(voter.decimals));
+                return Err(Problem::new(
+                    Code::InvalidWeight,
+                    format!("the weight is {weight}; it must be between {least} and {most}"),
+                ));
             }
-            voter.weight = weight;
         }
         if let Some(undeliverable) = &self.undeliverable {
             voter.undeliverable = non_empty(one_line(undeliverable).chars().take(MAX_POSTAL_BYTES / 4).collect());

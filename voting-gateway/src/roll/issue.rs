@@ -69,6 +69,7 @@ pub(crate) enum Kind {
     WeightAmbiguous,
     WeightDecimals,
     WeightRange,
+    WeightTooLarge,
     WeightCertified,
     FormulaError,
     UnknownSheet,
@@ -109,6 +110,7 @@ impl Kind {
             Self::WeightAmbiguous => "weight_ambiguous",
             Self::WeightDecimals => "weight_decimals",
             Self::WeightRange => "weight_range",
+            Self::WeightTooLarge => "weight_too_large",
             Self::WeightCertified => "weight_certified",
             Self::FormulaError => "formula_error",
             Self::UnknownSheet => "unknown_sheet",
@@ -174,15 +176,19 @@ impl fmt::Display for Issue {
             Kind::Weight => write!(f, "the weight `{value}` is not a number: write one such as 2 or 12.5"),
             Kind::WeightAmbiguous => write!(
                 f,
-                "the weight `{value}` can be read in two ways, with thousands or with decimals: write it without a thousands separator, and with at most two decimals"
+                "the weight `{value}` can be read in two ways, with thousands or with decimals: write thousands without a separator, or add a 0 to the decimals"
             ),
             Kind::WeightDecimals => {
-                write!(f, "the weight `{value}` has more than two decimals: scale all weights up to whole numbers")
+                write!(f, "the weight `{value}` has more than four decimals: round it")
             }
-            Kind::WeightRange => write!(f, "the weight is {value}; it must be between 1 and {MAX_WEIGHT}{other}"),
+            Kind::WeightRange => write!(f, "the weight is {value}; it must be above 0 and at most {MAX_WEIGHT}{other}"),
+            Kind::WeightTooLarge => write!(
+                f,
+                "the weight {value} is too large: with this many decimals on the roll, no weight can be above {other}; round the weights to fewer decimals"
+            ),
             Kind::WeightCertified => write!(
                 f,
-                "the weight `{value}` has decimals, and the key of `{other}` is certified with a whole number of votes: scale all weights up to whole numbers"
+                "the weight `{value}` has more decimals than the roll had when the key of `{other}` was certified: round it"
             ),
             Kind::FormulaError => {
                 write!(f, "the column `{other}` has `{value}`, from a formula that failed: fill in the right value")

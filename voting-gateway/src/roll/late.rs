@@ -58,7 +58,8 @@ impl Rolls {
         match voters.len() {
             _ if is_finer => {
                 return refused(
-                    "the weights of those who are on the roll are fixed: this list has others, or more decimals".to_owned(),
+                    "the weights of those who are on the roll are fixed: this list has others, or more decimals than the roll has"
+                        .to_owned(),
                 );
             }
             0 => return refused("everyone on this list is already on the roll".to_owned()),

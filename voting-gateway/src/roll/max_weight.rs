@@ -1,5 +1,6 @@
 //! Limits a roll to what the trustees of a sealed election can mix and decrypt.
 
+use voting_api::Scale;
 use voting_core::election::{BallotForm, ElectionDefinition};
 use voting_core::sealed::MAX_TOTAL;
 use voting_core::sealed::mix::MAX_MIXED_BALLOTS;
@@ -15,8 +16,13 @@ pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Resul
     if definition.secrecy.trustees().is_none() || weight <= most {
         return Ok(());
     }
+    let (weight, most) = (roll.scale.format(weight), roll.scale.format(most));
+    let (condition, advice) = match roll.scale {
+        Scale::WHOLE => (String::new(), "use smaller weights"),
+        scale => (format!(" in steps of {}", scale.format(1_u64)), "round the weights to fewer decimals"),
+    };
     let detail = format!(
-        "this roll's total weight is {weight}, but sealed ballots allow at most {most}: use smaller weights, or set up the election with open ballots"
+        "this roll's total weight is {weight}, but sealed ballots allow at most {most}{condition}: {advice}, or set up the election with open ballots"
     );
     Err(Problem::new(Code::SealedWeight, detail))
 }

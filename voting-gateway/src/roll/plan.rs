@@ -6,6 +6,7 @@ use futures_util::future::try_join_all;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
+use super::compare::rescale_weights;
 use super::contact::ContactMethod;
 use super::correction::Correction;
 use super::directory::Directory;
@@ -111,12 +112,19 @@ impl Rolls {
         let (stored, version) =
             find_version(self.store.as_ref(), election.id(), label).await?.ok_or_else(|| unknown_voter(label))?;
         let voter = correction.applied(&stored)?;
-        if voter.weight != stored.weight {
+        if (voter.weight, voter.decimals) != (stored.weight, stored.decimals) {
             self.check_uncertified(election, &stored)?;
         }
-        let is_same = voter == stored;
-        let change = Change { weighed: stored.weight, voter, replaces: Some(version), is_struck_out: false };
-        Ok(Difference { changes: if is_same { Vec::new() } else { vec![change] }, ..Difference::default() })
+        let mut difference = Difference { decimals: voter.decimals, ..Difference::default() };
+        if voter.decimals > stored.decimals {
+            let mut list = List::default();
+            list.push_copy(voter.clone());
+            rescale_weights(self.store.as_ref(), election.id(), &list, &mut difference).await?;
+        }
+        if voter != stored {
+            difference.changes.push(Change { weighed: stored.weight, voter, replaces: Some(version), is_struck_out: false });
+        }
+        Ok(difference)
     }
 
     async fn plan_removal(&self, election: &ElectionState, labels: &[&str], progress: &Progress) -> Result<Difference, Problem> {

@@ -10,6 +10,7 @@ use super::addresses::Addresses;
 use super::audience::MemberGroups;
 use super::directory::{Directories, Directory, Page};
 use super::progress::Imports;
+use super::units::FixedScales;
 use super::voter::Voter;
 use super::weights::RollWeights;
 use super::{find, find_by_hash_prefix, len, page, write};
@@ -35,6 +36,7 @@ pub(crate) struct Rolls {
     pub(super) imports: Imports,
     pub(super) addresses: Addresses,
     pub(super) weights: RollWeights,
+    pub(super) scales: FixedScales,
 }
 
 impl Rolls {
@@ -60,6 +62,7 @@ impl Rolls {
             directories: Directories::default(),
             addresses: Addresses::default(),
             weights: RollWeights::default(),
+            scales: FixedScales::default(),
         }
     }
 

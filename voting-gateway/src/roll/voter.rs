@@ -1,6 +1,7 @@
 //! A voter on a roll.
 
 use serde::{Deserialize, Serialize};
+use voting_api::Scale;
 use voting_core::crypto::PublicKey;
 
 /// A voter on the roll. The label never changes; the other fields can.
@@ -38,6 +39,11 @@ impl Voter {
     /// Returns a voter with weight 1 and no further details.
     pub(crate) fn new(label: impl Into<String>) -> Self {
         Self { label: label.into(), weight: 1, ..Self::default() }
+    }
+
+    /// Returns the scale of the roll that the voter is on.
+    pub(crate) fn scale(&self) -> Scale {
+        Scale::new(self.decimals).unwrap_or_default()
     }
 
     /// Returns the voter's e-mail address: `email` if set, otherwise the label if it is an address. An empty `email` means none.

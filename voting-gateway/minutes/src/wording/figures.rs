@@ -20,14 +20,16 @@ impl Words<'_> {
             Unit::Points => "table.points",
             Unit::FirstPreferences => "table.firstPreferences",
         };
-        let mut figures = vec![column(question, texts.text(unit), |option| Some(texts.number(option.votes)))];
+        let mut figures = vec![column(question, texts.text(unit), |option| Some(self.weight(option.votes)))];
         if question.share_of.is_some() {
             figures.push(column(question, texts.text("table.share"), |option| Some(texts.percent(option.share.as_ref()?))));
         }
         let (details, legend) = self.details(question);
         let is_numbered = !details.is_empty() && compares_pairs(question);
         if (details.is_empty() || is_numbered) && options.iter().any(|option| option.total.is_some()) {
-            figures.push(column(question, texts.text("table.total"), |option| Some(texts.decimal(option.total.as_ref()?))));
+            // Where pairs are compared, a total is a number of victories.
+            let write = |total: &str| if compares_pairs(question) { texts.decimal(total) } else { self.amount(total) };
+            figures.push(column(question, texts.text("table.total"), |option| option.total.as_deref().map(write)));
         }
         figures.extend(details);
 
@@ -42,7 +44,7 @@ impl Words<'_> {
         };
         let mut rows: Vec<_> = options.iter().zip(marks).enumerate().map(row).collect();
         if is_motion {
-            rows.push(Row { cells: vec![texts.text("table.abstentions"), texts.number(question.blank)], is_strong: false });
+            rows.push(Row { cells: vec![texts.text("table.abstentions"), self.weight(question.blank)], is_strong: false });
         }
         let words = |key| Column { heading: texts.text(key), has_figures: false };
         let figures = figures.into_iter().map(|(heading, _)| Column { heading, has_figures: true });
@@ -56,16 +58,15 @@ impl Words<'_> {
         let heading = |key: &str, at: usize| texts.fill(key, &[("number", &(at + 1).to_string())]);
         let (columns, legend): (Vec<_>, _) = if compares_pairs(question) {
             let against = |other: usize| {
-                let (heading, mut cells) = column(question, heading("table.against", other), |option| {
-                    Some(texts.number(*option.preferred_to.get(other)?))
-                });
+                let (heading, mut cells) =
+                    column(question, heading("table.against", other), |option| Some(self.weight(*option.preferred_to.get(other)?)));
                 cells[other] = NO_FIGURE.to_owned();
                 (heading, cells)
             };
             ((0..question.options.len()).map(against).collect(), texts.text("table.pairs"))
         } else if question.steps.len() > 1 {
             let after = |step: usize| {
-                column(question, heading("table.step", step), |option| Some(texts.decimal(option.after_steps.get(step)?)))
+                column(question, heading("table.step", step), |option| Some(self.amount(option.after_steps.get(step)?)))
             };
             let steps = question.steps.iter().enumerate().skip(1).map(|(at, step)| {
                 texts.fill("format.labelled", &[("label", &heading("table.step", at)), ("value", &self.step(question, step))])

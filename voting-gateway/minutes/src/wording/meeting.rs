@@ -54,7 +54,7 @@ impl Words<'_> {
                     if count.questions.len() > 1 || question.title != vote.title {
                         record.push(Block::Text(Role::Subheading, question.title.clone()));
                     }
-                    record.extend(self.question(question));
+                    record.extend(self.within(question).question(question));
                 }
                 let facts = self.incidents(&count.incidents).into_iter().chain(self.hashes(count));
                 let notes = facts.map(|(label, value)| self.texts.fill("format.labelled", &[("label", &label), ("value", &value)]));

@@ -4,17 +4,19 @@ mod figures;
 mod held;
 mod meeting;
 mod question;
+mod votes;
 
 use crate::catalogue::Catalogue;
 use crate::document::{Block, Document, Role, Section};
 use crate::held::HeldVote;
 use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Verification};
+use crate::units::Units;
 
 /// A label and its value.
 type Fact = (String, String);
 
-pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue) -> Document {
-    let words = Words { texts };
+pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue, units: Units) -> Document {
+    let words = Words { texts, units };
     let title = texts.fill("title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
     let (body, hashes, chair) = match &minutes.subject {
@@ -27,8 +29,10 @@ pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue) 
             (words.votes(meeting, held), Vec::new(), "sign.chair")
         }
     };
+    opening.extend(words.units_warning());
     // The signatures share a section with the hashes, so that they never stand alone on a page.
     let mut closing = words.verification(&minutes.verification, hashes);
+    closing.extend(words.units_for_auditors());
     closing.push(Block::Signatures(["sign.place", chair, "sign.secretary"].map(|key| texts.text(key)).into()));
     let sections = [opening].into_iter().chain(body).chain([closing]).collect();
     Document { title, sections, missing_characters: texts.text("missingCharacters") }
@@ -37,6 +41,7 @@ pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue) 
 #[derive(Clone, Copy)]
 struct Words<'a> {
     texts: &'a Catalogue,
+    units: Units,
 }
 
 impl Words<'_> {
@@ -63,7 +68,7 @@ impl Words<'_> {
     fn questions(self, Count { questions, .. }: &Count) -> Vec<Section> {
         let numbered = questions.iter().zip(1_u64..).map(|(question, number)| {
             let title = if questions.len() > 1 { self.numbered(number, &question.title) } else { question.title.clone() };
-            [Block::Text(Role::Heading, title)].into_iter().chain(self.question(question)).collect()
+            [Block::Text(Role::Heading, title)].into_iter().chain(self.within(question).question(question)).collect()
         });
         numbered.collect()
     }
@@ -74,10 +79,10 @@ impl Words<'_> {
 
     fn headcount(self, Headcount { people, votes }: Headcount) -> String {
         let number = self.texts.number(people);
-        if people == votes {
+        if people == votes || number == self.weight(votes) {
             number
         } else {
-            self.texts.fill("weighted", &[("people", &number), ("votes", &self.texts.number(votes))])
+            self.texts.fill("weighted", &[("people", &number), ("votes", &self.weight(votes))])
         }
     }
 
@@ -92,7 +97,8 @@ impl Words<'_> {
         let conditions = [("quorum.people", needed.people, counted.people), ("quorum.votes", needed.votes, counted.votes)];
         let is_met = conditions.iter().all(|(_, needed, counted)| counted >= needed);
         let worded = conditions.into_iter().filter(|(_, needed, _)| *needed > 0).map(|(key, needed, counted)| {
-            self.texts.fill(key, &[("needed", &self.texts.number(needed)), ("counted", &self.texts.number(counted))])
+            let write = |figure| if key == "quorum.votes" { self.weight(figure) } else { self.texts.number(figure) };
+            self.texts.fill(key, &[("needed", &write(needed)), ("counted", &write(counted))])
         });
         let conditions = worded.collect::<Vec<_>>().join("; ");
         let key = if is_met { "quorum.met" } else { "quorum.missed" };

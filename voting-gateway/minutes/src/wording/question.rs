@@ -119,7 +119,7 @@ impl Words<'_> {
     /// The figures that the table lacks.
     fn participation(self, question: &Question) -> String {
         let (texts, rule) = (self.texts, &question.rule);
-        let figure = |key: &str, number: u64| texts.labelled(key, &texts.number(number));
+        let figure = |key: &str, number: u64| texts.labelled(key, &self.weight(number));
         let mut parts = vec![Some(texts.labelled("question.ballots", &self.headcount(question.ballots)))];
         if question.decision != Decision::Withheld {
             let needed = rule.majority.and_then(|majority| majority.needed).filter(|_| question.decision != Decision::NoQuorum);

@@ -1,5 +1,6 @@
 //! An election's result, in words and figures for a mail.
 
+use voting_api::Scale;
 use voting_core::count::{BallotForm, share};
 use voting_core::election::{Contest, Phase};
 use voting_core::state::ElectionState;
@@ -35,14 +36,19 @@ pub(super) struct Row {
 
 impl Figures {
     /// Returns the results of those elections that are published. Not even an organiser's preview shows any other.
-    pub(crate) fn published<'a>(elections: impl IntoIterator<Item = &'a ElectionState>, language: Language) -> Vec<Self> {
+    pub(crate) fn published<'a>(
+        elections: impl IntoIterator<Item = &'a ElectionState>,
+        scale: Scale,
+        language: Language,
+    ) -> Vec<Self> {
         let (mut all, mut room) = (Vec::new(), MAX_ROWS_IN_ALL);
         for election in elections {
             let is_published = election.phase() == Phase::Published && Disclosure::of(election).is_none();
             let Some(report) = election.report().filter(|_| is_published) else { continue };
             let definition = election.charter().definition_in(language.as_str());
             for (place, (report, texts)) in report.contests.iter().zip(&definition.contests).enumerate() {
-                let figures = Question { election, place, report, texts, language }.figures(room.min(MAX_ROWS));
+                let scale = scale.in_question(election.terms().question(place).is_by_head);
+                let figures = Question { election, place, report, texts, scale, language }.figures(room.min(MAX_ROWS));
                 room -= figures.rows.len();
                 all.push(figures);
             }
@@ -57,6 +63,7 @@ struct Question<'a> {
     report: &'a ContestReport,
     /// The contest in the reader's language.
     texts: &'a Contest,
+    scale: Scale,
     language: Language,
 }
 
@@ -73,7 +80,7 @@ impl Question<'_> {
             return Figures { title, outcome: self.word("withheld").to_owned(), columns, rows: Vec::new(), note };
         }
         let (mut rows, counts) = (self.rows(), &self.report.counts);
-        let (ballots, blank) = (self.language.number(counts.ballots), self.language.number(counts.blank));
+        let (ballots, blank) = (self.language.number(counts.ballots), self.votes(counts.blank));
         let turnout = if counts.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
         let mut note = vec![self.language.say(turnout, &[("ballots", &ballots), ("blank", &blank)])];
         note.extend(self.unopened());
@@ -98,7 +105,7 @@ impl Question<'_> {
         let whole = self.report.share_of(rules, self.election.roll_of(self.place)).filter(|whole| *whole > 0);
         let row = |line: &OptionResult| {
             let share = whole.map(|whole| format!(" ({})", self.language.percent(&share(line.votes.into(), whole))));
-            let votes = self.language.number(line.votes) + &share.unwrap_or_default();
+            let votes = self.votes(line.votes) + &share.unwrap_or_default();
             Row { name: self.name(line), votes, has_won: line.elected() && !self.is_motion() }
         };
         let mut lines: Vec<_> = self.report.options.iter().filter(|line| !rules.withdrawn.contains(&line.option)).collect();
@@ -107,7 +114,7 @@ impl Question<'_> {
         }
         let abstentions = self.is_motion().then(|| Row {
             name: self.word("abstentions").to_owned(),
-            votes: self.language.number(self.report.counts.blank),
+            votes: self.votes(self.report.counts.blank),
             has_won: false,
         });
         lines.into_iter().map(row).chain(abstentions).collect()
@@ -138,6 +145,10 @@ impl Question<'_> {
             (true, _) => self.word("against").to_owned(),
             (false, option) => one_line(self.texts.options.get(usize::from(option)).map_or(&line.name, |option| &option.name)),
         }
+    }
+
+    fn votes(&self, units: u64) -> String {
+        self.language.decimal(&self.scale.format(units))
     }
 
     fn is_motion(&self) -> bool {

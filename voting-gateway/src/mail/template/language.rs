@@ -87,9 +87,14 @@ impl Language {
 
     /// Writes a whole number, with its digits in groups.
     pub(crate) fn number(self, number: u64) -> String {
-        let digits = number.to_string();
+        self.decimal(&number.to_string())
+    }
+
+    /// Writes a number that is given like `1234.5`.
+    pub(crate) fn decimal(self, number: &str) -> String {
+        let (digits, fraction) = number.split_at(number.find('.').unwrap_or(number.len()));
         let groups: Vec<_> = digits.as_bytes().rchunks(3).rev().map(String::from_utf8_lossy).collect();
-        groups.join(self.text("number.thousands"))
+        groups.join(self.text("number.thousands")) + &fraction.replace('.', self.text("number.decimal"))
     }
 
     /// Writes a percentage that is given like `12.5`.
@@ -150,6 +155,7 @@ mod tests {
     #[test]
     fn numbers_are_written_as_the_language_does() {
         assert_eq!([0, 999, 1_234_567].map(|number| Language::ENGLISH.number(number)), ["0", "999", "1,234,567"]);
+        assert_eq!(Language::GERMAN.decimal("1432.75"), "1.432,75");
         assert_eq!(Language::GERMAN.percent("12.5"), "12,5\u{a0}%");
     }
 }

@@ -8,6 +8,7 @@ use super::findings::{self, Facts, is_about_former_members};
 use super::grid::{Column, Grid, Record, Surveyed, samples};
 use super::rows::{LeftOut, Outcome};
 use super::strays::{self, Stray};
+use super::weight::decimal_mark;
 use super::{Collector, Field, ParseOptions, ParsedList};
 use crate::roll::issue::{Issue, Kind};
 
@@ -27,6 +28,7 @@ pub(crate) fn read(sheets: Vec<Sheet>, options: &ParseOptions) -> Result<ParsedL
     let strays = strays::find(&grid);
     let mut left_out: Vec<_> = grid.rows().map(|row| reason_to_leave(row, strays.get(&row.at), &chosen, choices)).collect();
     let (mut collector, mut voter_rows, mut repeats) = (Collector::with_capacity(grid.len()), Vec::new(), Vec::new());
+    collector.decimal_mark = decimal_mark(grid.rows().filter(|row| left_out[row.at].is_none()).map(|row| row.get(Field::Weight)));
     let skips_repeats = choices.skip_repeats == Some(true);
     for row in grid.rows().filter(|row| issues.is_empty() && left_out[row.at].is_none()) {
         let is_total = strays.get(&row.at) == Some(&Stray::MisplacedTotal) && !chosen.taken.contains(&row.at);

@@ -21,6 +21,8 @@ pub(crate) struct Collector {
     issues: Vec<Issue>,
     /// The index of the voter with each label.
     seen: HashMap<String, usize>,
+    /// The mark that the list's weights use for decimals, if that is plain.
+    pub(super) decimal_mark: Option<char>,
 }
 
 /// What became of a row.
@@ -93,7 +95,7 @@ impl Collector {
     /// Adds a row of a list. With `skips_repeats`, a row that gives the same voter as an earlier one is no issue.
     pub(super) fn row(&mut self, row: Record<'_>, skips_repeats: bool) -> Outcome {
         let place = row.place();
-        match read(row).and_then(|raw| validate(&place, raw)) {
+        match read(row, self.decimal_mark).and_then(|raw| validate(&place, raw)) {
             Ok(voter) => self.take(voter, skips_repeats),
             Err(issue) => self.refuse(issue),
         }
@@ -130,7 +132,7 @@ impl Collector {
 }
 
 /// Gathers the fields of a row.
-fn read(row: Record<'_>) -> Result<RawVoter, Issue> {
+fn read(row: Record<'_>, decimal_mark: Option<char>) -> Result<RawVoter, Issue> {
     let issue = |kind, value: &str| Issue::at(&row.place(), kind, value);
     if let Some(cell) = row.extra_cell() {
         return Err(issue(Kind::ExtraCell, cell));
@@ -140,7 +142,8 @@ fn read(row: Record<'_>) -> Result<RawVoter, Issue> {
         return Err(issue(Kind::FormulaError, cell).with(&column.name));
     }
     let weight = Some(row.get(Field::Weight)).filter(|weight| !weight.is_empty());
-    let weight = weight.map(|cell| Weight::parse(without_unit(cell)).map_err(|kind| issue(kind, cell))).transpose()?;
+    let weight =
+        weight.map(|cell| Weight::parse_with(without_unit(cell), decimal_mark).map_err(|kind| issue(kind, cell))).transpose()?;
     Ok(RawVoter {
         number: row.get(Field::Number).to_owned(),
         email: row.email().to_owned(),
@@ -193,7 +196,10 @@ fn validate(place: &Place, raw: RawVoter) -> Result<ListedVoter, Issue> {
     if let Some(weight) = raw.weight
         && (weight.units == 0 || weight.units > MAX_WEIGHT)
     {
-        return Err(issue(Kind::WeightRange, &weight.to_string()));
+        return Err(match weight.decimals {
+            0 => issue(Kind::WeightRange, &weight.to_string()),
+            decimals => issue(Kind::WeightTooLarge, &weight.to_string()).with(Weight::largest(decimals)),
+        });
     }
     let postal = raw.postal.map(|postal| composed(&postal).into_owned());
     if let Some(postal) = &postal {

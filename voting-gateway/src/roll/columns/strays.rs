@@ -4,6 +4,8 @@
 
 use std::collections::HashMap;
 
+use voting_api::Scale;
+
 use super::Field;
 use super::grid::{Grid, Part, Record};
 use super::weight::Weight;
@@ -156,7 +158,8 @@ fn adds_up(last: Record<'_>, above: &[Record<'_>]) -> bool {
     if above.is_empty() || has_address(last) || last.filled().any(has_letter) || !last.filled().any(has_digit) {
         return false;
     }
-    let weight = |row: &Record<'_>| Weight::parse(row.get(Field::Weight)).map_or(0, |weight| weight.in_parts(2));
+    let weight =
+        |row: &Record<'_>| Weight::parse(row.get(Field::Weight)).map_or(0, |weight| weight.in_parts(Scale::FINEST.decimals()));
     let is_sum = above.len() > 1 && weight(&last) > 0 && above.iter().map(weight).fold(0, u64::saturating_add) == weight(&last);
     let is_count = last.filled().any(|cell| cell.parse() == Ok(people));
     last.get(Field::Number).is_empty() || people > 1 && people == above.len() && (is_sum || is_count)

@@ -1,6 +1,8 @@
 //! Weights as people write them: `2`, `12,5`, `12.50`, `1.250,5`.
 
 use unicode_normalization::UnicodeNormalization as _;
+use voting_api::{ParseVotesError, Scale};
+use voting_core::election::MAX_WEIGHT;
 
 use super::words::Words;
 use crate::roll::issue::Kind;
@@ -8,9 +10,6 @@ use crate::roll::issue::Kind;
 static UNITS: Words = Words::new(
     "share shares vote votes unit units stimme stimmen anteil anteile aktien mea stk stueck voix parts m2 qm sqm sqft ha eur usd chf gbp",
 );
-
-/// Most decimals: a vote can be divided into tenths or hundredths.
-const MAX_DECIMALS: usize = 2;
 
 /// A weight as a fixed-point number: `units / 10^decimals` votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,49 +23,53 @@ impl Weight {
         Self { units, decimals: 0 }
     }
 
+    /// The largest weight on a roll with this many decimals.
+    pub(crate) const fn largest(decimals: u8) -> Self {
+        Self { units: MAX_WEIGHT, decimals }
+    }
+
     /// Reads a number with a comma or a point, and with or without separators of thousands.
     pub(super) fn parse(text: &str) -> Result<Self, Kind> {
+        Self::parse_with(text, None)
+    }
+
+    /// Like [`Self::parse`], in a column whose [`decimal_mark`] may be known.
+    pub(super) fn parse_with(text: &str, decimal_mark: Option<char>) -> Result<Self, Kind> {
         let is_gap = |c: char| c.is_whitespace() || matches!(c, '\'' | '’');
         let text: String = text.strip_prefix('+').unwrap_or(text).nfkc().filter(|c| !is_gap(*c)).collect();
         if let Some(number) = scientific(&text) {
             return Ok(Self::whole(number));
         }
-        if !text.starts_with(|c: char| c.is_ascii_digit()) || !text.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | ',')) {
-            return Err(Kind::Weight);
-        }
-        let marks: Vec<char> = text.chars().filter(|c| !c.is_ascii_digit()).collect();
-        let (whole, part) = match marks.as_slice() {
-            [] => (text.clone(), ""),
-            [.., last] => {
-                let (whole, part) = text.rsplit_once(*last).unwrap_or((&text, ""));
-                let is_alone = marks.len() == 1;
-                let is_thousands = part.len() == 3 && marks.iter().all(|mark| mark == last);
-                if is_alone && is_thousands && !whole.starts_with('0') && whole.len() <= 3 {
-                    return Err(Kind::WeightAmbiguous);
-                }
-                if !is_alone && is_thousands { (text.clone(), "") } else { (whole.to_owned(), part) }
-            }
-        };
-        let mut groups = whole.split(['.', ',']);
-        let first = groups.next().unwrap_or_default();
-        let is_grouped = whole.len() > first.len();
-        let separators = whole.chars().filter(|c| !c.is_ascii_digit()).collect::<std::collections::HashSet<_>>();
-        if is_grouped && (first.len() > 3 || first.is_empty() || groups.any(|group| group.len() != 3) || separators.len() > 1) {
-            return Err(Kind::Weight);
-        }
-        let part = part.trim_end_matches('0');
-        if part.len() > MAX_DECIMALS {
-            return Err(Kind::WeightDecimals);
-        }
-        let digits: String = whole.chars().chain(part.chars()).filter(char::is_ascii_digit).collect();
-        let units = digits.parse().map_err(|_| Kind::WeightRange)?;
-        Ok(Self { units, decimals: part.len() as u8 })
+        let (units, scale) = Scale::read(&text, decimal_mark).map_err(|error| match error {
+            ParseVotesError::Ambiguous => Kind::WeightAmbiguous,
+            ParseVotesError::TooFine => Kind::WeightDecimals,
+            ParseVotesError::TooLarge => Kind::WeightRange,
+            _ => Kind::Weight,
+        })?;
+        Ok(Self { units, decimals: scale.decimals() })
     }
 
     /// Returns the units of this weight when scaled to `decimals` decimals.
     pub(crate) fn in_parts(self, decimals: u8) -> u64 {
         self.units.saturating_mul(10u64.saturating_pow(u32::from(decimals.saturating_sub(self.decimals))))
     }
+}
+
+/// Returns the mark that a column plainly uses for decimals. It settles what a cell such as `123,456` means.
+pub(super) fn decimal_mark<'a>(cells: impl Iterator<Item = &'a str>) -> Option<char> {
+    let (mut found, mut has_three_decimals, mut has_round_thousands) = (None, false, false);
+    for cell in cells.map(without_unit) {
+        let Some(mark) = cell.chars().rfind(|c| matches!(c, '.' | ',')) else { continue };
+        let Some((whole, part)) = cell.rsplit_once(mark) else { continue };
+        match Weight::parse(cell) {
+            Err(Kind::WeightAmbiguous) => has_round_thousands |= part.ends_with('0'),
+            Ok(_) if whole.contains(mark) || *found.get_or_insert(mark) != mark => return None,
+            Ok(_) => has_three_decimals |= part.len() >= 3,
+            Err(_) => {}
+        }
+    }
+    // Whoever writes 12.5 would write 1.25, so 1.250 beside it is still in doubt.
+    found.filter(|_| has_three_decimals || !has_round_thousands)
 }
 
 /// Drops a unit that votes can be counted in: `500 shares`, `12.5%`.
@@ -87,12 +90,7 @@ pub(super) fn scientific(text: &str) -> Option<u64> {
 /// As people write it: 125 tenths are `12.5`.
 impl std::fmt::Display for Weight {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let parts = 10u64.saturating_pow(u32::from(self.decimals));
-        let (whole, part) = (self.units / parts, self.units % parts);
-        match part {
-            0 => write!(f, "{whole}"),
-            _ => write!(f, "{}", format!("{whole}.{part:0width$}", width = usize::from(self.decimals)).trim_end_matches('0')),
-        }
+        f.write_str(&Scale::new(self.decimals).unwrap_or_default().format(self.units))
     }
 }
 
@@ -121,8 +119,11 @@ mod tests {
             ("２", weight(2, 0)),
             ("1.234", Err(Kind::WeightAmbiguous)),
             ("1,234", Err(Kind::WeightAmbiguous)),
-            ("0.333", Err(Kind::WeightDecimals)),
-            ("1234.567", Err(Kind::WeightDecimals)),
+            ("0.333", weight(333, 3)),
+            ("1234.567", weight(1_234_567, 3)),
+            ("1,2340", weight(1_234, 3)),
+            ("12,3456", weight(123_456, 4)),
+            ("0.33333", Err(Kind::WeightDecimals)),
             ("-1", Err(Kind::Weight)),
             ("two", Err(Kind::Weight)),
             ("1,2,3", Err(Kind::Weight)),
@@ -134,12 +135,21 @@ mod tests {
         }
     }
 
+    #[test]
+    fn a_column_settles_three_decimals_only_if_it_leaves_no_doubt() {
+        let mark = |cells: &str| decimal_mark(cells.split(' '));
+        assert_eq!([mark("123,456 80,25 7"), mark("1.250 0.125")], [Some(','), Some('.')]);
+        for doubtful in ["123,456 7", "1.250 12.5", "1.234 12.5 7,5", "1.234 12.5 1.000.000"] {
+            assert_eq!(mark(doubtful), None, "{doubtful}");
+        }
+    }
+
     proptest! {
         #[test]
-        fn what_is_shown_is_read_as_the_same(units in 0u64..100_000, decimals in 0u8..=2) {
+        fn what_is_shown_is_read_as_the_same(units in 0u64..100_000, decimals in 0u8..=4) {
             let weight = Weight { units, decimals };
-            let again = Weight::parse(&weight.to_string()).unwrap();
-            prop_assert_eq!(again.in_parts(2), weight.in_parts(2));
+            let again = Weight::parse_with(&weight.to_string(), Some('.')).unwrap();
+            prop_assert_eq!(again.in_parts(4), weight.in_parts(4));
         }
 
         #[test]

@@ -35,7 +35,9 @@ fn missing(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
 
 /// Weights that are read, but look like kilograms, money or years.
 fn doubtful(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
-    let weights = || facts.voters.iter().filter_map(|voter| voter.weight).map(|weight: Weight| weight.in_parts(2) / 100);
+    let weights = || {
+        facts.voters.iter().filter_map(|voter| voter.weight).map(|weight: Weight| weight.units / 10_u64.pow(weight.decimals.into()))
+    };
     let all_within = |least, most| weights().min() < weights().max() && weights().all(|weight| (least..=most).contains(&weight));
     let is_money = column.heading.contains(['€', '$', '£']) || MONEY.has_any(&words(&column.heading));
     let is_doubtful = is_money || all_within(1_901, 2_089) || BARE_WEIGHT.is(&column.heading) && all_within(30, 150);

@@ -141,7 +141,7 @@ fn whoever_brings_a_list_may_say_what_its_columns_mean() {
 #[test]
 fn every_problem_is_named_by_its_line() {
     let text = "email,name,weight\nnobody,,1\n,Sum,3\nben@example.org,,x\nBEN@example.org,,1\nBen@example.org,,1\ncyd@example.org,,0\n\
-                dan@example.org,,1.234\neve@example.org,,0.333\nfay@example.org,F\u{202e}ay,1\ngus@example.org,Gus, jr.,1\nhal@example.org hal@example.com,,1\n";
+                dan@example.org,,1.234\neve@example.org,,0.33333\nfay@example.org,F\u{202e}ay,1\ngus@example.org,Gus, jr.,1\nhal@example.org hal@example.com,,1\n";
     let expected = [
         (2, "address"),
         (3, "nobody"),

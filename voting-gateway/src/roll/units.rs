@@ -1,0 +1,86 @@
+//! The scale of a roll's weights, which the election's own entries do not state.
+//!
+//! Every voter's record has it, also in the rolls of earlier releases. To outlive the roll, it is recorded in a
+//! [marker](crate::ledger::markers): at the announcement if there are decimals, and before a weighted roll is erased.
+
+use std::num::NonZeroUsize;
+
+use lru::LruCache;
+use parking_lot::Mutex;
+use voting_api::{RollUnits, Scale};
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Store, StoreError};
+use voting_core::state::ElectionState;
+
+use super::page;
+use super::service::Rolls;
+use crate::ledger::markers::Marker;
+use crate::ledger::members::roll_id;
+use crate::problem::Problem;
+
+/// Far more elections than are looked at in one day.
+const MAX_ROLLS: NonZeroUsize = NonZeroUsize::new(4_096).expect("not zero");
+
+/// The scales of announced rolls, which no longer change. `None` is that of a roll without voters.
+pub(super) struct FixedScales(Mutex<LruCache<ElectionId, Option<Scale>>>);
+
+impl Default for FixedScales {
+    fn default() -> Self {
+        Self(Mutex::new(LruCache::sparse(MAX_ROLLS)))
+    }
+}
+
+impl Rolls {
+    /// Returns what the weights of an election, a meeting or a vote stand for. A result stays readable while the store is down.
+    pub(crate) async fn units(&self, election: &ElectionState) -> RollUnits {
+        let Ok(owner) = self.current_election(roll_id(election)) else { return RollUnits::UNKNOWN };
+        match self.scale(&owner).await {
+            Ok(Some(scale)) => scale.into(),
+            _ if is_weighted(&owner) => RollUnits::UNKNOWN,
+            _ => RollUnits::default(),
+        }
+    }
+
+    /// Records the scale of an announced roll with decimals, so that the ledger alone has it.
+    pub(super) async fn record_decimals(&self, id: ElectionId) -> Result<(), Problem> {
+        match stored_scale(self.store.as_ref(), id).await? {
+            None | Some(Scale::WHOLE) => Ok(()),
+            Some(scale) => self.ledgers.mark(id, Marker::of_scale(scale)).await,
+        }
+    }
+
+    /// Records the scale of a roll that is about to be erased, unless every voter has one vote.
+    pub(crate) async fn record_scale(&self, election: &ElectionState) -> Result<(), Problem> {
+        match stored_scale(self.store.as_ref(), election.id()).await? {
+            Some(scale) if scale != Scale::WHOLE || is_weighted(election) => {
+                self.ledgers.mark(election.id(), Marker::of_scale(scale)).await
+            }
+            _ => Ok(()),
+        }
+    }
+
+    async fn scale(&self, election: &ElectionState) -> Result<Option<Scale>, StoreError> {
+        let id = election.id();
+        if !election.was_announced() {
+            return stored_scale(self.store.as_ref(), id).await;
+        }
+        if let Some(scale) = self.ledgers.marked_scale(id) {
+            return Ok(Some(scale));
+        }
+        if let Some(known) = self.scales.0.lock().get(&id).copied() {
+            return Ok(known);
+        }
+        let scale = stored_scale(self.store.as_ref(), id).await?;
+        self.scales.0.lock().put(id, scale);
+        Ok(scale)
+    }
+}
+
+/// Returns the scale of the stored voters, if there are any.
+pub(super) async fn stored_scale(store: &dyn Store, election: ElectionId) -> Result<Option<Scale>, StoreError> {
+    Ok(page(store, election, None, 1).await?.first().map(|(_, voter)| voter.scale()))
+}
+
+fn is_weighted(election: &ElectionState) -> bool {
+    election.roll_weight().is_some_and(|weight| weight != election.roll_size())
+}
