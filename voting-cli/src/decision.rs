@@ -1,11 +1,12 @@
 //! Describes the rules and the outcome of a contest in words.
 
-use voting_client::api::UnopenedBallots;
+use voting_client::api::{Scale, UnopenedBallots};
 use voting_core::count::{MajorityBase, QuorumOf, RequiredMajority, Roll, Settings, Ties, Unranked, Verdict, asks_a_question};
 use voting_core::election::{BallotForm, Contest, Majority};
 use voting_core::tally::Decision;
 
 use crate::output::{pluralize, sanitize};
+use crate::units::count_votes;
 
 /// The rule of a contest in which weights do not apply.
 pub(crate) const BY_HEAD: &str = "counted by head: every voter has the same weight";
@@ -41,6 +42,8 @@ pub(crate) struct Electorate<'a> {
     /// The name of the group that may answer.
     pub(crate) audience: Option<&'a str>,
     pub(crate) is_by_head: bool,
+    /// The scale of the votes in this contest.
+    pub(crate) scale: Scale,
     /// Whether too few have answered for their votes to be decrypted.
     pub(crate) is_withheld: bool,
     /// The number of paper ballots, and the tellers who counted them.
@@ -98,6 +101,7 @@ impl ContestSummary<'_> {
     /// Describes the turnout. The weight is stated separately if it differs from the number of ballots.
     fn turnout(&self) -> String {
         let Self { ballots, weight, blank, .. } = self;
+        let scale = self.electorate.scale;
         let ballots_cast = pluralize(*ballots, "ballot", "ballots");
         match (weight == ballots, blank) {
             (true, 0) => ballots_cast,
@@ -105,9 +109,9 @@ impl ContestSummary<'_> {
                 format!("{ballots_cast}, including {}", pluralize(*blank, "abstention", "abstentions"))
             }
             (true, blank) => format!("{ballots_cast}, {blank} of them blank"),
-            (false, 0) => format!("{ballots_cast} with {}", pluralize(*weight, "vote", "votes")),
+            (false, 0) => format!("{ballots_cast} with {}", count_votes(*weight, scale)),
             (false, blank) => {
-                format!("{ballots_cast} with {}, {blank} of them blank", pluralize(*weight, "vote", "votes"))
+                format!("{ballots_cast} with {}, {} of them blank", count_votes(*weight, scale), scale.format(*blank))
             }
         }
     }
@@ -118,6 +122,9 @@ impl ContestSummary<'_> {
     }
 
     fn invalid(&self) -> Option<String> {
+        if self.invalid > 0 && self.electorate.scale != Scale::WHOLE {
+            return Some(format!("invalid and not counted: {}", count_votes(self.invalid, self.electorate.scale)));
+        }
         (self.invalid > 0)
             .then(|| format!("{} not counted", pluralize(self.invalid, "ballot is invalid and", "ballots are invalid and")))
     }
@@ -142,7 +149,7 @@ impl ContestSummary<'_> {
             (_, false) if self.weight == self.ballots => "all ballots that are not blank",
             (_, false) => "the total weight of the ballots that are not blank",
         };
-        Some(format!("Percentages are of {what}: {whole}"))
+        Some(format!("Percentages are of {what}: {}", self.electorate.scale.format(whole)))
     }
 
     fn quorum(&self) -> Option<String> {
@@ -156,7 +163,9 @@ impl ContestSummary<'_> {
                 format!("quorum {reached}: {percent} % of {voters} are {quorum}, and {have_voted}")
             }
             QuorumOf::Weight => {
-                let all = self.roll.weight.map(|weight| format!(" ({weight} in total)")).unwrap_or_default();
+                let scale = self.electorate.scale;
+                let all = self.roll.weight.map(|weight| format!(" ({} in total)", scale.format(weight))).unwrap_or_default();
+                let (quorum, cast) = (scale.format(quorum), scale.format(cast));
                 format!("quorum {reached}: {percent} % of all votes on the roll{all} are {quorum}, and {cast} were cast")
             }
         })
@@ -174,7 +183,9 @@ impl ContestSummary<'_> {
         };
         let reached = reached(self.has_succeeded());
         Some(match verdict.needed {
-            Some(needed) => format!("{rule} {reached}: it takes {}", format_votes(needed, self.rules)),
+            Some(needed) => {
+                format!("{rule} {reached}: it takes {}", format_votes(&self.electorate.scale.format(needed), self.rules))
+            }
             None => format!("{rule} {reached}: the roll's total weight is not known"),
         })
     }
@@ -256,11 +267,11 @@ const fn reached(is_reached: bool) -> &'static str {
     if is_reached { "reached" } else { "missed" }
 }
 
-fn format_votes(number: u128, rules: &Contest) -> String {
+fn format_votes(number: &str, rules: &Contest) -> String {
     let unit = match (rules.method.form(), number) {
-        (BallotForm::Scores, 1) => "point",
+        (BallotForm::Scores, "1") => "point",
         (BallotForm::Scores, _) => "points",
-        (_, 1) => "vote",
+        (_, "1") => "vote",
         _ => "votes",
     };
     format!("{number} {unit}")

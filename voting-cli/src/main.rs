@@ -49,6 +49,7 @@ mod session;
 mod sign_in;
 mod signals;
 mod state;
+mod units;
 mod version;
 
 use std::io::IsTerminal as _;

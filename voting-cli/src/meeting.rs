@@ -1,12 +1,13 @@
 //! Finds the meeting or the vote that a user names, and words attendance and quorum.
 
-use voting_client::api::{HeadcountModel, Meeting, MeetingVote, QuorumStatus};
+use voting_client::api::{HeadcountModel, Meeting, MeetingVote, QuorumStatus, Scale};
 use voting_core::ElectionId;
 
 use crate::client::Client;
 use crate::exit::{CliError, Result};
 use crate::naming::{Listed, pick_a};
 use crate::output::pluralize;
+use crate::units::count_votes;
 
 /// Resolves the name that the user typed to a meeting's id.
 pub(crate) async fn resolve_meeting(client: &Client, typed: &str) -> Result<ElectionId> {
@@ -31,17 +32,18 @@ pub(crate) fn find_vote_or_current(meeting: &Meeting, typed: Option<&str>) -> Re
 }
 
 /// Formats a number of members, with their weight if it says more.
-pub(crate) fn describe_members(HeadcountModel { voters, weight }: HeadcountModel) -> String {
+pub(crate) fn describe_members(HeadcountModel { voters, weight }: HeadcountModel, scale: Scale) -> String {
     let members = pluralize(voters, "member", "members");
-    if weight == voters { members } else { format!("{members} with {}", pluralize(weight, "vote", "votes")) }
+    if scale.is_weighted(voters, weight) { format!("{members} with {}", count_votes(weight, scale)) } else { members }
 }
 
 /// Says whether the quorum is met, and what it takes.
-pub(crate) fn describe_quorum(QuorumStatus { counted, needed, met }: QuorumStatus) -> String {
-    let figures = [(counted.voters, needed.voters, "member", "members"), (counted.weight, needed.weight, "vote", "votes")];
-    let conditions = figures.into_iter().filter(|(_, needed, ..)| *needed > 0);
-    let conditions: Vec<_> =
-        conditions.map(|(has, needed, one, many)| format!("{}, {needed} needed", pluralize(has, one, many))).collect();
+pub(crate) fn describe_quorum(QuorumStatus { counted, needed, met }: QuorumStatus, scale: Scale) -> String {
+    let members =
+        (needed.voters > 0).then(|| format!("{}, {} needed", pluralize(counted.voters, "member", "members"), needed.voters));
+    let votes =
+        (needed.weight > 0).then(|| format!("{}, {} needed", count_votes(counted.weight, scale), scale.format(needed.weight)));
+    let conditions: Vec<_> = members.into_iter().chain(votes).collect();
     match (conditions.is_empty(), met) {
         (true, _) => "none required".to_owned(),
         (false, true) => format!("met: {}", conditions.join("; ")),

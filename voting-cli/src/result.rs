@@ -5,22 +5,26 @@ use std::ops::Deref;
 use serde::Serialize;
 use voting_client::ShownResult;
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
-use voting_gateway::api::{CandidateResult, ContestResult, ContestResultNotes, Decision, MixModel, UnopenedNotes, WithdrawalModel};
+use voting_gateway::api::{
+    CandidateResult, ContestResult, ContestResultNotes, Decision, MixModel, RollUnits, Scale, UnopenedNotes, WithdrawalModel,
+};
 
 use crate::client::Client;
 use crate::decision::{ABSTAIN, ContestSummary, Electorate};
 use crate::election::Noted;
 use crate::exit::Result;
 use crate::output::{sanitize, table};
-use crate::restores;
+use crate::{restores, units};
 
-/// A result with the online ballots that it leaves sealed, as one JSON object. It dereferences to the result.
+/// A result with its units and the online ballots that it leaves sealed, as one JSON object. It dereferences to the result.
 #[derive(Serialize)]
 pub(crate) struct Reported {
     #[serde(flatten)]
     result: ShownResult,
     #[serde(flatten)]
     unopened: UnopenedNotes,
+    #[serde(flatten)]
+    pub(crate) units: RollUnits,
 }
 
 impl Deref for Reported {
@@ -39,12 +43,15 @@ pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(Reported, S
     let mixes = if is_mixed { client.secrecy(id).await?.mixes } else { Vec::new() };
     let may_have_unopened = shown.notes.paper.is_some() && shown.election.model.sealing.is_some();
     let unopened = if may_have_unopened { client.reported_unopened(id).await? } else { UnopenedNotes::default() };
-    let text = result_text(&result, &shown.rules()?, &mixes, &unopened) + &restores::describe(&shown.notes.restores);
-    Ok((Reported { result, unopened }, text))
+    let units = client.units(id).await?;
+    let text = result_text(&result, &shown.rules()?, &mixes, &unopened, units.scale())
+        + units::doubt(units)
+        + &restores::describe(&shown.notes.restores);
+    Ok((Reported { result, unopened, units }, text))
 }
 
 /// Formats a result as text.
-fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unopened: &UnopenedNotes) -> String {
+fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unopened: &UnopenedNotes, scale: Scale) -> String {
     if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
@@ -52,14 +59,15 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
     for (place, (contest, rules)) in (0u16..).zip(result.contests.iter().zip(rules)) {
         let invalid = mixes.iter().find(|mix| mix.contest == place).and_then(|mix| mix.invalid).unwrap_or(0);
         let electorate = result.notes.contests.get(usize::from(place)).map(electorate).unwrap_or_default();
-        let electorate = Electorate { unopened: unopened.in_contest(place.into()), ..electorate };
+        let scale = scale.in_question(electorate.is_by_head);
+        let electorate = Electorate { unopened: unopened.in_contest(place.into()), scale, ..electorate };
         let summary = ContestSummary { invalid, electorate, ..summarize(contest, rules, result.is_final) };
         text.push_str(&format!("{}\n", contest.title));
         if summary.electorate.has_figures() {
             text.push_str(&format!("{}\n", options_table(contest, &summary)));
         }
         if contest.rounds.len() > 1 {
-            text.push_str(&format!("{}\n", rounds_table(contest)));
+            text.push_str(&format!("{}\n", rounds_table(contest, summary.electorate.scale)));
         }
         text.push_str(&summary.lines());
         // Do not mention a lot that only ordered options which all failed.
@@ -106,6 +114,7 @@ fn electorate(notes: &ContestResultNotes) -> Electorate<'_> {
     Electorate {
         audience: notes.audience.as_deref(),
         is_by_head: notes.by_head == Some(true),
+        scale: Scale::WHOLE,
         is_withheld: notes.withheld == Some(true),
         paper: notes.paper.as_ref().map(|paper| (paper.ballots, paper.tellers.iter().map(String::as_str).collect())),
         unopened: None,
@@ -141,11 +150,12 @@ fn options_table(contest: &ContestResult, summary: &ContestSummary<'_>) -> Strin
         options.sort_by_key(|option| option.index());
     }
     let form = CountMethodId::from(contest.method).form();
-    let decided = |option: &CandidateResult| option.total.clone().unwrap_or_default();
-    let line = |option: &CandidateResult| [option.name.clone(), option.votes.to_string()];
+    let scale = summary.electorate.scale;
+    let decided = |option: &CandidateResult| amount(option.total.as_deref(), scale.of_totals(contest.method.into()));
+    let line = |option: &CandidateResult| [option.name.clone(), scale.format(option.votes)];
     match form {
         BallotForm::Marks | BallotForm::Scores => {
-            let abstentions = is_motion.then(|| [ABSTAIN.to_owned(), contest.blank.to_string(), String::new(), String::new()]);
+            let abstentions = is_motion.then(|| [ABSTAIN.to_owned(), scale.format(contest.blank), String::new(), String::new()]);
             let rows = options.into_iter().map(|option| {
                 let [name, votes] = line(option);
                 [name, votes, option.share.as_ref().map_or_else(String::new, |share| format!("{share} %")), outcome(option)]
@@ -163,7 +173,7 @@ fn options_table(contest: &ContestResult, summary: &ContestSummary<'_>) -> Strin
 }
 
 /// Formats the rounds of the count.
-fn rounds_table(contest: &ContestResult) -> String {
+fn rounds_table(contest: &ContestResult, scale: Scale) -> String {
     let names = |places: &[u16]| names(contest, places).join(", ");
     let rows = (1u32..).zip(&contest.rounds).map(|(number, round)| {
         let step = match (round.step.as_str(), &round.value, round.divisor) {
@@ -175,10 +185,15 @@ fn rounds_table(contest: &ContestResult) -> String {
             ("seat", _, Some(divisor)) => format!("a seat for {}, votes divided by {divisor}", names(&round.options)),
             (other, ..) => other.to_owned(),
         };
-        let quota = round.quota.clone().unwrap_or_default();
-        [number.to_string(), step, quota, round.exhausted.clone(), names(&round.elected)]
+        let quota = amount(round.quota.as_deref(), scale);
+        [number.to_string(), step, quota, amount(Some(&round.exhausted), scale), names(&round.elected)]
     });
     table(["round", "step", "quota", "exhausted", "elected"], rows)
+}
+
+/// Formats a figure of a count, if there is one.
+fn amount(figure: Option<&str>, scale: Scale) -> String {
+    figure.and_then(|figure| figure.parse().ok()).map(|amount| scale.format_amount(amount)).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -205,21 +220,21 @@ mod tests {
         }))
         .unwrap();
         let rules = definition(1, &["Ada", "Bob"]).contests;
-        let text = result_text(&result, &rules, &[], &UnopenedNotes::default());
+        let text = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         result.result.is_final = true;
-        let text = result_text(&result, &rules, &[], &UnopenedNotes::default());
+        let text = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(text.contains("elected") && text.contains("by lot between Ada, Bob"), "{text}");
         let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
         result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
         assert!(result_text(&result, &rules, &[]).contains("Ada, Bob were tied for the last seat; more votes decided for Bob"));
         result.result.contests[0].decision = Some(Decision::NoQuorum);
-        let missed = result_text(&result, &rules, &[], &UnopenedNotes::default());
+        let missed = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(missed.contains("nobody is elected") && !missed.contains("by lot"), "{missed}");
         result.result.phase = Phase::Cancelled.to_string();
         assert_eq!(
-            result_text(&result, &rules, &[], &UnopenedNotes::default()),
+            result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE),
             "The election was cancelled: there is no result.\n"
         );
     }

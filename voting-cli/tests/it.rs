@@ -51,6 +51,7 @@ mod run_off;
 mod sealed;
 mod secret;
 mod serve;
+mod shares;
 mod standstill;
 mod statutes;
 mod stored;

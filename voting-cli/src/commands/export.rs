@@ -14,7 +14,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::readable;
 use crate::output::fields;
-use crate::{files, state};
+use crate::{files, state, units};
 
 /// Save an election as a bundle: every act, certification and ballot, with the authorities' signatures.
 ///
@@ -98,8 +98,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
     let extent = if args.to_newest_block { Extent::NewestBlock } else { Extent::Election };
     let (length, hash) = download(&client, id, extent, path, context).await?;
+    // Only a hint: the bundle is complete without it.
+    let option = client.units(id).await.map(|units| units::verify_option(units.scale())).unwrap_or_default();
     context.out.result(&json!({ "election": id, "file": path, "bytes": length, "sha256": hash }), || {
         let rows = [("file", path.display().to_string()), ("bytes", length.to_string()), ("sha256", hash.clone())];
-        format!("{}Check it with: voting verify {}\n", fields(&rows), path.display())
+        format!("{}Check it with: voting verify {}{option}\n", fields(&rows), path.display())
     })
 }

@@ -9,7 +9,7 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_client::api::{LevelOfSecrecy, UnopenedNotes};
+use voting_client::api::{LevelOfSecrecy, Scale, UnopenedNotes};
 use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
@@ -47,6 +47,8 @@ use crate::state;
 ///
 /// For a meeting, the command replays who was entitled in each vote, its quorum and its majority. It also says how many check-ins
 /// and proxies the members signed, and how many rest on the officer's word.
+///
+/// A bundle has weights in whole units. If the roll's weights had decimals, the minutes name the --decimals that gives their figures.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -59,6 +61,9 @@ pub(crate) struct Args {
     /// Digest of the genesis to trust, 64 hexadecimal digits
     #[arg(long, value_name = "HEX")]
     genesis: Option<Digest>,
+    /// Show votes with this many decimals, as the roll had them: with 2, 43275 units are 432.75 votes. JSON keeps the units
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u8).range(0..=i64::from(Scale::FINEST.decimals())))]
+    decimals: Option<u8>,
 }
 
 /// The findings, with the level of secrecy that the bundle proves, and what it cannot prove.
@@ -108,7 +113,8 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         steps: election.as_deref().and_then(Steps::of),
         votes: votes.iter().map(VotePart::of).collect(),
     };
-    context.out.result(&shown, || describe(&findings.report, election.as_deref(), &shown.votes))?;
+    let scale = args.decimals.and_then(Scale::new).unwrap_or_default();
+    context.out.result(&shown, || describe(&findings.report, election.as_deref(), &shown.votes, scale))?;
     let Findings { report, restores, .. } = findings;
     if let Some(failure) = report.failure.as_ref().filter(|failure| failure.of_machine) {
         let next = "nothing was found wrong with the bundle; see that the file can be read and that there is room on the disk \
@@ -178,17 +184,23 @@ fn lost(code: &str, recorded_at: Timestamp, restore: &Restore, summary: &Summary
     CliError::verification(what, next).with_code("ballot_lost")
 }
 
-fn describe(report: &Report, election: Option<&ElectionState>, votes: &[VotePart<'_>]) -> String {
+fn describe(report: &Report, election: Option<&ElectionState>, votes: &[VotePart<'_>], scale: Scale) -> String {
     let mut text = table(["", "check", "proves", "outcome"], report.checks.iter().map(check_row));
     text.push('\n');
     if let Some(summary) = &report.summary {
-        text.push_str(&describe_summary(summary, election, votes));
+        text.push_str(&describe_summary(summary, election, votes, scale));
     }
     text
 }
 
 /// Combines a recounted contest with its rules.
-fn summarize<'a>(place: usize, contest: &'a ContestReport, rules: &'a Contest, election: &'a ElectionState) -> ContestSummary<'a> {
+fn summarize<'a>(
+    place: usize,
+    contest: &'a ContestReport,
+    rules: &'a Contest,
+    election: &'a ElectionState,
+    scale: Scale,
+) -> ContestSummary<'a> {
     let (roll, terms) = (election.roll_of(place), election.terms());
     let question = terms.question(place);
     let stands = |option: &&OptionResult| !rules.withdrawn.contains(&option.option);
@@ -212,6 +224,7 @@ fn summarize<'a>(place: usize, contest: &'a ContestReport, rules: &'a Contest, e
         electorate: Electorate {
             audience: question.audience.and_then(|at| terms.audiences().get(usize::from(at))).map(String::as_str),
             is_by_head: question.is_by_head,
+            scale: scale.in_question(question.is_by_head),
             is_withheld: election.is_withheld(place),
             paper: PaperPart::of(election).and_then(|paper| paper.in_contest(place)),
             unopened,
@@ -226,7 +239,8 @@ fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> St
     let rows = contest.options.iter().map(|option| {
         let is_list = option.elected() && contest.method.is_list_method();
         let outcome = if is_list { format!("{} seats", option.seats) } else { summary.label(option.option) };
-        [option.name.clone(), option.votes.to_string(), option.total.to_string(), outcome]
+        let scale = summary.electorate.scale;
+        [option.name.clone(), scale.format(option.votes), scale.of_totals(contest.method).format_amount(option.total), outcome]
     });
     let options = table(["option", "votes", "decided by", ""], rows);
     let mut text = format!("\n{}, recounted here by {}\n{options}\n{}", contest.title, contest.method, summary.lines());
@@ -254,7 +268,7 @@ fn check_row(check: &CheckResult) -> [String; 4] {
     [check.number.to_string(), check.code.to_owned(), check.title.to_owned(), outcome.to_owned()]
 }
 
-fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: &[VotePart<'_>]) -> String {
+fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: &[VotePart<'_>], scale: Scale) -> String {
     let counts = &summary.counts;
     let pinned = if summary.genesis_pinned { "the one relied on" } else { "NOT pinned: compare it with the published digest" };
     let is_meeting = election.is_some_and(ElectionState::is_meeting);
@@ -288,8 +302,9 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }
-    text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election)));
-    text.push_str(&describe_votes(votes));
+    text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election, scale)));
+    text.push_str(&describe_votes(votes, scale));
+    text.extend(election.and_then(|election| describe_units(election, scale)));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
     text.push_str("\nEvery check holds.\n");
     text.extend(election.map(|election| describe_breaches(election.breaches())));
@@ -303,11 +318,21 @@ const fn describe_roll(election: &ElectionState) -> &'static str {
     }
 }
 
+/// Says what the votes of a weighted roll stand for, which a bundle does not tell.
+fn describe_units(election: &ElectionState, scale: Scale) -> Option<String> {
+    if scale != Scale::WHOLE {
+        return Some(format!("\nVotes are shown as you asked, with {} units of the ledger as one vote.\n", scale.one()));
+    }
+    let text = "\nVotes are shown in the ledger's whole units. If the roll had decimals, add --decimals as the minutes say.\n";
+    election.roll_weight().filter(|weight| *weight != election.roll_size()).map(|_| text.to_owned())
+}
+
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
-fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState) -> String {
+fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale) -> String {
     let contests = report.into_iter().flat_map(|report| &report.contests).zip(&election.rules().contests).enumerate();
-    let mut text: String =
-        contests.map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election))).collect();
+    let mut text: String = contests
+        .map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election, scale)))
+        .collect();
     text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text

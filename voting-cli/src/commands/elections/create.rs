@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use voting_core::Timestamp;
 use voting_core::election::{ResultVisibility, RevoteRule, Timing};
-use voting_gateway::api::{NO_END, NO_START, NewElection, NewTerms, SecrecyRule};
+use voting_gateway::api::{NO_END, NO_START, NewElection, NewTerms, Scale, SecrecyRule};
 
 use super::show::describe;
 use crate::client::Client;
@@ -137,7 +137,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     if args.members_only {
         client.office().election(shown.election.id).set_members_only(true).await?;
     }
-    let (election, text) = (&shown.election, describe(&shown, &context.out)?);
+    let (election, text) = (&shown.election, describe(&shown, Scale::WHOLE, &context.out)?);
     if election.closes_at != NO_END && election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Officer) {
         context.out.note(
             "you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding",

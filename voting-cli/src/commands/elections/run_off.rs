@@ -69,7 +69,8 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
         (Some(question), _) => find_question(&earlier.contests, Some(question))? as u16,
     };
     let run_off = handle.run_off(&NewRunOff { contest, keep: keep.into(), title: args.title }).await?;
-    let text = describe(&run_off, &context.out)?;
+    let scale = handle.client().units(run_off.election.id).await?.scale();
+    let text = describe(&run_off, scale, &context.out)?;
     context.out.result(&run_off, || format!("{text}{}", next_steps(&run_off)))?;
     if run_off.notes.proxies.is_some() && run_off.election.phase == Phase::Draft {
         context.out.note("the proxies of the earlier round carry over when the run-off is announced");

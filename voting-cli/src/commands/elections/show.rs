@@ -2,7 +2,7 @@
 
 use voting_client::office::Election;
 use voting_core::election::{Order, Phase};
-use voting_gateway::api::{AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, WithdrawalModel};
+use voting_gateway::api::{AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, WithdrawalModel};
 
 use super::{ElectionArg, format_time};
 use crate::context::Context;
@@ -13,6 +13,7 @@ use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
+use crate::units::{self, WithUnits};
 
 pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
@@ -25,7 +26,8 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
             format!("voting meetings show {}", election.id),
         ));
     }
-    let mut warnings = restores::describe(&notes.restores);
+    let units = client.units(id).await?;
+    let mut warnings = restores::describe(&notes.restores) + units::doubt(units);
     if notes.weights_may_reveal == Some(true) {
         warnings.push_str("Votes have different weights, so the result may reveal how some people voted.\n");
     }
@@ -35,8 +37,10 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     if election.phase.is_finished() {
         warnings.push_str(&crate::erasure::note(&client.office().election(election.id)).await);
     }
-    let text = describe(&noted, &context.out)?;
-    context.out.result(&noted, || format!("{text}\n{warnings}{}\n", describe_eligibility(election)))?;
+    let text = describe(&noted, units.scale(), &context.out)?;
+    context.out.result(&WithUnits { shown: &noted, units }, || {
+        format!("{text}\n{warnings}{}\n", describe_eligibility(election, units.scale()))
+    })?;
     warn_of_audiences(&client.office().election(election.id), &noted, &context.out).await;
     Ok(())
 }
@@ -64,7 +68,7 @@ pub(super) async fn warn_of_audiences(handle: &Election, Noted { election, notes
 }
 
 /// Formats an election as text.
-pub(super) fn describe(shown: &Noted, out: &Output) -> Result<String> {
+pub(super) fn describe(shown: &Noted, scale: Scale, out: &Output) -> Result<String> {
     let (election, terms) = (&shown.election, shown.notes.terms()?);
     let mut rows = vec![
         ("id", election.id.to_string()),
@@ -80,8 +84,8 @@ pub(super) fn describe(shown: &Noted, out: &Output) -> Result<String> {
         election
             .model
             .roll_weight
-            .filter(|weight| *weight != election.model.roll_size)
-            .map(|weight| ("roll weighs", weight.to_string())),
+            .filter(|weight| scale.is_weighted(election.model.roll_size, *weight))
+            .map(|weight| ("roll weighs", scale.format(weight))),
     );
     let secrecy = election.secrecy().map_or_else(|| election.model.secrecy.clone(), describe_secrecy);
     rows.extend([("set up by", election.model.created_by.clone()), ("ballots", secrecy)]);
@@ -125,7 +129,7 @@ pub(super) fn describe(shown: &Noted, out: &Output) -> Result<String> {
 }
 
 /// Describes whether and how the caller can vote.
-fn describe_eligibility(election: &ParsedElection) -> String {
+fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
     match (election.model.has_voted, election.model.reason.as_deref()) {
         (true, _) => "You have voted.".to_owned(),
         (false, Some(reason)) => format!("You cannot vote: {}.", explain_reason(reason)),
@@ -134,7 +138,8 @@ fn describe_eligibility(election: &ParsedElection) -> String {
                 [contest] => vote_option(contest.method.form()),
                 _ => "--contest 1:NAME --contest 2:NAME",
             };
-            let weight = election.model.my_weight.filter(|weight| *weight != 1).map(|weight| format!("Your votes: {weight}.\n"));
+            let weight = election.model.my_weight.filter(|weight| *weight != scale.one());
+            let weight = weight.map(|weight| format!("Your votes: {}.\n", scale.format(weight)));
             format!("{}Vote with: voting vote {} {how}", weight.unwrap_or_default(), election.id)
         }
     }

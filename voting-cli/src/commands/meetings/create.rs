@@ -1,6 +1,6 @@
 //! `voting meetings create`: a draft meeting.
 
-use voting_client::api::{NewMeeting, QuorumRule, SecrecyRule};
+use voting_client::api::{NewMeeting, QuorumRule, Scale, SecrecyRule};
 use voting_core::Timestamp;
 use voting_core::count::RequiredMajority;
 
@@ -84,5 +84,5 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         created.roll().set_members_only(true).await?;
     }
     let meeting = created.show().await?;
-    context.out.result(&meeting, || describe(&meeting) + &next_steps(&meeting))
+    context.out.result(&meeting, || describe(&meeting, Scale::WHOLE) + &next_steps(&meeting))
 }

@@ -15,6 +15,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::meeting::resolve_meeting;
+use crate::units::WithUnits;
 
 /// Hold meetings: attendance, proxies and votes.
 ///
@@ -107,7 +108,11 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         }
         Command::Close(args) => args.confirmed("Close", "No further vote can be held.", context).await?.close().await?,
     };
-    context.out.result(&meeting, || show::describe(&meeting) + &show::next_steps(&meeting))
+    let client = context.client()?;
+    let units = client.units(resolve_meeting(&client, &meeting.id).await?).await?;
+    context
+        .out
+        .result(&WithUnits { shown: &meeting, units }, || show::describe(&meeting, units.scale()) + &show::next_steps(&meeting))
 }
 
 impl MeetingArg {

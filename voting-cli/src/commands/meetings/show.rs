@@ -1,6 +1,6 @@
 //! `voting meetings list` and `show`.
 
-use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, VoteDisclosure, merged};
+use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, Scale, VoteDisclosure, merged};
 use voting_core::election::Phase;
 
 use super::{MeetingArg, door};
@@ -10,6 +10,7 @@ use crate::exit::{CliError, Result};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, resolve_meeting};
 use crate::output::{fields, table};
 use crate::question::describe_proxies;
+use crate::units::{self, WithUnits};
 
 /// Show a meeting: its attendance, its quorum and its votes.
 #[derive(Debug, clap::Args)]
@@ -39,7 +40,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let notes: String =
         meeting.votes.iter().zip(&disclosures.votes).map(|(vote, of_vote)| describe_disclosure(vote, of_vote)).collect();
     let json = merged(&meeting, &disclosures).map_err(|error| CliError::failure(error, "report this"))?;
-    context.out.result(&json, || format!("{}\n{notes}{erasure}", describe(&meeting).trim_end()))
+    let units = client.units(id).await?;
+    let text = || format!("{}\n{}{notes}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
+    context.out.result(&WithUnits { shown: &json, units }, text)
 }
 
 /// Formats a vote's warnings, or what the public may know of it while its figures are held.
@@ -67,15 +70,15 @@ pub(super) async fn list(context: &Context) -> Result<()> {
 }
 
 /// Formats a meeting as text.
-pub(super) fn describe(meeting: &Meeting) -> String {
+pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
     let mut rows = vec![("id", meeting.id.clone()), ("title", meeting.title.clone()), ("phase", meeting.phase.clone())];
     rows.extend(meeting.starts_at.clone().map(|time| ("starts", time)));
     rows.extend(meeting.proxies.map(|rules| ("proxies", describe_proxies(rules.into()))));
     // Before that, the ledger knows neither the roll nor the quorum that follows from it.
     if meeting.phase().is_ok_and(|phase| phase >= Phase::Scheduled) {
-        rows.extend([("roll", describe_members(meeting.roll)), ("present", describe_members(meeting.present))]);
-        rows.extend(meeting.proxies.map(|_| ("represented", describe_members(meeting.represented))));
-        rows.push(("quorum", describe_quorum(meeting.quorum)));
+        rows.extend([("roll", describe_members(meeting.roll, scale)), ("present", describe_members(meeting.present, scale))]);
+        rows.extend(meeting.proxies.map(|_| ("represented", describe_members(meeting.represented, scale))));
+        rows.push(("quorum", describe_quorum(meeting.quorum, scale)));
     }
     if meeting.votes.is_empty() {
         return fields(&rows);

@@ -22,6 +22,7 @@ use crate::new_question::QuestionArgs;
 use crate::output::fields;
 use crate::result;
 use crate::rules::{KeepChoice, RevoteChoice};
+use crate::units::WithUnits;
 
 /// Put a question to the meeting (organisers).
 ///
@@ -233,8 +234,10 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
 pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
     let (_, handle) = args.which.managed(&context.client()?).await?;
     let (disclosure, vote) = (handle.announce_verdict().await?, handle.show().await?);
-    let text = || format!("{}\n{}", describe(&vote), describe_verdicts(disclosure.verdicts.as_deref().unwrap_or_default()));
-    context.out.result(&Shown { vote: &vote, disclosure: &disclosure, result: None }, text)
+    let units = handle.election().client().units(handle.id()).await?;
+    let text =
+        || format!("{}\n{}", describe(&vote, units.scale()), describe_verdicts(disclosure.verdicts.as_deref().unwrap_or_default()));
+    context.out.result(&WithUnits { shown: &Shown { vote: &vote, disclosure: &disclosure, result: None }, units }, text)
 }
 
 pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
@@ -283,7 +286,7 @@ async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<
 
 async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
     let handle = meeting.vote(client.parse_id(&vote.id)?);
-    let mut disclosure = handle.disclosure().await?;
+    let (mut disclosure, units) = (handle.disclosure().await?, client.units(meeting.id()).await?);
     if vote.secret && vote.phase()? == Phase::Draft {
         // Only a hint, which an older server cannot give.
         disclosure.warning = handle.warning_before_call().await.ok().filter(|warning| !warning.is_empty());
@@ -300,7 +303,9 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
     }
     if !matches!(vote.phase()?, Phase::Tallied | Phase::Published) {
         let shown = Shown { vote, disclosure: &disclosure, result: None };
-        return context.out.result(&shown, || describe(vote) + &next_steps(meeting, vote));
+        return context
+            .out
+            .result(&WithUnits { shown: &shown, units }, || describe(vote, units.scale()) + &next_steps(meeting, vote));
     }
     let election = client.election(handle.id()).await?;
     let (result, text) = result::fetch(client, &election).await?;
@@ -308,7 +313,9 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
         context.out.warn(format!("only organisers see these figures.{}", revealed(&election.election, &election.notes)));
     }
     let shown = Shown { vote, disclosure: &disclosure, result: Some(&result) };
-    context.out.result(&shown, || format!("{}\n{text}{}", describe(vote), next_steps(meeting, vote)))?;
+    context.out.result(&WithUnits { shown: &shown, units }, || {
+        format!("{}\n{text}{}", describe(vote, units.scale()), next_steps(meeting, vote))
+    })?;
     // Only a hint: the result stands without it.
     if handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
         context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
@@ -335,7 +342,7 @@ fn next_steps(meeting: &Meeting, vote: &api::MeetingVote) -> String {
     if next.is_empty() { next } else { format!("\nNext:\n  {next}\n") }
 }
 
-fn describe(vote: &api::MeetingVote) -> String {
+fn describe(vote: &api::MeetingVote, scale: api::Scale) -> String {
     let mut rows = vec![
         ("id", vote.id.clone()),
         ("vote", format!("{} ({})", vote.title, describe_kind(vote.secret, vote.prepared, vote.follows.is_some()))),
@@ -343,8 +350,8 @@ fn describe(vote: &api::MeetingVote) -> String {
     ];
     rows.extend(vote.cancel_reason.clone().map(|reason| ("reason", reason)));
     rows.extend(vote.audience.clone().map(|name| ("limited to", name)));
-    rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled))));
-    rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum))));
+    rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled, scale))));
+    rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum, scale))));
     rows.push(("voted", turnout(vote)));
     fields(&rows)
 }

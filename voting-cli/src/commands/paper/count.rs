@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use voting_client::office::Election;
 use voting_core::election::{BallotForm, Contest};
-use voting_gateway::api::{FiguresModel, MAX_BALLOT_FILE_BYTES, PaperCount, PaperCountState};
+use voting_gateway::api::{FiguresModel, MAX_BALLOT_FILE_BYTES, PaperCount, PaperCountState, Scale};
 
 use super::status::next_step;
 use crate::consent::Consent;
@@ -13,6 +13,7 @@ use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::{find_listed_option, find_question};
 use crate::output::{fields, pluralize, sanitize};
+use crate::units::WithUnits;
 
 /// With fewer paper ballots than this, their figures say much about each voter.
 const FEW_BALLOTS: u64 = 10;
@@ -20,7 +21,8 @@ const FEW_BALLOTS: u64 = 10;
 /// Enter your count of a question's paper ballots (organisers).
 ///
 /// Two people must enter the same figures, each signed in to their own account. Until they agree, you can enter yours again. Your
-/// name and your figures go on the ledger. If voters have different weights, count votes instead of ballots.
+/// name and your figures go on the ledger. If voters have different weights, count votes instead of ballots, with decimals if the roll has
+/// them. What your figures leave out counts as invalid; if that is more than half, you must enter it with --invalid.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -34,45 +36,60 @@ pub(super) struct CountArgs {
     question: Option<String>,
     /// An option's votes or points; may be given several times. Options that are left out have none
     #[arg(long, value_name = "NAME=NUMBER", value_parser = parse_votes)]
-    votes: Vec<(String, u64)>,
+    votes: Vec<(String, String)>,
     /// For a ranked question, the ballots in any format that `voting count` reads, or - for stdin
     #[arg(long, value_name = "FILE", conflicts_with_all = ["votes", "valid"])]
     file: Option<PathBuf>,
     /// The valid ballots, without blank ones [default: the sum of the votes, if a ballot has one mark]
     #[arg(long, value_name = "NUMBER")]
-    valid: Option<u64>,
+    valid: Option<String>,
     /// The blank ballots, or a motion's abstentions [default: 0, or those in the file]
     #[arg(long, value_name = "NUMBER")]
-    blank: Option<u64>,
+    blank: Option<String>,
     /// The invalid ballots [default: 0, or those in the file]
     #[arg(long, value_name = "NUMBER")]
-    invalid: Option<u64>,
+    invalid: Option<String>,
     #[command(flatten)]
     consent: Consent,
 }
 
-fn parse_votes(typed: &str) -> std::result::Result<(String, u64), &'static str> {
-    let parsed = typed.rsplit_once('=').and_then(|(name, votes)| Some((name.trim().to_owned(), votes.trim().parse().ok()?)));
-    parsed.ok_or("write it as \"Ada=7\"")
+fn parse_votes(typed: &str) -> std::result::Result<(String, String), &'static str> {
+    typed.rsplit_once('=').map(|(name, votes)| (name.trim().to_owned(), votes.to_owned())).ok_or("write it as \"Ada=7\"")
+}
+
+/// Reads a typed figure as the ledger's units.
+fn figure(typed: &str, scale: Scale) -> Result<u64> {
+    scale.parse(typed).map_err(|error| {
+        let next = match scale {
+            Scale::WHOLE => "write a whole number, without separators".to_owned(),
+            _ => format!("votes are counted in steps of {} here; write them without thousands separators", scale.format(1_u64)),
+        };
+        CliError::usage(format!("`{}` {error}", sanitize(typed)), next)
+    })
 }
 
 pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context) -> Result<()> {
-    let (out, contests) = (&context.out, election.show().await?.election.contests);
-    let at = find_question(&contests, args.question.as_deref())?;
+    let (out, shown) = (&context.out, election.show().await?);
+    let contests = &shown.election.contests;
+    let at = find_question(contests, args.question.as_deref())?;
+    let units = election.client().units(election.id()).await?;
+    let scale = units.scale().in_question(shown.notes.terms()?.question(at).is_by_head);
     let (contest, at) = (&contests[at], at as u16); // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,
-        None => args.typed(contest)?,
+        None => args.typed(contest, scale)?,
     };
-    let figures = FiguresModel { blank: args.blank.unwrap_or(read.blank), invalid: args.invalid.unwrap_or(read.invalid), ..read };
+    let typed_or = |typed: Option<&str>, read| typed.map_or(Ok(read), |typed| figure(typed, scale));
+    let (blank, invalid) = (typed_or(args.blank.as_deref(), read.blank)?, typed_or(args.invalid.as_deref(), read.invalid)?);
+    let figures = FiguresModel { blank, invalid, ..read };
     if let Some(count) = election.paper().await?.contests.get(usize::from(at)) {
-        warnings(count, &figures).iter().for_each(|warning| out.warn(warning));
+        warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
     let question =
-        format!("{}These figures are final once another teller enters the same.\nEnter them?", describe(contest, &figures));
+        format!("{}These figures are final once another teller enters the same.\nEnter them?", describe(contest, &figures, scale));
     args.consent.confirm(out, &question, "nothing was entered")?;
     let status = election.count_paper(at, &figures).await?;
-    out.result(&status, || {
+    out.result(&WithUnits { shown: &status, units }, || {
         let outcome = match status.contests.get(usize::from(at)).map(|count| (count.state, sanitize(&count.tellers.join(" and "))))
         {
             Some((PaperCountState::Agreed, tellers)) => format!("{tellers} agree.\n{}", next_step(status.stage, election.id())),
@@ -81,7 +98,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
             }
             _ => "Your figures are recorded. A second teller must enter the same.\n".to_owned(),
         };
-        describe(contest, &figures) + &outcome
+        describe(contest, &figures, scale) + &outcome
     })
 }
 
@@ -97,49 +114,53 @@ async fn from_file(election: &Election, contest: u16, path: &Path, context: &Con
 }
 
 impl CountArgs {
-    fn typed(&self, contest: &Contest) -> Result<FiguresModel> {
+    fn typed(&self, contest: &Contest, scale: Scale) -> Result<FiguresModel> {
+        let valid = self.valid.as_deref().map(|typed| figure(typed, scale)).transpose()?;
         let (title, form) = (sanitize(&contest.title), contest.method.form());
         if form == BallotForm::Ranking {
             // If no ballot is valid, there is nothing to put in a file.
-            return match (self.valid, self.votes.as_slice()) {
+            return match (valid, self.votes.as_slice()) {
                 (Some(0), []) => Ok(FiguresModel::default()),
                 _ => Err(CliError::usage(format!("`{title}` is a ranked question"), "give its ballots with --file")),
             };
         }
-        if self.votes.is_empty() && self.valid.is_none() {
+        if self.votes.is_empty() && valid.is_none() {
             return Err(CliError::usage("no votes are given", "add --votes NAME=NUMBER for each option, or --valid 0"));
         }
         let mut votes = vec![None; contest.options.len()];
         for (name, number) in &self.votes {
-            let option = usize::from(find_listed_option(contest, name)?);
-            if votes.get_mut(option).and_then(|given| given.replace(*number)).is_some() {
+            let (option, number) = (usize::from(find_listed_option(contest, name)?), figure(number, scale)?);
+            if votes.get_mut(option).and_then(|given| given.replace(number)).is_some() {
                 return Err(CliError::usage(format!("`{name}` is given twice"), "give each option once"));
             }
         }
         let votes: Vec<u64> = votes.into_iter().map(Option::unwrap_or_default).collect();
         let sum = (form == BallotForm::Marks && contest.max == 1).then(|| votes.iter().copied().fold(0, u64::saturating_add));
-        let valid = self.valid.or(sum).ok_or_else(|| {
+        let valid = valid.or(sum).ok_or_else(|| {
             CliError::usage(format!("in `{title}`, the votes do not show how many ballots are valid"), "add --valid NUMBER")
         })?;
         Ok(FiguresModel { valid, votes: Some(votes), ..FiguresModel::default() })
     }
 }
 
-fn warnings(count: &PaperCount, figures: &FiguresModel) -> Vec<String> {
+fn warnings(count: &PaperCount, figures: &FiguresModel, scale: Scale) -> Vec<String> {
     let counted = figures.valid.saturating_add(figures.blank).saturating_add(figures.invalid);
     let few = (1..FEW_BALLOTS).contains(&count.ballots).then(|| {
         let ballots = pluralize(count.ballots, "paper ballot", "paper ballots");
         format!("the paper figures become public, and with only {ballots} they can show how people voted")
     });
-    let missing = (counted < count.weight)
-        .then(|| format!("your figures add up to {counted}, but {} are marked; the rest count as invalid", count.weight));
+    // The gateway refuses figures that leave out more than half.
+    let missing = (count.weight.div_ceil(2)..count.weight).contains(&counted).then(|| {
+        let (counted, marked) = (scale.format(counted), scale.format(count.weight));
+        format!("your figures add up to {counted}, but {marked} are marked; the rest count as invalid")
+    });
     few.into_iter().chain(missing).collect()
 }
 
-fn describe(contest: &Contest, figures: &FiguresModel) -> String {
+fn describe(contest: &Contest, figures: &FiguresModel, scale: Scale) -> String {
     let votes = contest.options.iter().zip(figures.votes.iter().flatten()).map(|(option, votes)| (sanitize(&option.name), *votes));
     let ballots = [("valid", figures.valid), ("blank", figures.blank), ("invalid", figures.invalid)];
     let rows: Vec<_> = votes.chain(ballots.map(|(kind, number)| (format!("{kind} ballots"), number))).collect();
-    let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), number.to_string())).collect();
+    let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), scale.format(*number))).collect();
     format!("{}\n{}", sanitize(&contest.title), fields(&rows))
 }

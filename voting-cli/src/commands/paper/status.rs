@@ -3,12 +3,15 @@
 use serde::Serialize;
 use voting_client::office::Election;
 use voting_core::ElectionId;
-use voting_core::election::Contest;
-use voting_gateway::api::{PaperCount, PaperCountState, PaperFilter, PaperRule, PaperStage, PaperStatus, PaperVoter};
+use voting_core::election::{Contest, Terms};
+use voting_gateway::api::{
+    PaperCount, PaperCountState, PaperFilter, PaperRule, PaperStage, PaperStatus, PaperVoter, RollUnits, Scale,
+};
 
 use crate::context::Context;
 use crate::exit::Result;
 use crate::output::{fields, sanitize, table};
+use crate::units::count_votes;
 
 /// Show the marks, the envelopes to set aside, and which figures are missing (organisers).
 #[derive(Debug, clap::Args)]
@@ -31,6 +34,8 @@ pub(super) struct StatusArgs {
 struct Shown<'a> {
     #[serde(flatten)]
     status: &'a PaperStatus,
+    #[serde(flatten)]
+    units: RollUnits,
     set_aside: &'a [PaperVoter],
 }
 
@@ -45,16 +50,17 @@ pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Contex
 
 /// Prints the state, the envelopes to set aside and the next step.
 pub(super) async fn print(election: &Election, status: &PaperStatus, context: &Context) -> Result<()> {
-    let contests = election.show().await?.election.contests;
+    let (shown, units) = (election.show().await?, election.client().units(election.id()).await?);
+    let (contests, terms) = (shown.election.contests, shown.notes.terms()?);
     let sets_aside = status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
     let set_aside = if sets_aside { election.paper_voters(PaperFilter::SetAside, None).await? } else { Vec::new() };
-    context.out.result(&Shown { status, set_aside: &set_aside }, || {
+    context.out.result(&Shown { status, units, set_aside: &set_aside }, || {
         let mut parts = vec![summary(status)];
         if !set_aside.is_empty() {
             parts.push(format!("Set these envelopes aside unopened:\n{}", voter_table(&set_aside)));
         }
         if !status.contests.is_empty() {
-            parts.push(count_table(&status.contests, &contests));
+            parts.push(count_table(&status.contests, &contests, &terms, units.scale()));
         }
         parts.push(next_step(status.stage, election.id()));
         parts.join("\n")
@@ -74,7 +80,7 @@ fn summary(status: &PaperStatus) -> String {
     ])
 }
 
-fn count_table(counts: &[PaperCount], contests: &[Contest]) -> String {
+fn count_table(counts: &[PaperCount], contests: &[Contest], terms: &Terms, scale: Scale) -> String {
     let rows = counts.iter().zip(contests).map(|(count, contest)| {
         let state = match count.state {
             PaperCountState::Awaited => "awaited",
@@ -82,7 +88,9 @@ fn count_table(counts: &[PaperCount], contests: &[Contest]) -> String {
             PaperCountState::Agreed => "agreed",
             PaperCountState::NotNeeded => "not needed",
         };
-        let ballots = if count.weight == count.ballots { String::new() } else { format!(" ({} votes)", count.weight) };
+        let scale = scale.in_question(terms.question(count.contest.into()).is_by_head);
+        let is_weighted = count.weight != count.ballots.saturating_mul(scale.one());
+        let ballots = if is_weighted { format!(" ({})", count_votes(count.weight, scale)) } else { String::new() };
         let (number, tellers) = ((u32::from(count.contest) + 1).to_string(), sanitize(&count.tellers.join(", ")));
         [number, sanitize(&contest.title), format!("{}{ballots}", count.ballots), state.to_owned(), tellers]
     });

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use voting_client::api::QuorumStatus;
+use voting_client::api::{QuorumStatus, Scale};
 use voting_core::election::{Headcount, Phase};
 use voting_core::state::{Breach, ElectionState, Restore, VoteState, Withdrawal};
 use voting_core::tally::ElectionReport;
@@ -122,17 +122,20 @@ impl<'a> VotePart<'a> {
         }
     }
 
-    fn describe(&self, number: usize, all: &[Self]) -> String {
+    fn describe(&self, number: usize, all: &[Self], scale: Scale) -> String {
         let mut rows = Vec::new();
         let earlier = all.iter().position(|other| Some(other.id) == self.follows);
         rows.extend(earlier.map(|at| ("follows", format!("vote {}", at + 1))));
         if let Some(call) = &self.call {
-            rows.extend([("called", call.called_at.to_string()), ("present", describe_members(call.present.into()))]);
+            rows.extend([("called", call.called_at.to_string()), ("present", describe_members(call.present.into(), scale))]);
             let others = [("represented", call.represented), ("voted ahead", call.ahead)];
             rows.extend(
-                others.into_iter().filter(|(_, some)| some.voters > 0).map(|(name, some)| (name, describe_members(some.into()))),
+                others
+                    .into_iter()
+                    .filter(|(_, some)| some.voters > 0)
+                    .map(|(name, some)| (name, describe_members(some.into(), scale))),
             );
-            rows.push(("quorum", describe_quorum(call.quorum)));
+            rows.push(("quorum", describe_quorum(call.quorum, scale)));
         }
         for (at, contest) in self.state.rules().contests.iter().enumerate() {
             rows.extend(conditions(contest, self.state.terms().question(at)).into_iter().map(|rule| ("rule", rule)));
@@ -143,11 +146,16 @@ impl<'a> VotePart<'a> {
         }
         let heading =
             format!("Vote {number}: {} ({})", self.title, describe_kind(self.secret, self.prepared, self.follows.is_some()));
-        format!("\n{heading}\n{}{}{}", fields(&rows), describe_history(self.state), describe_outcome(self.report, self.state))
+        format!(
+            "\n{heading}\n{}{}{}",
+            fields(&rows),
+            describe_history(self.state),
+            describe_outcome(self.report, self.state, scale)
+        )
     }
 }
 
 /// Formats the votes, in the order in which they were set up.
-pub(super) fn describe_votes(votes: &[VotePart<'_>]) -> String {
-    (1..).zip(votes).map(|(number, vote)| vote.describe(number, votes)).collect()
+pub(super) fn describe_votes(votes: &[VotePart<'_>], scale: Scale) -> String {
+    (1..).zip(votes).map(|(number, vote)| vote.describe(number, votes, scale)).collect()
 }

@@ -196,6 +196,7 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
 async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSummary>> {
     let (election, order_seed) = (booth.election().clone(), booth.order_seed()?);
     let weights_may_reveal = booth.notes().weights_may_reveal == Some(true);
+    let votes = own_votes(&booth).await;
     let (terms, is_on_paper) = (booth.terms().clone(), booth.is_on_paper());
     // Settling an earlier ballot needs no questions, so it goes on even if the gateway no longer tells them.
     let questions = booth.questions().map_err(CliError::from);
@@ -226,7 +227,7 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         Plan::Sign(new) => {
             let questions = questions?;
             out.note(filled_in(&new, &questions, &terms).trim_end());
-            introduce(&election, &questions, &terms, out);
+            introduce(&election, &questions, &terms, votes, out);
             if weights_may_reveal {
                 out.warn(REVEALING_WEIGHTS);
             }
@@ -282,8 +283,15 @@ fn filled_in(new: &NewBallot, questions: &[OwnQuestion], terms: &Terms) -> Strin
     questions.iter().zip(read_back(questions, new.selections())).map(describe).collect()
 }
 
+/// Returns the voter's weight, unless it is one vote. A ballot does not fail for want of this note.
+async fn own_votes(booth: &Booth) -> Option<String> {
+    let weight = booth.election().model.my_weight.filter(|weight| *weight != 1)?;
+    let scale = booth.units().await.ok().filter(|units| units.is_known())?.scale();
+    (weight != scale.one()).then(|| scale.format(weight))
+}
+
 /// Tells the voter what applies to the whole ballot.
-fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms, out: &Output) {
+fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms, votes: Option<String>, out: &Output) {
     if questions.iter().any(|(at, _)| has_files(terms.question(*at))) {
         out.note(format!("to read the files first: voting elections files {} -o DIR", election.id));
     }
@@ -291,8 +299,8 @@ fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms
         out.note("if you also vote on paper, the paper ballot counts instead of this one");
     }
     let has_weights = questions.iter().any(|(at, _)| !terms.question(*at).is_by_head);
-    if let Some(weight) = election.model.my_weight.filter(|weight| has_weights && *weight != 1) {
-        out.note(format!("your votes: {weight}"));
+    if let Some(votes) = votes.filter(|_| has_weights) {
+        out.note(format!("your votes: {votes}"));
     }
     match election.secrecy() {
         Some(Secrecy::Open) if terms.vote().is_some() => out.note("this is a vote by name: the record shows how you vote"),
