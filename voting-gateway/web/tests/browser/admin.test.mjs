@@ -167,7 +167,7 @@ test.describe('setting up', () => {
     const list = 'Members 2026\n\nNr.;Vorname;Nachname;E-Mail;Stimmen\n017;Ann;M\xfcller;ann@example.org;12,5\n018;Ben;=1+1;ben@example.org;1\n';
     await page.getByLabel('Or open a file').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(list, 'latin1') });
     await page.getByText('2 voters will be added').waitFor();
-    await page.getByText('One vote is shown as 10.').waitFor();
+    await page.getByText('They are counted exactly').waitFor();
     await page.getByText('Check that “Müller” looks right.').waitFor();
     await page.getByText('Not read: Nr.').waitFor();
     await page.getByLabel('What “Nr.” means').selectOption('Member number');

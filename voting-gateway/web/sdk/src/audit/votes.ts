@@ -25,6 +25,8 @@ export interface ContestOutcome {
   contest: number;
   title: string;
   isMotion: boolean;
+  /** Present if every member had one vote, whatever their weight. */
+  isByHead?: true;
   isWithheld: boolean;
   options: { name: string; votes: number; seats: number }[];
   blank: number;
@@ -87,6 +89,7 @@ function outcomeOf(vote: VoteReplay, sums: Sums, at: number): ContestOutcome {
     contest: at,
     title,
     isMotion: questionOf(vote.terms, at).motion,
+    ...(questionOf(vote.terms, at).by_head && { isByHead: true }),
     isWithheld: sums.isWithheld ?? false,
     options: options.map(({ name }, option) => ({
       name,

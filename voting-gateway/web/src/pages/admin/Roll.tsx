@@ -1,16 +1,16 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { VoterItem } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
-import { formatNumber } from '../../ui/format';
+import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { ProblemNotice } from '../../ui/problems';
 import { PagedTable } from './PagedTable';
 import { VOTERS_PAGE, votersQuery } from './service';
-import { shownWeight } from './voterList';
 import { type Selection, SelectionBar, SelectVoter } from './RollSelection';
 import { VoterDialog } from './RollVoter';
 
@@ -95,7 +95,7 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
                       </button>
                     ),
                     [voter.label, voter.email, voter.undeliverable && t('undeliverable')].filter(Boolean).join(' · '),
-                    formatNumber(shownWeight(voter.weight, voter.decimals), region),
+                    formatDecimal(new Scale(voter.decimals).text(voter.weight), region),
                     ...(withVotes ? [t(voter.has_voted ? 'yes' : 'no')] : []),
                   ],
                 }))}

@@ -1,17 +1,19 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { VoterItem } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
+import { decimalSign } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from './AdminProblem';
 import { TextArea } from './fields';
 import { correctVoter, replaceLink, strikeOutVoter } from './service';
-import { shownWeight, typedWeight } from './voterList';
 
 interface VoterDialogProps {
   election: string;
@@ -24,7 +26,8 @@ interface VoterDialogProps {
 export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDialogProps) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
-  const { label, decimals = 0 } = voter;
+  const mark = decimalSign(useRegion());
+  const { label } = voter;
   const address = voter.email ?? (label.includes('@') ? label : '');
   const [open, setOpen] = useState(true);
   /** The step that the dialog is asking about, in place of the form. */
@@ -32,12 +35,13 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
   const [facts, setFacts] = useState({
     name: voter.name,
     email: address,
-    weight: String(shownWeight(voter.weight, decimals)),
+    weight: new Scale(voter.decimals).text(voter.weight, mark),
     language: voter.language ?? '',
     postal: voter.postal ?? '',
   });
   const set = (fact: keyof typeof facts) => (value: string) => setFacts({ ...facts, [fact]: value });
-  const weight = typedWeight(facts.weight, decimals);
+  const scale = new Scale(Math.max(voter.decimals ?? 0, Scale.fitting(facts.weight).decimals));
+  const weight = scale.parse(facts.weight, mark) || null;
   const canWeigh = isChangeable && !voter.certified;
   const leave = (): void => {
     // Closing it first gives the focus back to the button that opened it.
@@ -58,7 +62,7 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
         postal: facts.postal,
         ...(facts.email === address ? {} : { email: facts.email }),
         ...(canWeigh && weight !== null ? { weight } : {}),
-      }),
+      }, scale.decimals),
     onSuccess: done(t('correctedSaid')),
   });
   const striking = useMutation({ mutationFn: () => strikeOutVoter(election, label), onSuccess: done(t('struckOutSaid')) });

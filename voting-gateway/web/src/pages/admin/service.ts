@@ -90,8 +90,8 @@ export const answerWithdrawal = (id: string, number: number, agrees: boolean): P
 
 const ofVoter = (id: string, label: string) => ({ params: { path: { id, label } } });
 
-export const correctVoter = (id: string, label: string, facts: VoterFacts) =>
-  responseBody(api.PUT('/elections/{id}/voters/{label}', { ...ofVoter(id, label), body: facts }));
+export const correctVoter = (id: string, label: string, facts: VoterFacts, decimals?: number) =>
+  responseBody(api.PUT('/elections/{id}/voters/{label}', { params: { ...ofVoter(id, label).params, query: { decimals } }, body: facts }));
 export const strikeOutVoter = (id: string, label: string) => responseBody(api.DELETE('/elections/{id}/voters/{label}', ofVoter(id, label)));
 export const replaceLink = (id: string, label: string) => responseBody(api.POST('/elections/{id}/voters/{label}/link', ofVoter(id, label)));
 

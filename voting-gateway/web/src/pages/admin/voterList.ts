@@ -21,14 +21,3 @@ export const hasContent = ({ text, file }: VoterList): boolean => file !== null 
 
 /** The API's names for the meanings of a column. `-` ignores the column. */
 export const FIELDS = ['-', ...VOTER_LIST_FIELDS] as const;
-
-/** Converts a stored weight for display: 125 with one decimal is 12.5. */
-export const shownWeight = (weight: number, decimals = 0): number => weight / 10 ** decimals;
-
-/** Parses a typed weight into the roll's integer units. Returns null if it is invalid. */
-export function typedWeight(text: string, decimals = 0): number | null {
-  const written = text.trim().replace(',', '.');
-  if (!/^\d+(\.\d*)?$/.test(written)) return null;
-  const weight = Math.round(Number(written) * 10 ** decimals * 1_000) / 1_000;
-  return Number.isInteger(weight) && weight > 0 ? weight : null;
-}

@@ -4,18 +4,21 @@ import { useTranslations } from 'use-intl';
 import '../../styles/result.css';
 import '../../styles/voteResult.css';
 import { currentContests } from 'voting-sdk/api/elections';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Contest, ContestResult } from 'voting-sdk/api/types';
 import { formOf } from 'voting-sdk/ballot/form';
 import { Section } from '../../i18n/sections';
 import { Bars } from '../../ui/Bars';
-import { formatDecimal, formatNumber } from '../../ui/format';
+import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
+import { useVotes } from '../../ui/votes';
 import { DecisionNotice } from '../result/Decision';
-import { placeOf } from '../result/explain';
+import { placeOf, totalOf } from '../result/explain';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
 import { summarize } from '../result/summary';
+import { UnitsNote } from '../result/UnitsNote';
 import { Unopened, type UnopenedBallots, unopenedIn } from '../result/Unopened';
 import { useRuleName } from '../result/useRuleName';
 import { outcomeQuery } from './outcome';
@@ -43,10 +46,12 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
                 contest={contest}
                 definition={currentContests(election)[place]}
                 unopened={unopenedIn(result, place)}
+                scale={Scale.of(election, contest)}
                 isNamed={needsSubtitles(election)}
                 mostBars={mostBars}
               />
             ))}
+            <UnitsNote election={election} />
           </div>
         )}
       </Loaded>
@@ -58,11 +63,12 @@ interface QuestionProps {
   contest: ContestResult;
   definition: Contest | undefined;
   unopened: UnopenedBallots | undefined;
+  scale: Scale;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ contest, definition, unopened, isNamed, mostBars }: QuestionProps) {
+function Question({ contest, definition, unopened, scale, isNamed, mostBars }: QuestionProps) {
   const describe = useSentence();
   const ruleName = useRuleName();
   const summary = summarize(contest, definition);
@@ -72,25 +78,26 @@ function Question({ contest, definition, unopened, isNamed, mostBars }: Question
     <div className="vote-result">
       {isNamed && <p className="vote-result-title">{contest.title}</p>}
       <div className="vote-result-sentence" role="status">
-        {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary)}
+        {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary, scale)}
       </div>
-      {!contest.withheld && <Chart contest={contest} isMotion={definition?.motion ?? false} mostBars={mostBars} />}
+      {!contest.withheld && <Chart contest={contest} scale={scale} isMotion={definition?.motion ?? false} mostBars={mostBars} />}
       {unopened && <Unopened contest={contest} unopened={unopened} />}
       {definition && <p className="vote-result-rule muted">{ruleName(definition)}</p>}
     </div>
   );
 }
 
-function Chart({ contest, isMotion, mostBars }: { contest: ContestResult; isMotion: boolean; mostBars: number }) {
+function Chart({ contest, scale, isMotion, mostBars }: Pick<QuestionProps, 'contest' | 'scale' | 'mostBars'> & { isMotion: boolean }) {
   const t = useTranslations('result');
   const locale = useRegion();
+  const { votes: write } = useVotes(scale);
   const label = t('barsOf', { title: contest.title });
   if (isMotion) {
     const answers = [...contest.options].sort((a, b) => placeOf(a) - placeOf(b));
     const bars = [...answers, { id: 'blank', name: t('abstentions'), votes: contest.blank }].map(({ id, name, votes }) => ({
       id,
       label: name,
-      value: formatNumber(votes, locale),
+      value: write(votes),
       part: votes / Math.max(1, contest.weight),
     }));
     return <Bars label={label} bars={bars} />;
@@ -102,7 +109,7 @@ function Chart({ contest, isMotion, mostBars }: { contest: ContestResult; isMoti
   const bars = contest.options.slice(0, mostBars).map(({ id, name, votes, total }, place) => ({
     id,
     label: name,
-    value: showsTotal ? formatDecimal(total ?? '0', locale) : formatNumber(votes, locale),
+    value: showsTotal ? formatDecimal(totalOf(contest, total ?? '0', scale), locale) : write(votes),
     part: lengths[place] ?? 0,
   }));
   return <Bars label={label} bars={bars} />;

@@ -1,5 +1,7 @@
 /** Puts the quorum into words, for the projector. */
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
+import { useVotes } from '../../ui/votes';
 import type { Meeting, QuorumStatus } from './api';
 
 export const isWeighted = ({ roll }: Meeting): boolean => roll.weight !== roll.voters;
@@ -8,15 +10,16 @@ export const hasQuorumRule = ({ needed }: QuorumStatus): boolean => needed.voter
 
 export function useCounts(meeting: Meeting) {
   const t = useTranslations('proceedings');
+  const { votes } = useVotes(Scale.of(meeting));
   return {
     /** Each condition of the quorum, with its figures. */
     conditions: ({ counted, needed }: QuorumStatus): string[] => {
-      const condition = (key: 'members' | 'weight', has: number, needs: number) =>
-        needs > 0 && t(`quorum.${key}${has >= needs ? 'Met' : ''}`, { counted: has, needed: needs });
+      const condition = (key: 'members' | 'weight', has: number, needs: number, write: (figure: number) => number | string) =>
+        needs > 0 && t(`quorum.${key}${has >= needs ? 'Met' : ''}`, { counted: write(has), needed: write(needs) });
       const ignoresProxies = meeting.proxies !== undefined && meeting.quorum_rule.counts_proxies === false;
       return [
-        condition('members', counted.voters, needed.voters),
-        condition('weight', counted.weight, needed.weight),
+        condition('members', counted.voters, needed.voters, Number),
+        condition('weight', counted.weight, needed.weight, votes),
         ignoresProxies && t('quorum.inPerson'),
       ].filter((line) => line !== false);
     },

@@ -3,7 +3,7 @@ import { type ReactElement, useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { MEMBERS_PAGE, type MemberGroup, type MemberSummary, membersQuery } from '../../services/members';
 import { Field } from '../../ui/Field';
-import { formatNumber } from '../../ui/format';
+import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { GroupPicker } from '../admin/GroupPicker';
@@ -46,7 +46,7 @@ export function MemberTable({ summary: { version, columns } }: { summary: Member
                 cells: [
                   member.name,
                   [member.label, member.email].filter(Boolean).join(' · '),
-                  formatNumber(Number(member.weight), region),
+                  formatDecimal(member.weight, region),
                   ...columns.map(({ name }) => valuesIn(name, member.groups)),
                 ],
               }))}

@@ -2,8 +2,10 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
+import { useVotes } from '../../ui/votes';
 import { RuleLines } from '../elections/RuleLines';
 import { useRule } from '../vote/words';
 
@@ -18,7 +20,8 @@ interface BallotPaperProps {
 export function BallotPaper({ election, contests: indices, weight }: BallotPaperProps) {
   const t = useTranslations('paper.ballot');
   const contests = currentContests(election).filter((_, index) => indices.includes(index));
-  const isWeighted = weight !== 1 && contests.some(({ by_head: byHead }) => !byHead);
+  const { scale, plural } = useVotes(Scale.of(election));
+  const isWeighted = weight !== scale.one && contests.some(({ by_head: byHead }) => !byHead);
   return (
     <article
       className="stack-wide"
@@ -29,7 +32,7 @@ export function BallotPaper({ election, contests: indices, weight }: BallotPaper
         <h2>{t('of', { title: election.title })}</h2>
         <p>{t('anonymous')}</p>
         {isWeighted && (
-          <p style={{ fontWeight: 'bold' }}>{weight === undefined ? t('weightBlank') : t('weight', { count: weight })}</p>
+          <p style={{ fontWeight: 'bold' }}>{weight === undefined ? t('weightBlank') : t('weight', plural(weight))}</p>
         )}
       </header>
       {contests.map((contest, place) => (

@@ -1,15 +1,18 @@
 /** The tellers' count: one card for each question that has paper ballots. */
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
+import { ScaleContext, useVotes } from '../../ui/votes';
 import { areFewBallots } from '../sealed/sealing';
 import { FiguresForm } from './FiguresForm';
 import { FiguresTable } from './FiguresTable';
 import type { PaperCount, PaperStatus } from './service';
 
-export function Count({ election: { id, contests }, status }: { election: Election; status: PaperStatus }) {
+export function Count({ election, status }: { election: Election; status: PaperStatus }) {
+  const { id, contests } = election;
   const t = useTranslations('paper.count');
   const counts = status.contests.filter(({ state }) => state !== 'not-needed');
   if (counts.length === 0) return null;
@@ -21,7 +24,11 @@ export function Count({ election: { id, contests }, status }: { election: Electi
       {status.stage === 'counting' && <p>{t('lead', { teller: status.teller ?? '' })}</p>}
       {counts.map((count) => {
         const contest = contests[count.contest];
-        return contest && <Question key={count.contest} id={id} contest={contest} count={count} />;
+        return (
+          <ScaleContext.Provider key={count.contest} value={Scale.of(election, contest)}>
+            {contest && <Question id={id} contest={contest} count={count} />}
+          </ScaleContext.Provider>
+        );
       })}
     </section>
   );
@@ -29,6 +36,7 @@ export function Count({ election: { id, contests }, status }: { election: Electi
 
 function Question({ id, contest, count }: { id: string; contest: Contest; count: PaperCount }) {
   const t = useTranslations('paper.count');
+  const { scale, plural } = useVotes();
   const [isChanging, setIsChanging] = useState(false);
   const { state, ballots, weight, tellers, mine, agreed } = count;
   const names = tellers.join(', ');
@@ -37,7 +45,7 @@ function Question({ id, contest, count }: { id: string; contest: Contest; count:
     <section className="card stack" aria-label={contest.title}>
       <h3>{contest.title}</h3>
       <p>
-        {t('ballots', { count: ballots })} {weight !== ballots && t('weight', { count: weight })}
+        {t('ballots', { count: ballots })} {weight !== ballots * scale.one && t('weight', plural(weight))}
       </p>
       {!agreed && areFewBallots(ballots) && <Notice tone="warning">{t('few')}</Notice>}
       <div role="status">

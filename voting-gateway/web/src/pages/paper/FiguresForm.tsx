@@ -7,7 +7,10 @@ import { formOf } from 'voting-sdk/ballot/form';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
+import { decimalSign } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { useVotes } from '../../ui/votes';
 import { FiguresTable } from './FiguresTable';
 import { PaperProblem } from './PaperProblem';
 import { Rankings } from './Rankings';
@@ -24,15 +27,18 @@ interface FiguresFormProps {
 type Typed = Record<string, string>;
 
 const sum = (figures: number[]): number => figures.reduce((all, one) => all + one, 0);
-const typedOf = ({ valid, blank, invalid, votes = [] }: Figures): Typed =>
+const typedOf = ({ valid, blank, invalid, votes = [] }: Figures, write: (units: number) => string): Typed =>
   Object.fromEntries(
-    [...votes.entries(), ...Object.entries({ valid, blank, invalid })].map(([key, figure]) => [key, String(figure)]),
+    [...votes.entries(), ...Object.entries({ valid, blank, invalid })].map(([key, figure]) => [key, write(figure)]),
   );
 
 export function FiguresForm({ id, contest, count: { contest: index, mine, weight }, onDone }: FiguresFormProps) {
   const t = useTranslations('paper.figures');
   const refresh = useRefresh(id);
-  const [typed, setTyped] = useState<Typed>(mine ? typedOf(mine) : {});
+  const { scale, votes: inVotes } = useVotes();
+  const mark = decimalSign(useRegion());
+  const write = (units: number): string => scale.text(units, mark);
+  const [typed, setTyped] = useState<Typed>(mine ? typedOf(mine, write) : {});
   const [rankings, setRankings] = useState(mine?.rankings ?? []);
   const [isReviewing, setIsReviewing] = useState(false);
   const entering = useMutation({
@@ -42,7 +48,8 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
 
   const form = formOf(contest.method);
   const hasOneMark = form === 'marks' && contest.max === 1;
-  const figure = (key: string | number): number => Number(typed[key] ?? '');
+  const parsed = (key: string | number): number | null => scale.parse(typed[key]?.trim() || '0', mark);
+  const figure = (key: string | number): number => parsed(key) ?? 0;
   const votes = contest.options.map((_, option) => figure(option));
   const rest = { blank: contest.allow_blank ? figure('blank') : 0, invalid: figure('invalid') };
   const figures: Figures =
@@ -50,28 +57,30 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
       ? { ...rest, valid: sum(rankings.map((ranking) => ranking.weight)), rankings }
       : { ...rest, valid: hasOneMark ? sum(votes) : figure('valid'), votes };
   const total = figures.valid + figures.blank + figures.invalid;
+  const sums = { total: inVotes(total), weight: inVotes(weight) };
+  // The gateway refuses both. Figures that leave out most of the votes are almost always heads counted instead of shares.
+  const refusal = total > weight ? 'tooMany' : total < weight - total ? 'tooFew' : null;
 
   const field = (key: string | number, label: string, hint?: string) => (
     <Field
       key={key}
       label={label}
       hint={hint}
-      type="number"
-      inputMode="numeric"
-      min={0}
-      step={1}
+      error={parsed(key) === null ? t('wrong', { decimals: scale.decimals }) : undefined}
+      // A field of the type `number` would take the decimal mark of the browser, and not that of the page.
+      {...(scale.decimals > 0 ? { inputMode: 'decimal' } : { type: 'number', inputMode: 'numeric', min: 0, step: 1 })}
       value={typed[key] ?? ''}
       onChange={({ target: { value } }) => setTyped((before) => ({ ...before, [key]: value }))}
     />
   );
   const read = (found: Figures): void => {
     setRankings(found.rankings ?? []);
-    setTyped(typedOf(found));
+    setTyped(typedOf(found, write));
   };
   const review = (event: FormEvent): void => {
     event.preventDefault();
     entering.reset();
-    setIsReviewing(true);
+    setIsReviewing(Object.keys(typed).every((key) => parsed(key) !== null));
   };
   return (
     <>
@@ -85,7 +94,7 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
           {contest.allow_blank && field('blank', t(contest.motion ? 'abstentions' : 'blank'))}
           {field('invalid', t('invalid'), contest.allow_blank ? undefined : t('invalidHint'))}
         </div>
-        <p>{t('total', { total, weight })}</p>
+        <p>{t('total', sums)}</p>
         <div>
           <Button type="submit" variant="primary">
             {t('review')}
@@ -101,7 +110,7 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
             <Button
               variant="primary"
               busy={entering.isPending}
-              aria-disabled={total > weight}
+              aria-disabled={refusal !== null}
               onClick={() => entering.mutate(figures)}
             >
               {t('enter')}
@@ -111,8 +120,8 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
         }
       >
         <FiguresTable contest={contest} figures={figures} />
-        {total > weight ? <Notice tone="danger">{t('tooMany', { total, weight })}</Notice> : <p>{t('final')}</p>}
-        {total < weight && <Notice tone="warning">{t('missing', { total, weight })}</Notice>}
+        {refusal ? <Notice tone="danger">{t(refusal, sums)}</Notice> : <p>{t('final')}</p>}
+        {!refusal && total < weight && <Notice tone="warning">{t('missing', sums)}</Notice>}
         {entering.error && <PaperProblem error={entering.error} />}
       </Dialog>
     </>

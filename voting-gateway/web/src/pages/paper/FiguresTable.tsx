@@ -1,8 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
-import { formatNumber } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
 import { Table } from '../../ui/Table';
+import { useVotes } from '../../ui/votes';
 import type { Figures } from './service';
 
 /** Returns each option's first preferences, which is what tellers can compare with their piles. */
@@ -12,7 +11,7 @@ const firstChoices = ({ options }: Contest, rankings: NonNullable<Figures['ranki
 /** A teller's figures for one question. */
 export function FiguresTable({ contest, figures }: { contest: Contest; figures: Figures }) {
   const t = useTranslations('paper.figures');
-  const region = useRegion();
+  const { votes: write } = useVotes();
   const votes = figures.votes ?? firstChoices(contest, figures.rankings ?? []);
   const lines: [string, number][] = [
     ...contest.options.flatMap(({ name }, option): [string, number][] =>
@@ -22,7 +21,7 @@ export function FiguresTable({ contest, figures }: { contest: Contest; figures: 
     [t(contest.motion ? 'abstentions' : 'blank'), figures.blank],
     [t('invalid'), figures.invalid],
   ];
-  const rows = lines.map(([name, figure], key) => ({ key, cells: [name, formatNumber(figure, region)] }));
+  const rows = lines.map(([name, figure], key) => ({ key, cells: [name, write(figure)] }));
   return (
     <Table label={t('of', { title: contest.title })} columns={[t('what'), t(figures.votes ? 'number' : 'first')]} rows={rows} />
   );

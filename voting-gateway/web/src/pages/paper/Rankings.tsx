@@ -6,6 +6,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
+import { useVotes } from '../../ui/votes';
 import { TextArea } from '../admin/fields';
 import { PaperProblem } from './PaperProblem';
 import { type Figures, readBallotFile } from './service';
@@ -23,6 +24,7 @@ interface RankingsProps {
 
 export function Rankings({ id, index, contest, onRead }: RankingsProps) {
   const t = useTranslations('paper.rankings');
+  const { plural } = useVotes();
   const [lines, setLines] = useState('');
   const [isTooLarge, setIsTooLarge] = useState(false);
   const reading = useMutation({
@@ -64,7 +66,7 @@ export function Rankings({ id, index, contest, onRead }: RankingsProps) {
       {reading.data && (
         <Notice
           tone={reading.data.notes.length > 0 ? 'warning' : 'success'}
-          title={t('found', { count: reading.data.figures.valid })}
+          title={t('found', plural(reading.data.figures.valid))}
           urgent
         >
           {reading.data.notes.map((note) => (

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Contest, Election } from 'voting-sdk/api/types';
+import { useVotes } from '../../ui/votes';
 import { Attachments, LinkedText } from '../files';
 import { weightIn } from './weight';
 
@@ -12,11 +14,12 @@ interface TermsProps {
 /** What the user's vote weighs in one question. */
 export function Weight({ election, contest }: TermsProps): ReactNode {
   const t = useTranslations('questions.weight');
+  const { votes, plural } = useVotes(Scale.of(election));
   const weight = weightIn(election, contest);
   if (weight === null) return null;
   if (weight === 'by-head') return <p className="small">{t('byHead')}</p>;
-  const { own: count, all } = weight;
-  return <p className="small">{all === undefined ? t('own', { count }) : t('ownOf', { count, all })}</p>;
+  const { own, all } = weight;
+  return <p className="small">{all === undefined ? t('own', plural(own)) : t('ownOf', { count: votes(own), all: votes(all) })}</p>;
 }
 
 /** Who may answer a question, and with what weight. A voter's own weight is left out where they may not answer. */

@@ -1,12 +1,14 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { CandidateResult, Contest, ContestResult } from 'voting-sdk/api/types';
 import { formatDecimal, formatNumber, formatShare } from '../../ui/format';
 import { Notice } from '../../ui/Notice';
 import { formOf, isPartyList, usesScores } from 'voting-sdk/ballot/form';
+import { ScaleContext, useVotes } from '../../ui/votes';
 import { isMotion } from '../elections/answers';
 import { DecisionFigures, DecisionNotice } from './Decision';
-import { baseOf, placeOf, relevantTies } from './explain';
+import { baseOf, placeOf, relevantTies, totalOf } from './explain';
 import { lengthsOf } from './lengths';
 import { Wide } from './More';
 import { PairsView } from './PairsView';
@@ -22,6 +24,8 @@ interface ContestViewProps {
   /** The contest's definition, which gives option names by index. */
   definition: Contest | undefined;
   final: boolean;
+  /** The scale of its votes. */
+  scale: Scale;
   /** The number of invalid ballots. */
   invalid?: number;
   unopened?: UnopenedBallots;
@@ -49,7 +53,7 @@ export function ContestView(props: ContestViewProps) {
           <p>{t('result.withheldBody', { count: contest.ballots })}</p>
         </Notice>
       )}
-      {!contest.withheld && <Figures {...props} id={id} />}
+      <ScaleContext.Provider value={props.scale}>{!contest.withheld && <Figures {...props} id={id} />}</ScaleContext.Provider>
     </section>
   );
 }
@@ -58,6 +62,7 @@ export function ContestView(props: ContestViewProps) {
 function Figures({ contest: counted, definition, final, invalid = 0, id }: ContestViewProps & { id: string }) {
   const t = useTranslations();
   const locale = useRegion();
+  const { scale, votes } = useVotes();
   const motion = definition?.motion ?? false;
   // A motion reads for, then against, whichever leads. Neither of them is a winner.
   const contest = motion ? { ...counted, options: [...counted.options].sort((a, b) => placeOf(a) - placeOf(b)) } : counted;
@@ -84,10 +89,10 @@ function Figures({ contest: counted, definition, final, invalid = 0, id }: Conte
         {t(`result.${motion ? 'motionCaption' : 'caption'}${contest.weight === contest.ballots ? '' : 'Weighed'}`, {
           count: contest.ballots,
           ballots: formatNumber(contest.ballots, locale),
-          blank: formatNumber(contest.blank, locale),
-          weight: formatNumber(contest.weight, locale),
+          blank: votes(contest.blank),
+          weight: votes(contest.weight),
         })}
-        {invalid > 0 && t('result.captionInvalid', { count: invalid })}
+        {invalid > 0 && t('result.captionInvalid', { count: votes(invalid) })}
       </p>
       <div className="result-grid">
         <Wide title={t('result.tableOf', { title: contest.title })}>
@@ -120,16 +125,16 @@ function Figures({ contest: counted, definition, final, invalid = 0, id }: Conte
                       <span style={{ width: `${Math.min(1, lengths[place] ?? 0) * 100}%` }} />
                     </span>
                   </th>
-                  <td className="number">{formatNumber(option.votes, locale)}</td>
+                  <td className="number">{votes(option.votes)}</td>
                   {base !== undefined && <td className="number">{option.share ? formatShare(option.share, locale) : '–'}</td>}
-                  {showsTotal && <td className="number">{option.total ? formatDecimal(option.total.replace(/\.0+$/, ''), locale) : '–'}</td>}
+                  {showsTotal && <td className="number">{option.total ? formatDecimal(totalOf(contest, option.total, scale).replace(/\.0+$/, ''), locale) : '–'}</td>}
                   {showsOutcome && <td>{definition?.withdrawn.includes(placeOf(option)) ? t('vote.withdrawn') : elected(option) && <span className="chip chip-final">{elected(option)}</span>}</td>}
                 </tr>
               ))}
               {motion && (
                 <tr>
                   <th scope="row">{t('result.abstentions')}</th>
-                  <td className="number">{formatNumber(contest.blank, locale)}</td>
+                  <td className="number">{votes(contest.blank)}</td>
                   {base !== undefined && <td className="number">–</td>}
                 </tr>
               )}
@@ -140,16 +145,16 @@ function Figures({ contest: counted, definition, final, invalid = 0, id }: Conte
       {base !== undefined && base > 0 && <ShareNote contest={contest} definition={definition} whole={base} />}
       {definition && <DecisionFigures contest={contest} definition={definition} />}
       {ties.length > 0 && <TiesView contest={contest} definition={definition} ties={ties} nameOf={nameOf} />}
-      {contest.rounds.length > 1 && <RoundsView rounds={contest.rounds} nameOf={nameOf} options={definition?.options.length ?? contest.options.length} />}
+      {contest.rounds.length > 1 && <RoundsView scale={lists ? new Scale() : scale} rounds={contest.rounds} nameOf={nameOf} options={definition?.options.length ?? contest.options.length} />}
       {contest.pairs && <PairsView pairs={contest.pairs} nameOf={nameOf} />}
     </>
   );
 }
 
 /** Explains the base of the shares. */
-function ShareNote({ contest, definition, whole }: Omit<ContestViewProps, 'final'> & { whole: number }) {
+function ShareNote({ contest, definition, whole }: Omit<ContestViewProps, 'final' | 'scale'> & { whole: number }) {
   const t = useTranslations('result');
-  const locale = useRegion();
+  const { votes } = useVotes();
   const { base, isWeighed } = baseOf(contest, definition);
-  return <p className="muted small">{t(`shareOf.${base}`, { whole: formatNumber(whole, locale), weighed: String(isWeighed) })}</p>;
+  return <p className="muted small">{t(`shareOf.${base}`, { whole: votes(whole), weighed: String(isWeighed) })}</p>;
 }

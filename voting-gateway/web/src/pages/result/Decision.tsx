@@ -3,6 +3,7 @@ import type { Contest, ContestResult } from 'voting-sdk/api/types';
 import { formatList, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { useVotes } from '../../ui/votes';
 import { isMotion } from '../elections/answers';
 import { majorityOf } from '../elections/majority';
 import { isCarried, tiedOptions } from './explain';
@@ -31,10 +32,12 @@ export function DecisionNotice({ contest, definition }: DecisionViewProps) {
 export function DecisionFigures({ contest, definition }: DecisionViewProps) {
   const t = useTranslations('result.decision');
   const locale = useRegion();
+  const { votes } = useVotes();
   const { decision, roll, verdict } = contest;
   if (verdict === undefined || decision === undefined) return null;
   const { majority, quorum_percent: percent, quorum_of: of } = definition.thresholds;
-  const [needed, cast] = [verdict.quorum, verdict.cast].map((value) => formatNumber(value, locale)) as [string, string];
+  const turnout = (value: number): string => (of === 'weight' ? votes(value) : formatNumber(value, locale));
+  const [needed, cast] = [verdict.quorum, verdict.cast].map(turnout) as [string, string];
   const isReached = definition.motion ? isCarried(contest) : decision === 'elected';
   const isJudged = definition.motion ? decision !== 'no_quorum' : isReached || decision === 'no_majority';
   const rule = t(`rules.${majority === 'most-votes' ? 'other' : majority}`);
@@ -43,7 +46,7 @@ export function DecisionFigures({ contest, definition }: DecisionViewProps) {
     <ul className="stack-tight">
       {percent > 0 && (
         <li>
-          {t(`quorumOf.${of}`, { percent, needed, cast, roll: whole === undefined ? '–' : formatNumber(whole, locale) })}{' '}
+          {t(`quorumOf.${of}`, { percent, needed, cast, roll: whole === undefined ? '–' : turnout(whole) })}{' '}
           {t(decision === 'no_quorum' ? 'missed' : 'reached')}
         </li>
       )}
@@ -51,7 +54,7 @@ export function DecisionFigures({ contest, definition }: DecisionViewProps) {
         <li>
           {typeof verdict.needed !== 'number'
             ? t('unreachable', { rule })
-            : `${t('needed', { rule, needed: formatNumber(verdict.needed, locale) })} ${t(isReached ? 'reached' : 'missed')}`}
+            : `${t('needed', { rule, needed: votes(verdict.needed) })} ${t(isReached ? 'reached' : 'missed')}`}
         </li>
       )}
     </ul>

@@ -1,14 +1,13 @@
 import { useTranslations } from 'use-intl';
 import type { Pairs } from 'voting-sdk/api/types';
-import { formatNumber } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
+import { useVotes } from '../../ui/votes';
 import { skippedPairs, lockedPairs, type Pair } from './explain';
 import { More } from './More';
 
 /** Ranked pairs: the locked pairs in order, and the skipped ones. */
 export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: number) => string }) {
   const t = useTranslations('result');
-  const locale = useRegion();
+  const { votes } = useVotes();
   const out = skippedPairs(pairs);
   const lines = (list: readonly Pair[]) =>
     list.map(([winner, loser]) => (
@@ -16,8 +15,8 @@ export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: nu
         {t('beats', {
           winner: nameOf(winner),
           loser: nameOf(loser),
-          won: formatNumber(pairs.preferences[winner]?.[loser] ?? 0, locale),
-          lost: formatNumber(pairs.preferences[loser]?.[winner] ?? 0, locale),
+          won: votes(pairs.preferences[winner]?.[loser] ?? 0),
+          lost: votes(pairs.preferences[loser]?.[winner] ?? 0),
         })}
       </li>
     ));

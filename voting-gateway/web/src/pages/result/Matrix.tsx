@@ -1,6 +1,5 @@
 import { useId } from 'react';
-import { formatNumber } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
+import { useVotes } from '../../ui/votes';
 import { More, Wide } from './More';
 
 interface MatrixProps {
@@ -14,7 +13,7 @@ interface MatrixProps {
 
 /** Every option against every other; the larger figure of each pair is bold. */
 export function Matrix({ title, caption, cells, nameOf }: MatrixProps) {
-  const locale = useRegion();
+  const { votes } = useVotes();
   const id = useId();
   return (
     <More title={title}>
@@ -39,7 +38,7 @@ export function Matrix({ title, caption, cells, nameOf }: MatrixProps) {
                 <th scope="row">{nameOf(line)}</th>
                 {row.map((figure, column) => (
                   <td key={column} className={`number${figure > (cells[column]?.[line] ?? 0) ? ' cell-elected' : ''}`}>
-                    {line === column ? '–' : formatNumber(figure, locale)}
+                    {line === column ? '–' : votes(figure)}
                   </td>
                 ))}
               </tr>

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import { Link, useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/result.css';
@@ -36,6 +37,7 @@ import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
 import { Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
+import { UnitsNote } from './UnitsNote';
 import { unopenedIn } from './Unopened';
 import { useInvalid } from './useInvalid';
 import { useTranslatedResult } from './useTranslatedResult';
@@ -179,6 +181,7 @@ function Body(counted: { election: Election; result: ElectionResult }) {
   return (
     <>
       <Sentences election={election} result={result} />
+      <UnitsNote election={election} />
       <Restores election={election} />
       {election.withdrawals.length > 0 && (
         <dl className="facts">
@@ -189,7 +192,7 @@ function Body(counted: { election: Election; result: ElectionResult }) {
         <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} />
       </div>
       {result.contests.map((contest, place) => (
-        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} invalid={invalid[place]} unopened={unopenedIn(result, place)} />
+        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} scale={Scale.of(election, contest)} invalid={invalid[place]} unopened={unopenedIn(result, place)} />
       ))}
       <p className="small muted">
         <Level election={election} />

@@ -1,20 +1,22 @@
 import { useTranslations } from 'use-intl';
 import { ROUND_STEPS } from 'voting-sdk/api/names';
+import type { Scale } from 'voting-sdk/api/scale';
 import type { Round } from 'voting-sdk/api/types';
-import { formatDecimal } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
+import { useVotes } from '../../ui/votes';
 import { More, Wide } from './More';
 
 interface RoundsViewProps {
   rounds: Round[];
   options: number;
+  /** The scale of the rounds' figures. Those of a list method are seats. */
+  scale: Scale;
   nameOf: (place: number) => string;
 }
 
 /** The count step by step: a column per step, a line per option. */
-export function RoundsView({ rounds, options, nameOf }: RoundsViewProps) {
+export function RoundsView({ rounds, options, scale, nameOf }: RoundsViewProps) {
   const t = useTranslations('result');
-  const locale = useRegion();
+  const { votes } = useVotes(scale);
   const places = Array.from({ length: options }, (_, place) => place);
   const hasExhausted = rounds.some((round) => Number(round.exhausted) > 0);
   const stepOf = (round: Round): string => {
@@ -42,7 +44,7 @@ export function RoundsView({ rounds, options, nameOf }: RoundsViewProps) {
                 <th scope="row">{nameOf(place)}</th>
                 {rounds.map((round, index) => (
                   <td key={index} className={`number${round.elected.includes(place) ? ' cell-elected' : ''}`}>
-                    {formatDecimal(round.votes[place] ?? '0', locale)}
+                    {votes(round.votes[place] ?? '0')}
                     {round.elected.includes(place) && <span className="visually-hidden"> – {t('elected')}</span>}
                   </td>
                 ))}
@@ -55,7 +57,7 @@ export function RoundsView({ rounds, options, nameOf }: RoundsViewProps) {
                 </th>
                 {rounds.map((round, index) => (
                   <td key={index} className="number muted">
-                    {formatDecimal(round.exhausted, locale)}
+                    {votes(round.exhausted)}
                   </td>
                 ))}
               </tr>

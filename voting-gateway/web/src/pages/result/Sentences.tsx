@@ -1,14 +1,15 @@
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Election, ElectionResult } from 'voting-sdk/api/types';
-import { formatList } from '../../ui/format';
+import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { summarize, type ContestSummary } from './summary';
 
 /** Returns a function that puts an outcome into words. */
-export function useSentence(): (summary: ContestSummary) => string {
+export function useSentence(): (summary: ContestSummary, scale: Scale) => string {
   const t = useTranslations('result.sentence');
   const locale = useRegion();
-  return (summary) => {
+  return (summary, scale) => {
     switch (summary.kind) {
       case 'elected': {
         const { names, reopened, unfilled } = summary;
@@ -24,7 +25,8 @@ export function useSentence(): (summary: ContestSummary) => string {
         return t('seats', { lists: formatList(summary.lists.map(({ name, seats }) => t('list', { name, count: seats })), locale) });
       case 'motion': {
         const { carried, inFavour, against, abstentions } = summary;
-        return t('motion', { carried: String(carried), inFavour, against, count: abstentions });
+        const votes = (units: number): string => formatDecimal(scale.text(units), locale);
+        return t('motion', { carried: String(carried), inFavour: votes(inFavour), against: votes(against), count: abstentions / scale.one, votes: votes(abstentions) });
       }
       default:
         return t(summary.kind);
@@ -38,7 +40,7 @@ export function Sentences({ election, result }: { election: Election; result: El
   const inFull = useSentence();
   // A motion's figures are in its table.
   const describe = (summary: ContestSummary): string =>
-    summary.kind === 'motion' ? t(summary.carried ? 'carried' : 'rejected') : inFull(summary);
+    summary.kind === 'motion' ? t(summary.carried ? 'carried' : 'rejected') : inFull(summary, new Scale());
   const summaries = result.contests.map((contest, place) => ({ title: contest.title, summary: summarize(contest, election.contests[place]) }));
   if (summaries.every(({ summary }) => summary === null)) return null;
   return (

@@ -1,5 +1,6 @@
 /** Derives explanations from a contest's result: ties, skipped pairs and the base of shares. */
 import { SETTINGS } from 'voting-sdk/api/counting';
+import type { Scale } from 'voting-sdk/api/scale';
 import type { CandidateResult, Contest, ContestResult, Pairs, Tie } from 'voting-sdk/api/types';
 import { formOf, isPartyList, mayShareRanks } from 'voting-sdk/ballot/form';
 import { majorityOf } from '../elections/majority';
@@ -8,6 +9,9 @@ import { majorityOf } from '../elections/majority';
 export const placeOf = ({ id }: Pick<CandidateResult, 'id'>): number => Number(id.split('-')[1]);
 
 export const votesOf = ({ options }: ContestResult, place: number): number => options.find((option) => placeOf(option) === place)?.votes ?? 0;
+
+/** Writes the figure that decides a contest. Where pairs are compared, it is a number of victories and not of votes. */
+export const totalOf = ({ pairs }: ContestResult, total: string, scale: Scale): string => (pairs ? total : scale.text(total));
 
 /** A motion is carried if its first option has the seat. That *against* has it, or nobody, makes no difference. */
 export const isCarried = ({ options }: ContestResult): boolean => options.some((option) => option.elected && placeOf(option) === 0);

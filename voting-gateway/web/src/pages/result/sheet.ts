@@ -1,4 +1,5 @@
 /** Exports a result as CSV. */
+import { Scale } from 'voting-sdk/api/scale';
 import type { ContestResult, ElectionResult } from 'voting-sdk/api/types';
 import { placeOf } from './explain';
 
@@ -35,15 +36,15 @@ export function csvOf(rows: readonly (readonly (string | number)[])[], decimal: 
 }
 
 /** Returns a question's rows, each with an option, its votes, its share and its outcome. */
-function rowsOf(contest: ContestResult, words: SheetWords, decimal: string, invalid = 0): (string | number)[][] {
+function rowsOf(contest: ContestResult, words: SheetWords, decimal: string, scale: Scale, invalid = 0): (string | number)[][] {
   if (contest.withheld) return [['', '', '', '']];
   const rows = contest.options.map((option) => {
     const { name, votes, share, elected, seats } = option;
     const label = contest.reopen === placeOf(option) ? words.vacant : words.won;
-    return [name, votes, share ? `${share.replace('.', decimal)} %` : '', elected && !contest.motion ? label(seats) : ''];
+    return [name, scale.text(votes, decimal), share ? `${share.replace('.', decimal)} %` : '', elected && !contest.motion ? label(seats) : ''];
   });
-  rows.push([contest.motion ? words.abstentions : words.blank, contest.blank, '', '']);
-  if (invalid > 0) rows.push([words.invalid, invalid, '', '']);
+  rows.push([contest.motion ? words.abstentions : words.blank, scale.text(contest.blank, decimal), '', '']);
+  if (invalid > 0) rows.push([words.invalid, scale.text(invalid, decimal), '', '']);
   return rows;
 }
 
@@ -63,7 +64,7 @@ export function sheetOf(
   const headings = [words.question, words.option, words.votes, words.share, words.outcome, ...inUse(facts[0]).map(([heading]) => heading)];
   const rows = result.contests.flatMap((contest, place) => {
     const values = inUse(facts[place]).map(([, value = '']) => value);
-    return rowsOf(contest, words, decimal, invalid[place]).map((row) => [contest.title, ...row, ...values]);
+    return rowsOf(contest, words, decimal, Scale.of(result, contest), invalid[place]).map((row) => [contest.title, ...row, ...values]);
   });
   return csvOf([headings, ...rows], decimal);
 }

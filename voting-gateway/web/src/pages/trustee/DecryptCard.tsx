@@ -4,9 +4,11 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
 import { Problem } from 'voting-sdk/api/problem';
+import { Scale } from 'voting-sdk/api/scale';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import { Button, ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
+import { useVotes } from '../../ui/votes';
 import { areFewBallots, hasTooFew } from '../sealed/sealing';
 import { Failure } from '../verify/Failure';
 import type { KeeperClient } from './client';
@@ -32,7 +34,7 @@ export function DecryptCard({ election, status, keeper }: DecryptCardProps) {
         {t(status.isMixed ? 'titleMixed' : 'title')}
       </h2>
       <Decryption election={election} status={status} keeper={keeper} onReview={setReview} />
-      {review && <Verified review={review} />}
+      {review && <Verified review={review} scale={Scale.of(election)} />}
     </section>
   );
 }
@@ -162,12 +164,13 @@ function TooFew({ ballots, least }: { ballots: number; least: number }) {
   );
 }
 
-function Verified({ review: { ballots, weight, tests } }: { review: Review }) {
+function Verified({ review: { ballots, weight, tests }, scale }: { review: Review; scale: Scale }) {
   const t = useTranslations('trustee.decrypt');
+  const { count, votes } = useVotes(scale).plural(weight ?? 0);
   return (
     <div className="stack-tight small muted">
       <p>
-        {t('verified')} {t('counts', { ballots, weight: weight ?? 0, tests })}
+        {t('verified')} {t('counts', { ballots, weight: count, votes, tests })}
       </p>
       {areFewBallots(ballots) && <p>{t('few')}</p>}
     </div>

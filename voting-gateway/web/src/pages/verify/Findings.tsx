@@ -1,11 +1,12 @@
 /** Lists the passed checks and, once certified, the sums. */
 import { useTranslations } from 'use-intl';
 import { isCancelled } from 'voting-sdk/api/phases';
+import { Scale } from 'voting-sdk/api/scale';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import type { AuditSummary, LedgerSummary } from 'voting-sdk/audit/everything';
 import { formOf } from 'voting-sdk/ballot/form';
-import { formatNumber } from '../../ui/format';
+import { formatDecimal, formatNumber } from '../../ui/format';
 import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
@@ -31,6 +32,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
       </Notice>
     );
   }
+  const scale = Scale.of(election);
   const title = ledger === null ? t('hashesOnly.title') : t(ledger.totals || ledger.phase === 'published' ? 'holds' : 'holdsBefore');
   return (
     <>
@@ -51,11 +53,13 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
       <Operators />
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
-      {ledger?.votes && <MeetingFindings votes={ledger.votes} />}
-      {ledger?.vote && <VoteFacts vote={ledger.vote} />}
+      {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} />}
+      {ledger?.vote && <VoteFacts vote={ledger.vote} scale={scale} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
       {ledger?.totals && <Totals election={election} totals={ledger.totals} audiences={ledger.audiences} />}
       {ledger?.totals && <p className="small muted">{t('found.elected')}</p>}
+      {ledger && scale.decimals > 0 && <p className="small muted">{t('units', { one: scale.one })}</p>}
+      {ledger && election.weight_decimals_unknown && <p className="small muted">{t('unitsUnknown')}</p>}
     </>
   );
 }
@@ -106,6 +110,7 @@ function sentences({ contests, sealing }: Election, { signers, authorities: all,
 function Totals({ election, totals, audiences }: { election: Election; totals: NonNullable<LedgerSummary['totals']> } & Pick<LedgerSummary, 'audiences'>) {
   const t = useTranslations('verify');
   const locale = useRegion();
+  const votes = (at: number, units = 0): string => formatDecimal(Scale.of(election, election.contests[at]).text(units), locale);
   const decrypted = [...election.contests.entries()].filter(([at]) => !audiences?.some(({ contest, isWithheld }) => contest === at && isWithheld));
   return (
     <>
@@ -126,19 +131,19 @@ function Totals({ election, totals, audiences }: { election: Election; totals: N
             {contest.options.map(({ name }, option) => (
               <tr key={option}>
                 <th scope="row">{name}</th>
-                <td className="number">{formatNumber(totals[at]?.options[option] ?? 0, locale)}</td>
+                <td className="number">{votes(at, totals[at]?.options[option])}</td>
               </tr>
             ))}
             {contest.allow_blank && (
               <tr>
                 <th scope="row">{t(contest.motion ? 'abstentions' : 'blank')}</th>
-                <td className="number">{formatNumber(totals[at]?.blank ?? 0, locale)}</td>
+                <td className="number">{votes(at, totals[at]?.blank)}</td>
               </tr>
             )}
             {!!totals[at]?.invalid && (
               <tr>
                 <th scope="row">{t('invalid')}</th>
-                <td className="number">{formatNumber(totals[at].invalid, locale)}</td>
+                <td className="number">{votes(at, totals[at].invalid)}</td>
               </tr>
             )}
           </tbody>

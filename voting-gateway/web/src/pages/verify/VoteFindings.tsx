@@ -1,31 +1,32 @@
 /** Shows what the ledger says about a meeting's votes: who could vote, the quorum, and the result. */
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import type { ContestOutcome, Members, VoteSummary } from 'voting-sdk/audit/votes';
 import { Link } from 'wouter';
-import { formatNumber } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
+import { useVotes } from '../../ui/votes';
 import { Incidents } from './History';
 
-export function MeetingFindings({ votes }: { votes: VoteSummary[] }) {
+export function MeetingFindings({ votes, scale }: { votes: VoteSummary[]; scale: Scale }) {
   return (
     <ol className="stack">
       {votes.map((vote) => (
         <li key={vote.id} className="stack-tight verify-vote">
           <h3>{vote.call ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
-          <VoteFacts vote={vote} />
+          <VoteFacts vote={vote} scale={scale} />
         </li>
       ))}
     </ol>
   );
 }
 
-export function VoteFacts({ vote }: { vote: VoteSummary }) {
+export function VoteFacts({ vote, scale }: { vote: VoteSummary; scale: Scale }) {
   const t = useTranslations('verify.votes');
   const { phase, isSecret, isPrepared, call, voted, byProxy, paper, result } = vote;
-  const members = ({ voters, weight }: Members): string => t(weight === voters ? 'members' : 'weighed', { voters, weight });
+  const { plural } = useVotes(scale);
+  const members = ({ voters, weight }: Members): string => t(weight === voters ? 'members' : 'weighed', { voters, ...plural(weight) });
   const ofPaper = useTranslations('verify.paper');
   const needed = ({ voters, weight }: Members): string =>
-    [voters > 0 && t('members', { voters }), weight > 0 && t('weight', { weight })].filter(Boolean).join(', ');
+    [voters > 0 && t('members', { voters }), weight > 0 && t('weight', plural(weight))].filter(Boolean).join(', ');
   const stage = phase === 'cancelled' ? 'cancelled' : !call ? 'notCalled' : phase === 'open' ? 'open' : 'uncounted';
   const facts: [string, string | false | undefined][] = [
     [t('kind'), `${t(isSecret ? 'secret' : 'byName')}, ${t(isPrepared ? 'prepared' : 'floor')}`],
@@ -40,8 +41,9 @@ export function VoteFacts({ vote }: { vote: VoteSummary }) {
       {facts.flatMap(([term, fact]) => (fact ? [<dt key={term}>{term}</dt>, <dd key={`${term}:`}>{fact}</dd>] : []))}
       <dt>{t('result')}</dt>
       <dd>
-        {result?.map((outcome) => <Outcome key={outcome.contest} outcome={outcome} hasTitle={outcome.title !== vote.title} />) ??
-          t(stage)}
+        {result?.map((outcome) => (
+          <Outcome key={outcome.contest} outcome={outcome} scale={scale} hasTitle={outcome.title !== vote.title} />
+        )) ?? t(stage)}
         {paper?.contests.map(
           ({ contest, tellers }) => tellers && <p key={contest}>{t('tellers', { first: tellers[0], second: tellers[1] })}</p>,
         )}
@@ -56,9 +58,9 @@ export function VoteFacts({ vote }: { vote: VoteSummary }) {
   );
 }
 
-function Outcome({ outcome, hasTitle }: { outcome: ContestOutcome; hasTitle: boolean }) {
+function Outcome({ outcome, scale, hasTitle }: { outcome: ContestOutcome; scale: Scale; hasTitle: boolean }) {
   const t = useTranslations('verify');
-  const locale = useRegion();
+  const { votes: write } = useVotes(outcome.isByHead ? new Scale() : scale);
   const { title, isMotion, isWithheld, isDecided, options, blank } = outcome;
   const elected = options.flatMap(({ name, seats }) => (seats > 0 ? name : []));
   const decision = (): string => {
@@ -74,7 +76,7 @@ function Outcome({ outcome, hasTitle }: { outcome: ContestOutcome; hasTitle: boo
         {hasTitle && `${title}: `}
         <strong>{decision()}</strong>
       </p>
-      {!isWithheld && <p>{sums.map(({ name, votes }) => `${name}: ${formatNumber(votes, locale)}`).join(' · ')}</p>}
+      {!isWithheld && <p>{sums.map(({ name, votes }) => `${name}: ${write(votes)}`).join(' · ')}</p>}
     </>
   );
 }

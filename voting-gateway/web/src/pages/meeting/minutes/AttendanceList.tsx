@@ -2,16 +2,17 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import { useParams } from 'wouter';
 import '../../../styles/meetingMinutes.css';
 import { Button } from '../../../ui/Button';
-import { formatNumber } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Page } from '../../../ui/Page';
 import { ProblemNotice } from '../../../ui/problems';
 import { saveFile } from '../../../ui/saveFile';
 import { Table } from '../../../ui/Table';
+import { useVotes } from '../../../ui/votes';
 import { getAttendanceSheet, membersQuery } from '../../admin/meetings/service';
 import { type Meeting, type MeetingMember, meetingQuery } from '../api';
 import { isWeighted } from '../useCounts';
@@ -74,6 +75,7 @@ function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[
 function Members({ meeting, members }: { meeting: Meeting; members: MeetingMember[] }) {
   const t = useTranslations('proceedings.sheet');
   const region = useRegion();
+  const { votes } = useVotes(Scale.of(meeting));
   // One formatter for all rows, because making one takes far longer than using it.
   const time = new Intl.DateTimeFormat(region, { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
   const record = ({ steps }: MeetingMember): string =>
@@ -83,7 +85,7 @@ function Members({ meeting, members }: { meeting: Meeting; members: MeetingMembe
   const columns = [
     { name: t('name'), cell: ({ name }: MeetingMember) => name },
     { name: t('label'), cell: ({ label }: MeetingMember) => label },
-    ...(isWeighted(meeting) ? [{ name: t('weight'), cell: ({ weight }: MeetingMember) => formatNumber(weight, region) }] : []),
+    ...(isWeighted(meeting) ? [{ name: t('weight'), cell: ({ weight }: MeetingMember) => votes(weight) }] : []),
     ...(meeting.proxies ? [{ name: t('holder'), cell: ({ holder }: MeetingMember) => holder?.name || holder?.label }] : []),
     { name: t('steps'), cell: record },
   ];

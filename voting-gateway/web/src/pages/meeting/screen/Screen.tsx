@@ -1,6 +1,7 @@
 /** The projector's page. It uses only what is public, and needs nobody to operate it. */
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
+import { Scale } from 'voting-sdk/api/scale';
 import { useParams } from 'wouter';
 import '../../../styles/screen.css';
 import { isOver } from 'voting-sdk/api/phases';
@@ -10,6 +11,7 @@ import { HOME } from '../../../basePath';
 import { formatNumber } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { LoadedPage } from '../../../ui/Loaded';
+import { useVotes } from '../../../ui/votes';
 import { QrCode } from '../../check/QrCode';
 import type { Meeting } from '../api';
 import { hasQuorumRule, isWeighted, useCounts } from '../useCounts';
@@ -85,6 +87,7 @@ function Attendance({ meeting }: { meeting: Meeting }) {
   const t = useTranslations('proceedings');
   const { conditions } = useCounts(meeting);
   const region = useRegion();
+  const { plural } = useVotes(Scale.of(meeting));
   const { proxies, quorum } = meeting;
   const figures = proxies ? (['present', 'represented', 'roll'] as const) : (['present', 'roll'] as const);
   return (
@@ -94,7 +97,7 @@ function Attendance({ meeting }: { meeting: Meeting }) {
           <div key={figure}>
             <dt>{t(`screen.${figure}`)}</dt>
             <dd>{formatNumber(meeting[figure].voters, region)}</dd>
-            {isWeighted(meeting) && <dd className="screen-weight">{t('screen.weight', { count: meeting[figure].weight })}</dd>}
+            {isWeighted(meeting) && <dd className="screen-weight">{t('screen.weight', plural(meeting[figure].weight))}</dd>}
           </div>
         ))}
       </dl>
