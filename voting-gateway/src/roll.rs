@@ -29,6 +29,7 @@ mod named;
 mod pending;
 mod plan;
 mod progress;
+mod scales;
 mod service;
 mod units;
 mod voter;

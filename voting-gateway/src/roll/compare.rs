@@ -11,7 +11,7 @@ use super::columns::{Weight, display_address};
 use super::directory::Directory;
 use super::issue::{Issue, Kind};
 use super::progress::Progress;
-use super::units::stored_scale;
+use super::scales::stored_scale;
 use super::{Change, List, ListedVoter, READ_BATCH_LEN, Voter, page, voter_key};
 use crate::store::from_json;
 

@@ -10,7 +10,7 @@ use super::addresses::Addresses;
 use super::audience::MemberGroups;
 use super::directory::{Directories, Directory, Page};
 use super::progress::Imports;
-use super::units::FixedScales;
+use super::scales::FixedScales;
 use super::voter::Voter;
 use super::weights::RollWeights;
 use super::{find, find_by_hash_prefix, len, page, write};

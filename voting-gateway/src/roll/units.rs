@@ -3,32 +3,16 @@
 //! Every voter's record has it, also in the rolls of earlier releases. To outlive the roll, it is recorded in a
 //! [marker](crate::ledger::markers): at the announcement if there are decimals, and before a weighted roll is erased.
 
-use std::num::NonZeroUsize;
-
-use lru::LruCache;
-use parking_lot::Mutex;
 use voting_api::{RollUnits, Scale};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Store, StoreError};
+use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
-use super::page;
+use super::scales::stored_scale;
 use super::service::Rolls;
 use crate::ledger::markers::Marker;
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
-
-/// Far more elections than are looked at in one day.
-const MAX_ROLLS: NonZeroUsize = NonZeroUsize::new(4_096).expect("not zero");
-
-/// The scales of announced rolls, which no longer change. `None` is that of a roll without voters.
-pub(super) struct FixedScales(Mutex<LruCache<ElectionId, Option<Scale>>>);
-
-impl Default for FixedScales {
-    fn default() -> Self {
-        Self(Mutex::new(LruCache::sparse(MAX_ROLLS)))
-    }
-}
 
 impl Rolls {
     /// Returns what the weights of an election, a meeting or a vote stand for. A result stays readable while the store is down.
@@ -64,21 +48,11 @@ impl Rolls {
         if !election.was_announced() {
             return stored_scale(self.store.as_ref(), id).await;
         }
-        if let Some(scale) = self.ledgers.marked_scale(id) {
-            return Ok(Some(scale));
+        match self.ledgers.marked_scale(id) {
+            None => self.scales.get(self.store.as_ref(), id).await,
+            marked => Ok(marked),
         }
-        if let Some(known) = self.scales.0.lock().get(&id).copied() {
-            return Ok(known);
-        }
-        let scale = stored_scale(self.store.as_ref(), id).await?;
-        self.scales.0.lock().put(id, scale);
-        Ok(scale)
     }
-}
-
-/// Returns the scale of the stored voters, if there are any.
-pub(super) async fn stored_scale(store: &dyn Store, election: ElectionId) -> Result<Option<Scale>, StoreError> {
-    Ok(page(store, election, None, 1).await?.first().map(|(_, voter)| voter.scale()))
 }
 
 fn is_weighted(election: &ElectionState) -> bool {

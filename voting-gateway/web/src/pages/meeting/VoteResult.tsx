@@ -87,7 +87,12 @@ function Question({ contest, definition, unopened, scale, isNamed, mostBars }: Q
   );
 }
 
-function Chart({ contest, scale, isMotion, mostBars }: Pick<QuestionProps, 'contest' | 'scale' | 'mostBars'> & { isMotion: boolean }) {
+function Chart({
+  contest,
+  scale,
+  isMotion,
+  mostBars,
+}: Pick<QuestionProps, 'contest' | 'scale' | 'mostBars'> & { isMotion: boolean }) {
   const t = useTranslations('result');
   const locale = useRegion();
   const { votes: write } = useVotes(scale);

@@ -38,7 +38,10 @@ export function SheetButton({ election, result }: { election: Election; result: 
       [t('columns.quorumWeight'), of === 'weight' && quorum !== undefined ? scale.text(quorum, decimalSign(region)) : undefined],
       [t('columns.paper'), contest.paper?.ballots],
       [t('columns.tellers'), contest.paper ? formatList(contest.paper.tellers, region) : undefined],
-      [t('columns.unopened'), unopened?.effect && `${t('unopened.count', { count: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`],
+      [
+        t('columns.unopened'),
+        unopened?.effect && `${t('unopened.count', { count: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`,
+      ],
       [t('columns.note'), election.weight_decimals_unknown ? t('unitsUnknown') : undefined],
     ];
   };

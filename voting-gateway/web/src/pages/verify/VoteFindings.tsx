@@ -23,7 +23,8 @@ export function VoteFacts({ vote, scale }: { vote: VoteSummary; scale: Scale }) 
   const t = useTranslations('verify.votes');
   const { phase, isSecret, isPrepared, call, voted, byProxy, paper, result } = vote;
   const { plural } = useVotes(scale);
-  const members = ({ voters, weight }: Members): string => t(weight === voters ? 'members' : 'weighed', { voters, ...plural(weight) });
+  const members = ({ voters, weight }: Members): string =>
+    t(weight === voters ? 'members' : 'weighed', { voters, ...plural(weight) });
   const ofPaper = useTranslations('verify.paper');
   const needed = ({ voters, weight }: Members): string =>
     [voters > 0 && t('members', { voters }), weight > 0 && t('weight', plural(weight))].filter(Boolean).join(', ');
