@@ -30,6 +30,7 @@ mod keys;
 mod lists;
 mod local;
 mod local_time;
+mod log;
 mod majority;
 mod meeting;
 mod naming;
@@ -52,7 +53,6 @@ mod state;
 mod units;
 mod version;
 
-use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
 use clap::Parser as _;
@@ -70,7 +70,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let Cli { global, command } = Cli::parse(); // on a usage error clap prints it and exits with 2
     let out = Output::new(global.output, global.quiet, global.verbose);
-    log_to_stderr(command.default_log_filter());
+    log::start(command.default_log_filter());
     match run(global, command, out) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -78,17 +78,6 @@ fn main() -> ExitCode {
             ExitCode::from(&error)
         }
     }
-}
-
-/// Sends the libraries' logs to stderr. RUST_LOG overrides the filter.
-fn log_to_stderr(default_filter: &str) {
-    let filter = tracing_subscriber::EnvFilter::try_from_default_env()
-        .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new(default_filter));
-    tracing_subscriber::fmt()
-        .with_env_filter(filter)
-        .with_writer(std::io::stderr)
-        .with_ansi(std::io::stderr().is_terminal())
-        .init();
 }
 
 fn run(global: args::Global, command: args::Command, out: Output) -> Result<()> {

@@ -118,7 +118,7 @@ impl Problem {
 
     /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.
     pub(crate) fn internal(reason: impl std::fmt::Display) -> Self {
-        tracing::error!(%reason, "a request failed by a fault of this server");
+        tracing::error!(reason = %crate::log_text::without_addresses(&reason.to_string()), "a request failed by a fault of this server");
         Code::Internal.into()
     }
 

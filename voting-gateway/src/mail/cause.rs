@@ -164,6 +164,16 @@ pub(super) fn has_code(line: &str) -> bool {
     STATUS.is_match(&words) || REPLY_CODE.is_match(&words)
 }
 
+/// Returns the reply code and the status code in a server's answer, such as `550 5.1.1`. Only these may go into the log: the
+/// words can name the recipient, and would then tell for good who was written to, or who voted and when.
+pub(super) fn codes_in(answer: &str) -> String {
+    let answer = answer.to_lowercase();
+    let words = NAMES.replace_all(&answer, "");
+    let reply = REPLY_CODE.captures(&words).map(|found| found[1].to_owned());
+    let status = STATUS.captures(&words).map(|found| format!("{}.{}.{}", &found[1], &found[2], &found[3]));
+    reply.into_iter().chain(status).collect::<Vec<_>>().join(" ")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

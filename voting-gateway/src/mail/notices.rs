@@ -284,7 +284,7 @@ impl Sender {
                     ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
                 }
                 Err(error) => {
-                    warn!(%error, "a mail was refused");
+                    warn!(status = super::cause::codes_in(&error.to_string()), "a mail was refused");
                     if let (PostError::Undeliverable(reason), Notice::Recorded { election, label, .. }) = (&error, &waiting.notice)
                     {
                         let noted =

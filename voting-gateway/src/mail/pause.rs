@@ -8,8 +8,10 @@ use voting_api::MailTrouble;
 use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
+use super::cause::codes_in;
 use super::queue::{GLOBAL_TAG, truncate_reason};
 use super::service::Mail;
+use crate::log_text::without_addresses;
 use crate::store::{from_json, to_json};
 
 pub(super) const PAUSE_PATH: &str = "pause";
@@ -33,6 +35,15 @@ impl Pause {
     /// Whether mails were refused one by one. Then only mailings wait, because a single notice may well get through.
     pub(super) const fn is_about_refusals(&self) -> bool {
         !matches!(self.trouble, MailTrouble::Unavailable | MailTrouble::DailyLimit | MailTrouble::ProviderLimit)
+    }
+
+    /// Describes the pause without the mail server's words. A server that cannot be reached has said none.
+    fn for_log(&self) -> String {
+        match codes_in(&self.reason) {
+            codes if !codes.is_empty() => format!("{} ({codes})", self.trouble.describe()),
+            _ if self.trouble == MailTrouble::Unavailable => without_addresses(&self.to_string()).into_owned(),
+            _ => self.trouble.describe().to_owned(),
+        }
     }
 
     pub(super) fn is_shown_at(&self, now: Timestamp) -> bool {
@@ -62,7 +73,7 @@ impl Mail {
     }
 
     pub(super) async fn begin_pause(&self, pause: &Pause) -> Result<(), StoreError> {
-        warn!(reason = %pause, until = %pause.until, "no mail goes out; it will be tried again");
+        warn!(reason = pause.for_log(), until = %pause.until, "no mail goes out; it will be tried again");
         let lifetime = pause.until.since(self.clock.now()) + MEMORY;
         self.store.put(key()?, to_json(pause)?, Condition::Any, Some(lifetime)).await
     }

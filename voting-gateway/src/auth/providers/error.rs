@@ -40,7 +40,7 @@ impl ProviderError {
 
     /// Logs the failure for the operator, and returns the response.
     pub(super) fn report(self, provider: &str) -> Problem {
-        tracing::warn!(provider, reason = self.reason, "{}", self.code.detail());
+        tracing::warn!(provider, reason = &*crate::log_text::without_addresses(&self.reason), "{}", self.code.detail());
         Problem::new(self.code, format!("{}: {self}", self.code.detail()))
     }
 }

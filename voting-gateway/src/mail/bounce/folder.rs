@@ -20,11 +20,11 @@ impl Mail {
         };
         for UnreadMessage { message, from, to } in files {
             match self.process_bounce(&message).await {
-                Ok(voters) => info!(file = %from.display(), voters, "a mail came back"),
+                Ok(voters) => info!(voters, "a mail came back"),
                 Err(problem) => return warn!(?problem, "a mail that came back waits until the store answers"),
             }
             if let Err(error) = std::fs::rename(&from, &to) {
-                return warn!(file = %from.display(), %error, "a mail that came back cannot be put aside");
+                return warn!(%folder, %error, "a mail that came back cannot be put aside");
             }
         }
     }

@@ -8,6 +8,7 @@ use voting_core::seams::{Condition, KeyClass, StoreKey};
 
 use super::imap::{Batch, Mailbox, Position};
 use super::mailbox_error_key;
+use crate::log_text::without_addresses;
 use crate::mail::queue::{GLOBAL_TAG, MAILBOX_PATH, truncate_reason};
 use crate::mail::service::Mail;
 use crate::store::{from_json, to_json};
@@ -59,9 +60,9 @@ impl Mail {
 
     pub(in crate::mail) async fn note_mailbox_error(&self, error: Option<&String>) {
         let Ok(key) = mailbox_error_key() else { return };
-        // If the store fails, the log has the error.
         if let Some(error) = error {
-            warn!(%error, "mails that came back cannot be read");
+            // What follows the colon is the server's answer, which may quote a mail. Administrators see it with the mail's status.
+            warn!(error = &*without_addresses(error.split(": ").next().unwrap_or_default()), "mails that came back cannot be read");
             let _ = self.store.put(key, truncate_reason(error).into_bytes(), Condition::Any, Some(ERROR_LIFETIME)).await;
         } else if matches!(self.store.get(&key).await, Ok(Some(_))) {
             let _ = self.store.delete(key, Condition::Any).await;
