@@ -1,3 +1,4 @@
 //! Meetings and proxies with the real program.
 
+mod attendance_list;
 mod commands;

@@ -16,7 +16,7 @@ use super::models::{
     DoorRequest, Holders, MeetingMember, MeetingMembers, NewProxy, Noted, SignedStep, Standing, StepChange, Warned,
 };
 use super::voters::parse_key;
-use crate::attendance::sheet;
+use crate::attendance::{sheet, without_times};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
@@ -63,6 +63,9 @@ impl AttendanceApi {
         q: Query<Option<String>>,
         /// `csv` returns the attendance sheet. Default: `json`.
         format: Query<Option<MembersFormat>>,
+        /// `false` leaves out all steps and their times, which match the ledger's and so give each member's pseudonym. `status`
+        /// then says who attended at any time. Keep only such a list after an erasure. Default: `true`.
+        times: Query<Option<bool>>,
     ) -> Result<MembersResponse, Problem> {
         let (caller, meeting) = self.managed_meeting(headers, &id).await?;
         let search = q.as_deref().filter(|search| !search.trim().is_empty());
@@ -74,6 +77,7 @@ impl AttendanceApi {
             caller.check_confirmed()?;
         }
         let members = self.0.door.members(&meeting, search, limit).await?;
+        let members = if times.0 == Some(false) { without_times(members) } else { members };
         Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
             MembersContent::Csv(PlainText(sheet(members, self.0.rolls.units(&meeting).await.scale())))
         } else {

@@ -14,6 +14,8 @@ mod run_off;
 mod service;
 mod standing;
 mod steps;
+mod untimed;
 
 pub(crate) use register::sheet;
 pub(crate) use service::Door;
+pub(crate) use untimed::without_times;

@@ -1,5 +1,6 @@
 //! `voting meetings`: attendance, proxies, and one vote after the other.
 
+mod attendance;
 mod create;
 mod door;
 mod groups;
@@ -55,6 +56,7 @@ Examples:
   voting meetings check-out 'https://vote.example.org/vote/3f9a…#…'
   voting meetings check-out \"Annual Meeting\" 1017")]
     CheckOut(door::Args),
+    Attendance(attendance::Args),
     Proxy(proxy::Args),
     Ask(Box<votes::AskArgs>),
     OpenVote(votes::OpenArgs),
@@ -91,6 +93,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Groups(args) => return groups::run(args, context).await,
         Command::CheckIn(args) => return door::run(&args, door::Way::In, context).await,
         Command::CheckOut(args) => return door::run(&args, door::Way::Out, context).await,
+        Command::Attendance(args) => return attendance::run(&args, context).await,
         Command::Proxy(args) => return proxy::run(&args, context).await,
         Command::Ask(args) => return votes::ask(*args, context).await,
         Command::OpenVote(args) => return votes::open(&args, context).await,

@@ -25,7 +25,7 @@ use voting_core::ElectionId;
 
 use super::meeting_vote::{MeetingVote, VoteDraft};
 use super::{Audience, Election, Office, random_request_key};
-use crate::client::{Client, with_query};
+use crate::client::{Auth, Client, with_query};
 use crate::error::Result;
 
 /// A handle on one meeting, for those who run it. Its steps, check-ins and proxies are safe to repeat.
@@ -89,6 +89,18 @@ impl Meeting {
         Ok(self.client.get_private::<MeetingMembers>(with_query(&self.path("/members"), &[("q", search)])).await?.members)
     }
 
+    /// Returns the attendance list for the files, as CSV: who attended in person or by proxy, without times. Older
+    /// gateways include them.
+    pub async fn attendance_list(&self) -> Result<Vec<u8>> {
+        self.sheet("false").await
+    }
+
+    /// Returns the attendance list with each arrival and departure, as CSV. The times give each member's pseudonym, even after an
+    /// erasure.
+    pub async fn attendance_list_with_times(&self) -> Result<Vec<u8>> {
+        self.sheet("true").await
+    }
+
     /// Records, on the door's word, that the member with this number or address has arrived.
     pub async fn check_in(&self, label: &str) -> Result<MeetingMember> {
         Ok(self.check_in_warned(label).await?.member)
@@ -124,6 +136,11 @@ impl Meeting {
     #[must_use]
     pub fn vote(&self, id: ElectionId) -> MeetingVote {
         MeetingVote::new(self.client.clone(), self.id, id)
+    }
+
+    async fn sheet(&self, times: &str) -> Result<Vec<u8>> {
+        let path = with_query(&self.path("/members"), &[("format", Some("csv")), ("times", Some(times))]);
+        Ok(self.client.request(Method::GET, path).auth(Auth::Required).send().await?.bytes)
     }
 
     fn path(&self, below: &str) -> String {

@@ -242,6 +242,9 @@ test('gives organisers the names of a vote by name, and the attendance list as a
   await page.getByRole('link', { name: 'Attendance list' }).click();
   await shows(page, '7 of 12 members checked in, and 1 granted a proxy.');
   const list = page.getByRole('table');
+  assert.equal((await rowsIn(list))[0].at(-1), 'Attended', 'times would link names to pseudonyms');
+  await page.getByLabel('Include times of arrival').check();
+  await shows(page, 'Keep only the list without times.');
   const rows = await rowsIn(list);
   assert.deepEqual(
     rows.map(([name]) => name),

@@ -79,9 +79,10 @@ export const membersQuery = (id: string, search: string) =>
     staleTime: 0,
   });
 
-export const getAttendanceSheet = (id: string): Promise<Blob> =>
+/** The times would link names to pseudonyms even after an erasure, so they come only on request. */
+export const getAttendanceSheet = (id: string, times = false): Promise<Blob> =>
   confirmation.around(() =>
-    responseBody(api.GET('/meetings/{id}/members', { params: { path: { id }, query: { format: 'csv' } }, parseAs: 'blob' })),
+    responseBody(api.GET('/meetings/{id}/members', { params: { path: { id }, query: { format: 'csv', times } }, parseAs: 'blob' })),
   );
 
 export type Direction = 'check-in' | 'check-out';

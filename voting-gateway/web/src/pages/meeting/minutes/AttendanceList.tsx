@@ -8,6 +8,7 @@ import '../../../styles/meetingMinutes.css';
 import { Button } from '../../../ui/Button';
 import { useRegion } from '../../../ui/hooks';
 import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { ProblemNotice } from '../../../ui/problems';
 import { saveFile } from '../../../ui/saveFile';
@@ -34,15 +35,20 @@ export default function AttendanceList() {
   );
 }
 
+const hasCome = ({ steps }: MeetingMember): boolean => steps.some(({ change }) => change === 'arrive');
+
 function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[] }) {
   const t = useTranslations('proceedings');
   const [withAbsent, setWithAbsent] = useState(false);
+  const [withTimes, setWithTimes] = useState(false);
   const { id, title } = meeting;
   const saving = useMutation({
-    mutationFn: () => getAttendanceSheet(id),
+    mutationFn: () => getAttendanceSheet(id, withTimes),
     onSuccess: (file) => saveFile(file, `attendance-${id}.csv`),
   });
-  const attended = members.filter(({ steps }) => steps.some(({ change }) => change === 'arrive')).length;
+  const attended = members.filter(hasCome).length;
+  const isListed = (member: MeetingMember) => (withTimes ? member.steps.length > 0 : hasCome(member) || !!member.holder);
+  const listed = withAbsent ? members : members.filter(isListed);
   const proxies = members.filter(({ holder }) => holder).length;
   return (
     <Page
@@ -61,18 +67,27 @@ function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[
           <input type="checkbox" checked={withAbsent} onChange={(event) => setWithAbsent(event.target.checked)} />
           {t('sheet.withAbsent')}
         </label>
+        <label className="check">
+          <input type="checkbox" checked={withTimes} onChange={(event) => setWithTimes(event.target.checked)} />
+          {t('sheet.withTimes')}
+        </label>
       </div>
+      {withTimes && (
+        <Notice tone="warning">
+          <p>{t('sheet.timesWarning')}</p>
+        </Notice>
+      )}
       {saving.error && <ProblemNotice error={saving.error} urgent />}
       <div className="stack attendance-list">
-        <Members meeting={meeting} members={withAbsent ? members : members.filter(({ steps }) => steps.length > 0)} />
-        <p className="small muted">{t('sheet.legend')}</p>
+        <Members meeting={meeting} members={listed} withTimes={withTimes} />
+        {withTimes && <p className="small muted">{t('sheet.legend')}</p>}
       </div>
       <SignatureLines labels={[t('minutes.place'), t('minutes.chair'), t('minutes.secretary')]} />
     </Page>
   );
 }
 
-function Members({ meeting, members }: { meeting: Meeting; members: MeetingMember[] }) {
+function Members({ meeting, members, withTimes }: { meeting: Meeting; members: MeetingMember[]; withTimes: boolean }) {
   const t = useTranslations('proceedings.sheet');
   const region = useRegion();
   const { votes } = useVotes(Scale.of(meeting));
@@ -82,12 +97,15 @@ function Members({ meeting, members }: { meeting: Meeting; members: MeetingMembe
     steps
       .map(({ change, at, signed }) => `${time.format(new Date(at))}: ${t(`change.${change}`)}${signed ? '' : '*'}`)
       .join('\n') || t('absent');
+  const came = new Set(members.filter(hasCome).map(({ label }) => label));
+  const summary = ({ label, holder }: MeetingMember): string =>
+    t(came.has(label) ? 'present' : holder && came.has(holder.label) ? 'represented' : 'absent');
   const columns = [
     { name: t('name'), cell: ({ name }: MeetingMember) => name },
     { name: t('label'), cell: ({ label }: MeetingMember) => label },
     ...(isWeighted(meeting) ? [{ name: t('weight'), cell: ({ weight }: MeetingMember) => votes(weight) }] : []),
     ...(meeting.proxies ? [{ name: t('holder'), cell: ({ holder }: MeetingMember) => holder?.name || holder?.label }] : []),
-    { name: t('steps'), cell: record },
+    { name: t('steps'), cell: withTimes ? record : summary },
   ];
   const { compare } = new Intl.Collator(region, { numeric: true });
   const sorted = [...members].sort((one, other) => compare(one.name || one.label, other.name || other.label));
