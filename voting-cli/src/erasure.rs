@@ -2,7 +2,7 @@
 
 use voting_client::office::Election;
 use voting_core::Timestamp;
-use voting_gateway::api::{ErasureStatus, Remainder};
+use voting_gateway::api::{ErasureNotes, ErasureStatus, Remainder};
 
 use crate::local_time::format_relative;
 use crate::output::sanitize;
@@ -24,7 +24,7 @@ pub(crate) fn describe(status: &ErasureStatus) -> Option<String> {
 }
 
 /// Lists what the server could not erase, one item a line.
-pub(crate) fn list(remains: &[Remainder]) -> String {
+pub(crate) fn list(remains: &[Remainder], notes: &ErasureNotes) -> String {
     let explain = |remainder: &Remainder| match remainder {
         Remainder::Pseudonyms => {
             "This election is from an older version. The server's lasting secret still links a known address to its pseudonym."
@@ -35,7 +35,15 @@ pub(crate) fn list(remains: &[Remainder]) -> String {
             "Older lines of the audit log identify some voters by member number, or by a hash of their address."
         }
         Remainder::StoreFiles => "The store could not rewrite its files. Ask its operator to do that.",
-        Remainder::Backups => "Earlier backups keep their copy until they expire. Delete any files that you downloaded.",
+        Remainder::Backups => {
+            "Earlier backups keep their copy until they expire. Delete any letters that you downloaded, and any list with times."
+        }
     };
-    remains.iter().map(|remainder| format!("  - {}\n", explain(remainder))).collect()
+    let name = |place: &String| {
+        format!(
+            "  - An old copy of the server may still be in {}. It never expires: have the operator delete it.\n",
+            sanitize(place)
+        )
+    };
+    remains.iter().map(|remainder| format!("  - {}\n", explain(remainder))).chain(notes.former_copies.iter().map(name)).collect()
 }

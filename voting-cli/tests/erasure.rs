@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 use voting_cluster::testing::{Deployment, Part, http};
-use voting_gateway::testing::smtp::MailServer;
+use voting_gateway::testing::smtp::{MailServer, Step};
 
 use crate::support::deployment::{person, voting};
 use crate::support::server::{PASSWORD, Server};
@@ -139,6 +139,52 @@ fn no_file_of_a_server_contains_an_erased_voter() {
     let _server = server.kill_and_restart();
     office.admin.run(&["elections", "retention"]).exits(0).says("90 days");
     assert_eq!(found(&[&data], &ON_THE_ROLL), [""; 0]);
+}
+
+#[test]
+fn an_erasure_names_the_place_that_the_copy_has_left_until_it_is_deleted() {
+    let mut server = Server::start("");
+    let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
+    let [earlier, first, second] = [(); 3].map(|()| tempfile::tempdir().unwrap());
+    let copy_to = |folder: &Path| office.ask("PUT /network/copy/setup", &json!({"place": {"to": folder}}).to_string());
+    copy_to(earlier.path());
+    copy_to(first.path());
+    let id = office.hold_election(|_| ());
+    copy_to(second.path());
+
+    let left = std::fs::read_dir(first.path()).unwrap().next().unwrap().unwrap().path();
+    let erase = ["elections", "erase", &id];
+    assert_eq!(office.admin.json(&erase)["former_copies"], json!([left]), "the earlier place never had this election");
+    assert!(server.logged("an old copy of the server").contains(text(&left)));
+    let _server = server.kill_and_restart();
+    office.admin.run(&erase).exits(0).says(text(&left));
+    office.admin.run(&["members", "erase", "1"]).exits(0).says(text(&left)).says(text(earlier.path()));
+
+    std::fs::remove_dir_all(left).unwrap();
+    assert_eq!(office.admin.json(&erase).get("former_copies"), None);
+    office.ask("DELETE /network/copy/setup", "");
+    office.admin.run(&erase).exits(0).says(text(second.path()));
+}
+
+#[test]
+fn the_log_has_the_codes_of_a_refusal_and_none_of_its_words() {
+    let mail = MailServer::start();
+    let mut server = Server::start(&crate::mail::section(&mail));
+    let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
+    let refuse_with = |codes: &'static str, reason: &'static str| {
+        mail.answer(move |step, to| matches!(step, Step::Recipient).then(|| format!("{codes} Quarrington <{to}>: {reason}")));
+    };
+    let mut assert_logs = |line: &str, codes: &str| {
+        let logged = server.logged(line);
+        assert!(logged.contains(codes) && !logged.contains("Quarrington") && !logged.contains('@'), "{logged}");
+    };
+    let invite = |email: &str| office.admin.run(&["people", "add", email, "--role", "organiser"]).exits(0);
+    refuse_with("550 5.1.1", "no such user");
+    invite("yquarr@example.org");
+    assert_logs("a mail was refused", "550 5.1.1");
+    refuse_with("554 5.7.0", "daily sending limit exceeded");
+    invite("zwyndle@example.org");
+    assert_logs("no mail goes out", "554 5.7.0");
 }
 
 #[test]

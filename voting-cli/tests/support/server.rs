@@ -55,6 +55,11 @@ impl Server {
         self.home
     }
 
+    /// Waits for a line of the log that contains `text`, and returns the rest of that line.
+    pub(crate) fn logged(&mut self, text: &str) -> String {
+        self.running.wait_for(text)
+    }
+
     /// Like [`Self::while_down`], but stops the process gracefully.
     pub(crate) fn while_stopped(self, work: impl FnOnce(&std::path::Path)) -> Self {
         let (url, config) = (self.url.clone(), self.config.clone());

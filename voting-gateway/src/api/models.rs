@@ -36,6 +36,8 @@ pub(crate) type NotedResult = Noted<Noted<ElectionResult, ResultNotes>, Unopened
 pub(crate) type NotedPaper = Noted<PaperStatus, UnopenedNotes>;
 pub(crate) type NotedMeeting = Noted<Meeting, MeetingDisclosure>;
 pub(crate) type NotedVote = Noted<MeetingVote, VoteDisclosure>;
+pub(crate) type NotedSecrecy = Noted<SecrecyModel, SecrecyNotes>;
+pub(crate) type NotedErasure = Noted<ErasureStatus, ErasureNotes>;
 pub(crate) type NotedReceipt = Noted<ReceiptModel, BallotNotes>;
 pub(crate) type NotedStatus = Noted<BallotStatus, BallotNotes>;
 pub(crate) type NotedEvents = Noted<Events, EventNotes>;
@@ -70,6 +72,10 @@ impl Notes for MeetingListNotes {
         move_properties(registry, &RollUnits::name(), &Meeting::name());
     }
 }
+
+impl Notes for SecrecyNotes {}
+
+impl Notes for ErasureNotes {}
 
 impl Notes for ElectionNotes {
     fn merge_inner(registry: &mut Registry) {

@@ -50,7 +50,8 @@ impl<'a> Records<'a> {
         }
         sections.extend([members::PART_PREFIX, members::SUMMARY_PATH].map(|prefix| (members::TAG.to_owned(), prefix)));
         sections.push((crate::organisation::TAG.to_owned(), ""));
-        sections.extend([retention::ELECTION_PREFIX, retention::PERIOD_PATH].map(|prefix| (retention::TAG.to_owned(), prefix)));
+        let retained = [retention::COPIES_PATH, retention::ELECTION_PREFIX, retention::PERIOD_PATH];
+        sections.extend(retained.map(|prefix| (retention::TAG.to_owned(), prefix)));
         for election in elections {
             sections.extend((scope == Scope::Server).then(|| (crate::proposals::changes_tag(*election), "")));
             for bucket in BUCKETS.chars() {

@@ -51,6 +51,10 @@ impl Erasures {
         report.mail_records = report.mail_records.max(mail_records);
         report.remains = remains.into_iter().collect();
         storage::advance(self.store.as_ref(), id, |_| Ok(Stage::Erased(report.clone()))).await?;
+        // Nobody may read the report of an erasure by the retention period, and only the operator can delete these.
+        for place in self.notes(Some(election)).await?.former_copies {
+            tracing::warn!(election = %id, place, "an old copy of the server may still hold the erased data; delete it");
+        }
         Ok(report)
     }
 

@@ -7,6 +7,7 @@
 //! Every step is safe to repeat. The scheduler finishes an erasure that has begun, and repeats one whose data a restore has
 //! brought back.
 
+pub(crate) mod copies;
 mod election;
 mod member;
 mod schedule;

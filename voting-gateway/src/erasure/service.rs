@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_api::{ErasureHold, ErasureStatus};
+use voting_api::{ErasureHold, ErasureNotes, ErasureStatus};
 use voting_core::election::Phase;
 use voting_core::entry::MAX_REASON_BYTES;
 use voting_core::ids::ElectionId;
@@ -12,6 +12,7 @@ use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 use voting_core::time::Timestamp;
 
+use super::copies;
 use super::storage::{self, PERIOD_PATH, Period, Stage};
 use crate::accounts::People;
 use crate::attendance::Door;
@@ -76,6 +77,14 @@ impl Erasures {
             }
         }
         Ok(status)
+    }
+
+    /// Names the former places of the copy that may hold an election's personal data, or anybody's.
+    pub(crate) async fn notes(&self, election: Option<&ElectionState>) -> Result<ErasureNotes, StoreError> {
+        let since = election.and_then(|election| election.acts().first()).map(|act| act.timestamp);
+        let mut notes = ErasureNotes::default();
+        notes.former_copies = copies::former(self.store.as_ref(), since).await?;
+        Ok(notes)
     }
 
     /// Keeps an election's data from being erased, by request or by the retention period.

@@ -2,6 +2,7 @@
 //!
 //! | path under the tag `retention` | value | in a backup |
 //! |---|---|---|
+//! | `copies` | the places that the continuous copy has gone to | yes |
 //! | `election:E` | the election's hold, or how far its erasure is | yes |
 //! | `period` | the retention period | yes |
 //! | `purge` | when the store's files must be rewritten again | no |
@@ -19,6 +20,7 @@ use crate::problem::Problem;
 use crate::store::{Pager, from_json, to_json};
 
 pub(crate) const TAG: &str = "retention";
+pub(crate) const COPIES_PATH: &str = "copies";
 pub(crate) const ELECTION_PREFIX: &str = "election:";
 pub(crate) const PERIOD_PATH: &str = "period";
 pub(super) const PURGE_PATH: &str = "purge";
@@ -44,7 +46,7 @@ pub(super) struct Period {
 
 /// Whether a path under [`TAG`] belongs in a backup.
 pub(crate) fn is_record(path: &str) -> bool {
-    path == PERIOD_PATH || election_of(path).is_some()
+    path == COPIES_PATH || path == PERIOD_PATH || election_of(path).is_some()
 }
 
 pub(super) async fn stage(store: &dyn Store, election: ElectionId) -> Result<Stage, StoreError> {

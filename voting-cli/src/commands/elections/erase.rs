@@ -12,7 +12,8 @@ use crate::output::{pluralize, sanitize};
 /// Erase the personal data of a finished election or meeting (organisers).
 ///
 /// This erases the roll, the mail records, the link from people to their ballots and the server's decryption key. It cannot be
-/// undone. The result stays, and anyone can still verify it. Save the minutes and any list of attendance first.
+/// undone. The result stays, and anyone can still verify it. First save the minutes, and a meeting's attendance list without its
+/// times: voting meetings attendance.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -71,12 +72,15 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
         let question = format!("The roll and the mail records of `{title}` will be gone for good. The result stays.\nErase them?");
         args.consent.confirm(out, &question, "nothing was erased")?;
     }
-    let status = election.erase().await?;
-    out.result(&status, || {
-        let report = status.report.clone().unwrap_or_default();
+    let erased = election.erase_with_notes().await?;
+    out.result(&erased, || {
+        let report = erased.outcome.report.clone().unwrap_or_default();
         let (voters, mails) =
             (pluralize(report.voters, "voter", "voters"), pluralize(report.mail_records, "mail record", "mail records"));
-        format!("Erased {voters} and {mails}. The result can still be verified.\nWhat remains:\n{}", erasure::list(&report.remains))
+        format!(
+            "Erased {voters} and {mails}. The result can still be verified.\nWhat remains:\n{}",
+            erasure::list(&report.remains, &erased.notes)
+        )
     })
 }
 

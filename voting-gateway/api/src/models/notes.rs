@@ -128,6 +128,31 @@ pub struct WeightDisclosure {
     pub few_in: Vec<u16>,
 }
 
+/// The fields of an election's secrecy that [`SecrecyModel`](crate::SecrecyModel) lacks.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SecrecyNotes {
+    /// Present if the level is `guarded`, but two sets of trustees can decrypt that have no person in common. The server's operator
+    /// could then obtain two results, and work out votes by comparing them. Tell voters before they cast.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub weak_threshold: Option<bool>,
+}
+
+/// The fields that the outcome of an erasure has beside [`ErasureStatus`](crate::ErasureStatus) or
+/// [`MemberErased`](crate::MemberErased).
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ErasureNotes {
+    /// The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
+    /// expires there, so the operator must delete them. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub former_copies: Vec<String>,
+}
+
 /// The fields of a result that [`ElectionResult`](crate::ElectionResult) lacks.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]

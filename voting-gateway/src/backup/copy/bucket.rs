@@ -22,6 +22,7 @@ const MAX_REASON_CHARS: usize = 300;
 
 pub(super) struct Bucket {
     name: String,
+    host: Option<String>,
     store: AmazonS3,
     /// This server's folder within the bucket.
     own: Path,
@@ -65,7 +66,8 @@ impl Bucket {
             return Err(format!("`{wrong}` cannot be the name of a bucket or a region"));
         }
         let store = builder.build().map_err(|error| error.to_string())?;
-        Ok(Self { name: settings.to.clone(), store, own: Path::from(format!("{}/{own}", address.path)) })
+        let host = settings.endpoint.as_ref().and_then(|endpoint| Some(url::Url::parse(endpoint).ok()?.host_str()?.to_owned()));
+        Ok(Self { name: settings.to.clone(), host, store, own: Path::from(format!("{}/{own}", address.path)) })
     }
 
     fn path(&self, name: &str) -> Path {
@@ -107,6 +109,10 @@ fn credentials(settings: &CopySettings, secret: Option<&str>) -> Result<(String,
 impl Place for Bucket {
     fn name(&self) -> &str {
         &self.name
+    }
+
+    fn host(&self) -> Option<&str> {
+        self.host.as_deref()
     }
 
     async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<(), PlaceError> {

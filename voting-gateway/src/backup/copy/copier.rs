@@ -26,6 +26,7 @@ use super::{CopyError, CopyMonitor, Place, RecoveryKey};
 use crate::backup::item::Extent;
 use crate::backup::rebuild::{Origin, Restored};
 use crate::backup::{BackupError, IDENTITY_FILE, Source, erased};
+use crate::erasure::copies;
 
 /// The time between two looks for changes, and before the first repetition of a failed write.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -120,6 +121,7 @@ impl Copier {
             Ok(Err(error)) => copier.note_write(Some(&error)),
             Err(_) => {}
         }
+        note_place(&copier.sender.source, &copier.plan.data, Some(&copier.plan)).await?;
         Ok(copier)
     }
 
@@ -300,12 +302,28 @@ impl Copier {
     }
 }
 
+/// Notes that the server with the data folder `data` copies by this plan from now on, or not at all.
+pub(super) async fn note_place(source: &Source, data: &Path, plan: Option<&CopyPlan>) -> Result<(), BackupError> {
+    let own_folder = |place: &str, folder: &str| format!("{}/{folder}", place.trim_end_matches('/'));
+    let present = plan.map(|plan| own_folder(plan.place.name(), &plan.key.folder()));
+    // A server that has only just been upgraded knows its last place from here.
+    let before = remembered(data).map(|known| own_folder(&known.about.0, &known.about.1));
+    let before = before.filter(|before| Some(before) != present.as_ref());
+    let host = plan.and_then(|plan| plan.place.host()).map(|host| format!(" at {host}")).unwrap_or_default();
+    let backend = &source.backend;
+    Ok(copies::note(backend.store.as_ref(), present.map(|folder| folder + &host), before, backend.clock.now()).await?)
+}
+
+fn remembered(data: &Path) -> Option<Remembered> {
+    serde_json::from_slice(&std::fs::read(data.join(PROGRESS_FILE)).ok()?).ok()
+}
+
 fn about(plan: &CopyPlan, restored_at: Option<Timestamp>) -> (String, String, Option<Timestamp>) {
     (plan.place.name().to_owned(), plan.key.folder(), restored_at)
 }
 
 fn recall(plan: &CopyPlan, restored_at: Option<Timestamp>) -> Option<Progress> {
-    let known: Remembered = serde_json::from_slice(&std::fs::read(plan.data.join(PROGRESS_FILE)).ok()?).ok()?;
+    let known = remembered(&plan.data)?;
     let progress = Progress { extent: known.extent, complete_at: known.complete_at, ..Progress::default() };
     (known.about == about(plan, restored_at)).then_some(progress)
 }

@@ -23,6 +23,11 @@ pub trait Place: Send + Sync + 'static {
     /// How people call this place. It has no secrets.
     fn name(&self) -> &str;
 
+    /// The host that has this place, if others may have one of the same name.
+    fn host(&self) -> Option<&str> {
+        None
+    }
+
     /// Writes or replaces an object.
     ///
     /// # Errors

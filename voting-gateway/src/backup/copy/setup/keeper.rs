@@ -13,6 +13,7 @@ use super::control::CopyControl;
 use super::record::Record;
 use super::trial::{self, invalid};
 use crate::backup::Source;
+use crate::backup::copy::copier::note_place;
 use crate::backup::copy::{Copier, CopyError, CopyPlan, Place, RecoveryKey};
 use crate::codes::Code;
 use crate::ledger::Ledgers;
@@ -98,6 +99,7 @@ impl Keeper {
             Ok(None) => {}
             Err(problem) => tracing::warn!(?problem, "the stored set-up of the copy cannot be used"),
         }
+        note_place(&self.source, &self.data, None).await?;
         Ok(Duty::Idle)
     }
 
@@ -137,7 +139,7 @@ impl Keeper {
         self.save(&Record { setup: None, ..record }).await?;
         Self::pause(&mut duty).await?;
         self.ledgers.set_copy(None);
-        Ok(())
+        note_place(&self.source, &self.data, None).await.map_err(Problem::internal)
     }
 
     async fn pause(duty: &mut Duty) -> Result<(), Problem> {

@@ -2,8 +2,16 @@ import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Remainder } from './service';
 
-/** Lists what the server could not erase. `rolls` are the titles of the elections that still have a member. */
-export function Remains({ remains, rolls = [] }: { remains: Remainder[]; rolls?: string[] }): ReactElement {
+interface RemainsProps {
+  remains: Remainder[];
+  /** The titles of the elections that still have a member. */
+  rolls?: string[];
+  /** The places that the server's continuous copy has left. */
+  copies?: string[];
+}
+
+/** Lists what the server could not erase. */
+export function Remains({ remains, rolls = [], copies = [] }: RemainsProps): ReactElement {
   const t = useTranslations('erasure.remains');
   return (
     <>
@@ -15,6 +23,9 @@ export function Remains({ remains, rolls = [] }: { remains: Remainder[]; rolls?:
       ))}
       {remains.map((remainder) => (
         <p key={remainder}>{t(remainder)}</p>
+      ))}
+      {copies.map((place) => (
+        <p key={place}>{t('copy', { place })}</p>
       ))}
     </>
   );
