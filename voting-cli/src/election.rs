@@ -14,6 +14,10 @@ pub(crate) const REVEALING_ROLL: &str = "the weights on this roll may reveal how
 Every ballot's weight is public, and the totals may add up in only one way. Voters will be told before they cast, and a result \
 that reveals a vote will wait for you to publish it. To avoid this, use a few weights that many voters share";
 
+/// What a [weak threshold](Secrecy::has_weak_threshold) means.
+pub(crate) const WEAK_THRESHOLD: &str =
+    "so few trustees are needed that whoever operates the server could obtain two results, and work out votes by comparing them";
+
 /// Fetches an election, with its restores and warnings.
 pub(crate) async fn fetch_noted(client: &Client, id: ElectionId) -> Result<Noted> {
     Ok(client.election(id).await?)
@@ -24,8 +28,9 @@ pub(crate) fn describe_secrecy(secrecy: &Secrecy) -> String {
     let Some(trustees) = secrecy.trustees() else { return "open".to_owned() };
     let names: Vec<_> = trustees.trustees.iter().map(|trustee| sanitize(&trustee.name)).collect();
     let (threshold, count, names) = (trustees.threshold, names.len(), names.join(", "));
+    let weakness = if secrecy.has_weak_threshold() { format!("; but {WEAK_THRESHOLD}") } else { String::new() };
     match secrecy.level() {
-        SecrecyLevel::Guarded => format!("secret, guarded by trustees; {threshold} of {count} must decrypt: {names}"),
+        SecrecyLevel::Guarded => format!("secret, guarded by trustees; {threshold} of {count} must decrypt: {names}{weakness}"),
         _ if count == 1 => "secret; the server holds the key, so whoever operates it could decrypt".to_owned(),
         _ => format!("secret; whoever operates the server could decrypt, as could any one of: {names}"),
     }

@@ -95,7 +95,8 @@ pub(crate) struct SealingArgs {
     /// a link. "The voting server" is the server. Repeat for each trustee
     #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
     trustees: Vec<NewTrustee>,
-    /// Number of trustees needed to decrypt [default: more than half]
+    /// Number of trustees needed to decrypt. Below the default, the server's operator could obtain two results and compare them
+    /// [default: more than half of the people, plus the server if it is a trustee]
     #[arg(long, value_name = "T", requires = "trustees", value_parser = clap::value_parser!(u16).range(1..))]
     threshold: Option<u16>,
     /// Decrypt only if there are at least this many ballots [default: 3, or 1 if the server can decrypt alone]

@@ -106,11 +106,11 @@ impl Trustees {
     /// The default of `min_ballots`. With two ballots, each voter would learn the other's.
     pub const DEFAULT_MIN_BALLOTS: u64 = 3;
 
-    /// Creates a set of trustees. `threshold` defaults to more than half of them, `min_ballots` to
-    /// [`Trustees::DEFAULT_MIN_BALLOTS`].
+    /// Creates a set of trustees. `threshold` defaults to the lowest that is not [weak](Secrecy::has_weak_threshold): more than
+    /// half of the people, plus the server if it is a trustee. `min_ballots` defaults to [`Trustees::DEFAULT_MIN_BALLOTS`].
     #[must_use]
     pub fn of(trustees: Vec<Trustee>, threshold: Option<u16>, min_ballots: Option<u64>) -> Self {
-        let usual = u16::try_from(trustees.len() / 2 + 1).unwrap_or(u16::MAX);
+        let usual = level::safe_threshold(&trustees);
         let min_ballots = min_ballots.unwrap_or(Self::DEFAULT_MIN_BALLOTS);
         Self { threshold: threshold.unwrap_or(usual), min_ballots, trustees }
     }

@@ -174,3 +174,27 @@ fn an_election_is_guarded_only_if_the_server_cannot_decrypt_alone() {
     assert_eq!([level(1, 1, true), level(1, 3, true)], [SecrecyLevel::Secret; 2]);
     assert_eq!([level(2, 3, true), level(1, 1, false)], [SecrecyLevel::Guarded; 2]);
 }
+
+#[test]
+fn a_threshold_is_weak_if_two_sets_can_decrypt_that_share_no_person() {
+    for (number, has_server) in (1..=7).flat_map(|number| [(number, false), (number, true)]) {
+        let mut named = trustees(1, number, 1).trustees;
+        if has_server {
+            named[0].name = SERVER_TRUSTEE.to_owned();
+        }
+        let all = (1u32 << named.len()) - 1;
+        let people = all & !u32::from(has_server);
+        let share_a_person = |threshold: u16| {
+            let sets = || (0..=all).filter(|set| set.count_ones() == u32::from(threshold));
+            sets().all(|one| sets().all(|other| one & other & people != 0))
+        };
+        let of = |threshold| voting_core::election::Trustees::of(named.clone(), threshold, None);
+        let thresholds = 1..=u16::try_from(named.len()).unwrap();
+        assert_eq!(of(None).threshold, thresholds.clone().find(|it| share_a_person(*it)).unwrap_or(1), "{named:?}");
+        for threshold in thresholds {
+            let secrecy = Secrecy::Sealed(of(Some(threshold)));
+            let is_weak = secrecy.level() == SecrecyLevel::Guarded && !share_a_person(threshold);
+            assert_eq!(secrecy.has_weak_threshold(), is_weak, "{threshold} of {named:?}");
+        }
+    }
+}

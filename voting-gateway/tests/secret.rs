@@ -130,7 +130,7 @@ fn ranking(title: &str) -> Draft {
 
 /// Adds the server and two people, of whom any two can decrypt.
 fn guarded(draft: Draft) -> Draft {
-    draft.server_as_trustee().trustee("Ann", key_of(1).public()).trustee("Ben", key_of(2).public())
+    draft.server_as_trustee().trustee("Ann", key_of(1).public()).trustee("Ben", key_of(2).public()).threshold(2)
 }
 
 fn mostly_yes(voter: usize) -> Vec<Choice> {

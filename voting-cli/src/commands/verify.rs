@@ -73,6 +73,8 @@ struct Shown<'a> {
     findings: &'a Findings,
     #[serde(skip_serializing_if = "Option::is_none")]
     secrecy: Option<LevelOfSecrecy>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    weak_threshold: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     roll_frozen: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -107,6 +109,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let shown = Shown {
         findings: &findings,
         secrecy,
+        weak_threshold: election.as_ref().is_some_and(|election| election.definition().secrecy.has_weak_threshold()),
         roll_frozen: election.as_ref().map(|election| election.frozen_roll().is_some()),
         paper,
         withheld: election.as_deref().map(withheld).unwrap_or_default(),

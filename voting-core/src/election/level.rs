@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::election::Secrecy;
+use crate::election::{Secrecy, Trustee};
 
 /// The name of the trustee whose key the server's operator holds.
 pub const SERVER_TRUSTEE: &str = "The voting server";
@@ -33,6 +33,25 @@ impl Secrecy {
             Self::Sealed(_) => SecrecyLevel::Guarded,
         }
     }
+
+    /// Whether trustees guard the election, but two sets of them can decrypt that have no person in common.
+    ///
+    /// The server's operator could then close the election twice from a copy of its disk, have each set decrypt other sums, and
+    /// read votes from the difference. No trustee would be asked twice. Say so wherever the [level](Self::level) is stated.
+    #[must_use]
+    pub fn has_weak_threshold(&self) -> bool {
+        self.level() == SecrecyLevel::Guarded && self.trustees().is_some_and(|all| all.threshold < safe_threshold(&all.trustees))
+    }
+}
+
+/// Returns the lowest threshold at which any two sets that can decrypt share a person, or 1 for the server alone.
+///
+/// Two sets of t among n trustees share at least 2t − n. The server does whatever its operator wants, so where it is a trustee,
+/// they must share two.
+pub(super) fn safe_threshold(trustees: &[Trustee]) -> u16 {
+    let servers = usize::from(trustees.iter().any(|trustee| trustee.name == SERVER_TRUSTEE));
+    let least = usize::midpoint(trustees.len(), servers) + 1;
+    u16::try_from(least.min(trustees.len().max(1))).unwrap_or(u16::MAX)
 }
 
 impl fmt::Display for SecrecyLevel {

@@ -7,6 +7,7 @@ mod held;
 mod layout;
 mod model;
 mod pages;
+mod particulars;
 mod pdf;
 mod units;
 mod unopened;
@@ -16,6 +17,7 @@ pub use catalogue::Language;
 pub use font::FontError;
 pub use held::HeldVote;
 pub use model::*;
+pub use particulars::Particulars;
 pub use units::Units;
 pub use unopened::Unopened;
 
@@ -25,24 +27,16 @@ impl Minutes {
     /// # Errors
     /// [`FontError`] if this crate was built with damaged fonts.
     pub fn to_pdf(&self, language: Language) -> Result<Vec<u8>, FontError> {
-        self.to_pdf_with_held(language, &[])
+        self.to_pdf_with(language, &Particulars::default())
     }
 
-    /// Like [`Self::to_pdf`], for a meeting in which the figures of some votes are held back.
+    /// Like [`Self::to_pdf`], with these particulars.
     ///
     /// # Errors
     /// [`FontError`] if this crate was built with damaged fonts.
-    pub fn to_pdf_with_held(&self, language: Language, held: &[HeldVote]) -> Result<Vec<u8>, FontError> {
-        self.to_pdf_in(language, held, Units::WHOLE)
-    }
-
-    /// Like [`Self::to_pdf_with_held`], for a roll whose weights may not be whole votes.
-    ///
-    /// # Errors
-    /// [`FontError`] if this crate was built with damaged fonts.
-    pub fn to_pdf_in(&self, language: Language, held: &[HeldVote], units: Units) -> Result<Vec<u8>, FontError> {
+    pub fn to_pdf_with(&self, language: Language, particulars: &Particulars) -> Result<Vec<u8>, FontError> {
         let (texts, fonts) = (catalogue::Catalogue::of(language), font::Fonts::new()?);
-        let document = wording::document(self, held, &texts, units);
+        let document = wording::document(self, particulars, &texts);
         let page_label =
             |page: usize, pages: usize| texts.fill("page", &[("page", &page.to_string()), ("pages", &pages.to_string())]);
         let pages = layout::pages(&document, &self.organisation, &fonts, page_label);

@@ -142,6 +142,16 @@ fn four_questions_fit_two_pages_in_every_language() {
 }
 
 #[test]
+fn a_weak_threshold_is_stated_in_every_language() {
+    let mut particulars = Particulars::default();
+    particulars.has_weak_threshold = true;
+    for language in Language::all() {
+        let minutes = election(vec![motion()]);
+        assert!(minutes.to_pdf_with(language, &particulars).unwrap() != minutes.to_pdf(language).unwrap(), "{language:?}");
+    }
+}
+
+#[test]
 fn minutes_have_the_organisation_rules_figures_trustees_labelled_hashes_and_lines_to_sign() {
     let text = read("contents", &four_questions(), "en").concat();
     assert_has(&text, &["Thornbury and District", "12 Castle Street, Thornbury, BS35 1HB", "Minutes: Annual elections 2027"]);
@@ -199,7 +209,9 @@ fn a_long_count_gives_its_first_and_final_figures() {
 fn votes_have_the_rolls_decimals_or_a_warning() {
     let minutes = election(vec![question("Treasurer", &[("Ada", 12_345_678), ("Bob", 5)])]);
     let read = |units, name, language| {
-        pages_of(name, &minutes.to_pdf_in(Language::find(language).expect("a language"), &[], units).expect("a PDF"))
+        let mut particulars = Particulars::default();
+        particulars.units = units;
+        pages_of(name, &minutes.to_pdf_with(Language::find(language).expect("a language"), &particulars).expect("a PDF"))
     };
     assert_has(&read(Units::Decimals(4), "shares", "de").concat(), &["Ada 1.234,5678", "Bob 0,0005", "--decimals 4"]);
     assert_has(&read(Units::Unknown, "erased", "en").concat(), &["Ada 12,345,678", "If its weights had decimals"]);
@@ -232,7 +244,9 @@ fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
     board.options.iter_mut().for_each(|option| option.seats = 1);
     let tied = Question { decision: Decision::Tied, ..question("Chair", &[("Grace", 777), ("Alan", 777)]) };
     let minutes = minutes(Subject::Meeting(Meeting { votes: vec![vote], ..Meeting::default() }));
-    let pdf = minutes.to_pdf_with_held(Language::ENGLISH, &[HeldVote::new(0).announced(vec![board, tied])]).unwrap();
+    let mut particulars = Particulars::default();
+    particulars.held.push(HeldVote::new(0).announced(vec![board, tied]));
+    let pdf = minutes.to_pdf_with(Language::ENGLISH, &particulars).unwrap();
     let text = pages_of("verdict", &pdf).concat();
     assert_has(&text, &["Elected: Ada and Zoe", "Nobody is elected.", "Only the outcome was announced."]);
     assert!(!text.contains("777") && !text.contains("tied"), "{text}");

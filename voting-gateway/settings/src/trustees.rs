@@ -7,7 +7,7 @@ use voting_core::election::{Trustee, Trustees};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrusteesSettings {
-    /// The number of trustees needed to decrypt. The default is a majority.
+    /// The number of trustees needed to decrypt. The default is more than half of the people, plus the server if it is a trustee.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub threshold: Option<u16>,
     /// The minimum number of ballots whose sums may be decrypted. The default is 3.

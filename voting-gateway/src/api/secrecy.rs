@@ -8,7 +8,7 @@ use voting_core::election::{Phase, SERVER_TRUSTEE, SecrecyLevel};
 use voting_core::state::{ElectionState, SealedState};
 
 use super::elections::expected_context;
-use super::models::{DueModel, MixModel, NewTerms, SecrecyModel, TrusteeDuty};
+use super::models::{DueModel, MixModel, NewTerms, Noted, NotedSecrecy, SecrecyModel, SecrecyNotes, TrusteeDuty};
 use crate::elections::KeySource;
 use crate::ledger::visibility::unknown_election;
 use crate::problem::Problem;
@@ -26,13 +26,13 @@ impl SecrecyApi {
     /// Says who could read the ballots, and whose turn it is. Trustees have no accounts, so for an election that they
     /// guard, this needs only its id.
     #[oai(path = "/elections/:id/secrecy", method = "get", operation_id = "getSecrecy")]
-    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SecrecyModel>, Problem> {
+    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedSecrecy>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.ledgers.election(&id, true)?;
         if election.sealed().is_none() && election.definition().secrecy.level() != SecrecyLevel::Guarded {
             self.0.access.election_for(caller.as_ref(), &id).await?;
         }
-        Ok(Json(secrecy_model(&election)))
+        Ok(Json(noted_secrecy(&election)))
     }
 
     /// Choose how a draft's trustees get their key
@@ -46,7 +46,7 @@ impl SecrecyApi {
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<NewTerms>,
-    ) -> Result<Json<SecrecyModel>, Problem> {
+    ) -> Result<Json<NotedSecrecy>, Problem> {
         let (caller, draft) = self.0.access.require_roll_manager(headers, &id).await?;
         if expected_context(if_match.0.as_deref())?.is_some_and(|expected| expected != draft.context()) {
             return Err(Problem::draft_changed(draft.context()));
@@ -68,8 +68,14 @@ impl SecrecyApi {
             }
         };
         self.0.elections.set_terms(&draft, source).await?;
-        Ok(Json(secrecy_model(self.0.ledgers.election(&id, true)?.as_ref())))
+        Ok(Json(noted_secrecy(self.0.ledgers.election(&id, true)?.as_ref())))
     }
+}
+
+fn noted_secrecy(election: &ElectionState) -> NotedSecrecy {
+    let mut notes = SecrecyNotes::default();
+    notes.weak_threshold = election.definition().secrecy.has_weak_threshold().then_some(true);
+    Noted(secrecy_model(election), notes)
 }
 
 fn secrecy_model(election: &ElectionState) -> SecrecyModel {

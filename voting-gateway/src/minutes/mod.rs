@@ -62,7 +62,10 @@ impl Issuer<'_> {
         let organisation = self.letterhead().await?;
         let minutes = Minutes { organisation, title: texts.title, description: texts.description, subject, verification };
         let units = if self.units.is_known() { Units::Decimals(self.units.scale().decimals()) } else { Units::Unknown };
-        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_in(reader.language, &held, units)).await;
+        let mut particulars = voting_minutes::Particulars::default();
+        (particulars.held, particulars.units) = (held, units);
+        particulars.has_weak_threshold = election.definition().secrecy.has_weak_threshold();
+        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with(reader.language, &particulars)).await;
         pdf.map_err(Problem::internal)?.map_err(Problem::internal)
     }
 

@@ -3,10 +3,12 @@
 use voting_client::api::{NewMeeting, QuorumRule, Scale, SecrecyRule};
 use voting_core::Timestamp;
 use voting_core::count::RequiredMajority;
+use voting_core::election::Secrecy;
 
 use super::groups::GroupArgs;
 use super::show::{describe, next_steps};
 use crate::context::Context;
+use crate::election::WEAK_THRESHOLD;
 use crate::exit::Result;
 use crate::local_time::parse_time;
 use crate::rules::{ProxyArgs, SealingArgs};
@@ -82,6 +84,9 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     let created = client.office().create_meeting(&new).await?;
     if args.members_only {
         created.roll().set_members_only(true).await?;
+    }
+    if new.trustees.is_some() && created.roll().show().await?.election.secrecy().is_some_and(Secrecy::has_weak_threshold) {
+        context.out.warn(WEAK_THRESHOLD);
     }
     let meeting = created.show().await?;
     context.out.result(&meeting, || describe(&meeting, Scale::WHOLE) + &next_steps(&meeting))

@@ -14,7 +14,8 @@ use super::fields::{InvalidField, decode, parse, valid_option};
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields, skip_serializing_if_is_none))]
 #[serde(deny_unknown_fields)]
 pub struct NewSealing {
-    /// Number of trustees needed to decrypt. Default: more than half.
+    /// Number of trustees needed to decrypt. Default: more than half of the people, plus the server if it is a trustee. With
+    /// fewer, the server's operator could obtain two results and compare them, and voters are told so.
     pub threshold: Option<u16>,
     /// Sums are decrypted only if there are at least this many ballots. Default: 3, or 1 if the server can decrypt alone.
     pub min_ballots: Option<u64>,

@@ -112,7 +112,8 @@ impl Draft {
         Self { terms: Some(NewTerms { short_ceremony: None, key_of: Some(earlier.to_string()) }), ..self }
     }
 
-    /// Sets how many trustees must decrypt. The default is more than half.
+    /// Sets how many trustees must decrypt. The default is more than half of the people, plus the server if it is a trustee.
+    /// A lower one is [weak](voting_core::election::Secrecy::has_weak_threshold).
     pub fn threshold(mut self, trustees: u16) -> Self {
         self.sealing().threshold = Some(trustees);
         self

@@ -8,15 +8,16 @@ mod votes;
 
 use crate::catalogue::Catalogue;
 use crate::document::{Block, Document, Role, Section};
-use crate::held::HeldVote;
 use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Verification};
+use crate::particulars::Particulars;
 use crate::units::Units;
 
 /// A label and its value.
 type Fact = (String, String);
 
-pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue, units: Units) -> Document {
-    let words = Words { texts, units };
+pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Catalogue) -> Document {
+    let Particulars { ref held, units, has_weak_threshold } = *particulars;
+    let words = Words { texts, units, has_weak_threshold };
     let title = texts.fill("title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
     let (body, hashes, chair) = match &minutes.subject {
@@ -42,6 +43,7 @@ pub(crate) fn document(minutes: &Minutes, held: &[HeldVote], texts: &Catalogue, 
 struct Words<'a> {
     texts: &'a Catalogue,
     units: Units,
+    has_weak_threshold: bool,
 }
 
 impl Words<'_> {
@@ -116,6 +118,9 @@ impl Words<'_> {
                 (level, Some(self.fact("facts.trustees", self.texts.list(names))))
             }
         };
+        if self.has_weak_threshold {
+            level = format!("{level} {}", self.texts.text("secrecy.weak"));
+        }
         if is_mixed {
             level = format!("{level} {}", self.texts.text("secrecy.mixed"));
         }

@@ -4,7 +4,7 @@ export { type Api, createApi, type Fetch, responseBody } from './api/http.js';
 export { translated } from './api/languages.js';
 export { Problem } from './api/problem.js';
 export { Scale } from './api/scale.js';
-export { SERVER_TRUSTEE, type SecrecyLevel, secrecyLevel } from './api/secrecy.js';
+export { hasWeakThreshold, SERVER_TRUSTEE, type SecrecyLevel, secrecyLevel } from './api/secrecy.js';
 export type { Election, Receipt, Schemas } from './api/types.js';
 export type { ReceiptCheck } from './ballot/receipt.js';
 export { Choice } from './choice.js';

@@ -7,7 +7,7 @@ import '../../styles/elections.css';
 import '../../styles/admin.css';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
 import { isCancelled, isDraft, isOver } from 'voting-sdk/api/phases';
-import { secrecyLevel } from 'voting-sdk/api/secrecy';
+import { hasWeakThreshold, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { useRefetchOnChange } from '../../app/electionUpdates';
@@ -142,7 +142,10 @@ function Facts({ election }: { election: Election }) {
         <dt>{t('admin.dates.timing')}</dt>
         <dd>{t(`admin.dates.timings.${timingOf(election.timing)}.name`)}</dd>
         <dt>{t('admin.rules.secrecy')}</dt>
-        <dd>{t(`admin.rules.secrecyOf.${secrecyLevel(election)}.name`)}</dd>
+        <dd>
+          {t(`admin.rules.secrecyOf.${secrecyLevel(election)}.name`)}
+          {hasWeakThreshold(election) && `. ${t('election.secrecy.weak')}`}
+        </dd>
         {!isCancelled(phase) && (
           <>
             <dt>{t(election.sealing ? 'admin.rules.resultsSealed' : 'admin.rules.results')}</dt>

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import { newDraft } from './draft';
 import type { Draft } from './model';
-import { awaitedOf, newTrustee, sealingDraft, trusteeIssues, trusteesOf, withNewKeys } from './trustees';
+import { awaitedOf, newTrustee, sealingDraft, thresholdOf, trusteeIssues, trusteesOf, withNewKeys } from './trustees';
 
 const [ANNS, BENS] = ['a'.repeat(64), 'b'.repeat(64)];
 const START = newDraft('Europe/Berlin', Date.parse('2030-01-01T12:00:00Z'));
@@ -25,4 +26,11 @@ it('keeps keys that arrive while trustees are renamed, and asks anew where someb
   const theirs = named(['Ann', ANNS], ['Ben', BENS]);
   const mine = named(['Ann'], ['Ben'], ['Zoe']);
   expect(trusteesOf(withNewKeys(mine, { before, theirs }))).toEqual([{ name: 'Ann', key: ANNS }, { name: 'Ben' }, { name: 'Zoe' }]);
+});
+
+it('needs both people by default where the server is the third trustee, and keeps a lower threshold that was saved', () => {
+  expect(thresholdOf(named(['Ann'], ['Ben'], ['Cem']))).toBe(2);
+  expect(thresholdOf(named(['Ann'], ['Ben'], [SERVER_TRUSTEE]))).toBe(3);
+  const trustees = [{ name: 'Ann' }, { name: 'Ben' }, { name: SERVER_TRUSTEE }];
+  expect([2, 3].map((threshold) => sealingDraft({ threshold, trustees }).threshold)).toEqual([2, null]);
 });

@@ -1,5 +1,5 @@
 /** Converts and validates the trustees of a draft. */
-import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
+import { SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import type { Network, Schemas, Trustee } from 'voting-sdk/api/types';
 import { distinctPart } from 'voting-sdk/ballot/text';
 import type { Draft, TrusteeDraft } from './model';
@@ -23,9 +23,6 @@ const DEFAULT_MIN_BALLOTS = 3;
 /** Where the server alone holds the key, it counts any number of ballots, and holds back a result that reveals votes. */
 export const defaultMinBallots = (level: Draft['secrecy']): number => (level === 'secret' ? 1 : DEFAULT_MIN_BALLOTS);
 
-/** More than half of the trustees. */
-export const defaultThreshold = (trustees: number): number => Math.floor(trustees / 2) + 1;
-
 const nullIfDefault = (value: number | undefined, defaultValue: number): number | null => (value === undefined || value === defaultValue ? null : value);
 
 /** Converts the API's trustees to draft fields. Default numbers become null; no trustees become one empty row. */
@@ -35,7 +32,7 @@ export function sealingDraft(sealing: ApiSealing | undefined): Pick<Draft, 'trus
   return {
     // The server chooses its own key, and refuses that of another election.
     trustees: trustees.map(({ name, key, awaited }) => newTrustee(name, awaited || isServer({ name }) ? '' : key)),
-    threshold: nullIfDefault(threshold, defaultThreshold(trustees.length)),
+    threshold: nullIfDefault(threshold, safeThreshold(trustees)),
     minBallots: nullIfDefault(least, DEFAULT_MIN_BALLOTS),
   };
 }
@@ -52,7 +49,7 @@ export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): Schemas['NewT
     .map(({ name, key }) => (key === '' ? { name } : { name, key }));
 
 /** Returns the decryption threshold, with the default applied. */
-export const thresholdOf = (draft: Draft): number => draft.threshold ?? defaultThreshold(trusteesOf(draft).length);
+export const thresholdOf = (draft: Draft): number => draft.threshold ?? safeThreshold(trusteesOf(draft));
 
 /** Returns the fewest ballots that may be decrypted, with the default applied. */
 export const minBallotsOf = (draft: Draft): number => draft.minBallots ?? defaultMinBallots(draft.secrecy);

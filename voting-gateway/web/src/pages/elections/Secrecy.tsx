@@ -1,5 +1,5 @@
 import { useTranslations } from 'use-intl';
-import { isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
+import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 
@@ -13,6 +13,7 @@ export function Secrecy({ election, before }: { election: Election; before?: str
         {before && `${before} `}
         {t(`secrecy.${level}`)}
         {level === 'secret' && ` ${t('secrecy.operator')}`}
+        {hasWeakThreshold(election) && ` ${t('secrecy.weak')}`}
         {isMixed(election) && ` ${t('secrecy.mixed')}`}
       </p>
     );
@@ -22,6 +23,7 @@ export function Secrecy({ election, before }: { election: Election; before?: str
       <Notice tone="warning" title={t('weightsTitle')}>
         <p>{t('weightsBody')}</p>
         {level === 'secret' && <p>{t('secrecy.operator')}</p>}
+        {hasWeakThreshold(election) && <p>{t('secrecy.weak')}</p>}
       </Notice>
       {before && <p>{before}</p>}
     </>

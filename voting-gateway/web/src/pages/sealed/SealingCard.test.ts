@@ -5,6 +5,7 @@ import { IntlProvider } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
+import base from '../../locales/en/base.json';
 import sealed from '../../locales/en/sealed.json';
 import { type SecrecyStatus, secrecyQuery } from '../../services/secrecy';
 import { SealingCard } from './SealingCard';
@@ -23,7 +24,7 @@ async function card(threshold: number, names: string[], status: Partial<SecrecyS
   onTestFinished(() => act(() => root.unmount()));
   const page = createElement(QueryClientProvider, { client }, createElement(SealingCard, { election, sealing }));
   await act(async () =>
-    root.render(createElement(IntlProvider, { locale: 'en', messages: { sealed }, timeZone: 'UTC' } as never, page)),
+    root.render(createElement(IntlProvider, { locale: 'en', messages: { ...base, sealed }, timeZone: 'UTC' } as never, page)),
   );
   return box;
 }
@@ -41,4 +42,11 @@ it('does not call an election guarded if the server can decrypt without its trus
   const box = await card(1, ['Ann', SERVER_TRUSTEE], {});
   expect(box.querySelector('h2')?.textContent).toBe('Secret');
   expect(box.textContent).toContain('whoever operates the server could decrypt');
+});
+
+it('says what a weak threshold allows, and promises no more', async () => {
+  const textWith = async (threshold: number) => (await card(threshold, ['Ann', 'Ben', SERVER_TRUSTEE], {})).textContent;
+  expect(await textWith(2)).toContain('could obtain two results');
+  expect(await textWith(2)).not.toContain('nobody can see');
+  expect(await textWith(3)).not.toContain('two results');
 });

@@ -3,10 +3,11 @@ import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { CEREMONY_STEPS } from 'voting-sdk/api/names';
 import { isOver } from 'voting-sdk/api/phases';
-import { isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
+import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import { secrecyQuery, type SecrecyStatus } from '../../services/secrecy';
 import { Fingerprint } from './Fingerprint';
+import { WeakThreshold } from './WeakThreshold';
 import { awaited, stateOf, stepOf, type TrusteeState } from './sealing';
 
 /** What there is to know of an election whose key the server alone holds. */
@@ -36,7 +37,8 @@ export function SealingCard({ election, sealing }: { election: Election; sealing
       <h2 id="sealing" className="h3">
         {t(`levels.${level}`)}
       </h2>
-      {level === 'secret' ? <p>{t('server')}</p> : !isOver(phase) && <p>{t('secret', { threshold })}</p>}
+      {level === 'secret' ? <p>{t('server')}</p> : !isOver(phase) && !hasWeakThreshold(election) && <p>{t('secret', { threshold })}</p>}
+      <WeakThreshold {...sealing} />
       <p>{t(isMixed(election) ? 'mixRule' : 'decryptRule', { threshold, count: trustees.length })}</p>
       {least > 1 && <p className="small muted">{t('minBallots', { count: least })}</p>}
       {phase === 'draft' ? <p className="small muted">{t('ceremony.notBegun')}</p> : <Ceremony sealing={sealing} status={status} />}

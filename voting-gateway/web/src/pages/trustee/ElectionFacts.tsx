@@ -5,6 +5,7 @@ import type { Election } from 'voting-sdk/api/types';
 import type { Definition } from 'voting-sdk/ballot/definition';
 import { formatDigits } from '../../ui/format';
 import { Fingerprint } from '../sealed/Fingerprint';
+import { WeakThreshold } from '../sealed/WeakThreshold';
 import type { TrusteeState } from '../sealed/sealing';
 import { useTrusteeName } from './names';
 import type { CeremonyStatus } from './tasks';
@@ -30,6 +31,7 @@ export function ElectionFacts({ status, election }: ElectionFactsProps) {
         </h2>
         <p>{t('election.rule', { threshold, count: trustees.length })}</p>
         {secrecyLevel(definition) === 'secret' && <p>{t('server.alone')}</p>}
+        <WeakThreshold threshold={threshold} trustees={trustees} />
         {least > 1 && <p className="small muted">{t('election.least', { count: least })}</p>}
         <ol className="stack-tight">
           {trustees.map(({ name, key }, at) => (

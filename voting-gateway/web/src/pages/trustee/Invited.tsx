@@ -8,6 +8,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { Fingerprint } from '../sealed/Fingerprint';
+import { WeakThreshold } from '../sealed/WeakThreshold';
 import type { KeeperClient } from './client';
 import { useKeptKeys } from './device';
 import { DeviceKeyCard } from './DeviceKey';
@@ -51,6 +52,7 @@ export function Invited({ id, code, keeper, made, onMade }: InvitedProps) {
             <div className="stack">
               <p>{t('asked', { name, office, title })}</p>
               <p>{t('what', { threshold, count: trustees.length })}</p>
+              <WeakThreshold threshold={threshold} trustees={trustees.map((name) => ({ name }))} />
               <p>
                 {t('who', { names: trustees.map(nameOf).join(', ') })} {trustees.includes(SERVER_TRUSTEE) && t('server')}
               </p>

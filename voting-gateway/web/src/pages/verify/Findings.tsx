@@ -11,6 +11,7 @@ import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
 import { Operators } from '../check/Operators';
+import { WeakThreshold } from '../sealed/WeakThreshold';
 import { Breaches, Incidents } from './History';
 import { PaperFindings } from './PaperFindings';
 import { MeetingFindings, VoteFacts } from './VoteFindings';
@@ -42,6 +43,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
         {ledger === null && <p>{t('hashesOnly.body')}</p>}
       </Notice>
       <p>{secrecyOf(election, ledger, t)}</p>
+      {election.sealing && <WeakThreshold {...election.sealing} />}
       <ul className="verify-found">
         {sentences(election, verified, t).map((sentence, at) => (
           <li key={at}>

@@ -3,6 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { isDraft } from 'voting-sdk/api/phases';
+import { safeThreshold } from 'voting-sdk/api/secrecy';
 import type { Election, Schemas } from 'voting-sdk/api/types';
 import { Redirect, useLocation } from 'wouter';
 import { getElectionDetails } from '../../../services/elections';
@@ -16,12 +17,13 @@ import { Page } from '../../../ui/Page';
 import type { ProxyRules } from '../../meeting/api';
 import { MembersOnlyChoice } from '../../membersOnly';
 import { hasTrustees } from '../../sealed/sealing';
+import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AdminProblem } from '../AdminProblem';
 import { CheckField, Fold, NumberField, SelectField, TextArea } from '../fields';
 import { exactly, NEVER, retyped, utcOf, wallOf } from '../moment';
 import { ProxyFields } from '../steps/ProxyFields';
 import { Names } from '../steps/TrusteesEditor';
-import { defaultThreshold, sealingDraft, trusteesOf } from '../trustees';
+import { sealingDraft, trusteesOf } from '../trustees';
 import { type QuorumDraft, quorumFrom, quorumToApi, SHARE_NAMES, type Share } from './quorum';
 import { createMeeting, getMeeting, type NewMeeting, replaceMeeting } from './service';
 import { useCreation } from './useCreation';
@@ -86,7 +88,7 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
       quorum: quorumToApi(quorum),
       proxies: proxies ?? undefined,
       trustees: isGuarded
-        ? { trustees: named, threshold: threshold ?? defaultThreshold(named.length), min_ballots: sealing?.min_ballots }
+        ? { trustees: named, threshold: threshold ?? safeThreshold(named), min_ballots: sealing?.min_ballots }
         : undefined,
       secrecy: meeting?.can_be_secret === false && !isGuarded ? 'open' : undefined,
     });
@@ -130,12 +132,13 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
                   <NumberField
                     label={t('trustees.threshold')}
                     value={threshold}
-                    defaultValue={defaultThreshold(named.length)}
+                    defaultValue={safeThreshold(named)}
                     max={named.length}
                     onChange={setThreshold}
                   />
                 </div>
               )}
+              <WeakThreshold threshold={threshold ?? safeThreshold(named)} trustees={named} />
             </div>
           </Fold>
         </div>

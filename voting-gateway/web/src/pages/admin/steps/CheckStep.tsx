@@ -20,6 +20,7 @@ import type { Draft } from '../model';
 import { utcOf } from '../moment';
 import { ProxyLimits } from '../ProxyLimits';
 import { votersQuery } from '../service';
+import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { thresholdOf, trusteesOf } from '../trustees';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
@@ -206,6 +207,7 @@ function Summary({ step, draft, onRoll, audiences }: SummaryProps) {
                 .join(', ')}
             </p>
           )}
+          {draft.secrecy === 'guarded' && <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />}
           <p>
             {t(draft.secrecy === 'open' ? 'admin.rules.results' : 'admin.rules.resultsSealed')}: {t(`admin.rules.resultsOf.${draft.results}.name`)}
           </p>

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
+import { SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import { secrecyQuery } from '../../../services/secrecy';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
@@ -12,7 +12,8 @@ import { useErrorOf } from '../IssueList';
 import type { TrusteeDraft } from '../model';
 import { TrusteeLinks } from '../TrusteeLinks';
 import { hasAwaited } from '../../sealed/sealing';
-import { isKey, isServer, MAX_TRUSTEES, newTrustee, trusteesOf, defaultThreshold } from '../trustees';
+import { WeakThreshold } from '../../sealed/WeakThreshold';
+import { isKey, isServer, MAX_TRUSTEES, newTrustee, thresholdOf, trusteesOf } from '../trustees';
 import type { DraftState } from '../useDraft';
 import { useRefocus } from '../useRefocus';
 import { Visits } from '../Visits';
@@ -81,6 +82,7 @@ export function TrusteesEditor({ state }: { state: DraftState }) {
           </div>
         </>
       )}
+      <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />
     </fieldset>
   );
 }
@@ -158,7 +160,7 @@ function Numbers({ state, isOffice }: { state: DraftState; isOffice: boolean }) 
             hint={t('thresholdHint', { count })}
             error={errorOf('threshold', 'serverAlone')}
             value={draft.threshold}
-            defaultValue={defaultThreshold(count)}
+            defaultValue={safeThreshold(trusteesOf(draft))}
             max={Math.max(1, count)}
             onChange={(threshold) => onChange({ threshold })}
           />

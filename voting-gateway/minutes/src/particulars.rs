@@ -1,0 +1,22 @@
+//! What minutes record beyond [`Minutes`](crate::Minutes), which cannot grow.
+
+use crate::held::HeldVote;
+use crate::units::Units;
+
+/// The facts that most minutes do without.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Particulars {
+    /// The votes of a meeting whose figures are held back.
+    pub held: Vec<HeldVote>,
+    /// What the weights of the roll stand for.
+    pub units: Units,
+    /// Whether so few [trustees](crate::Secrecy::Trustees) were needed that the server's operator could have obtained two results.
+    pub has_weak_threshold: bool,
+}
+
+impl Default for Particulars {
+    fn default() -> Self {
+        Self { held: Vec::new(), units: Units::WHOLE, has_weak_threshold: false }
+    }
+}
