@@ -66,6 +66,7 @@ async function trusteeArrives(name) {
   const page = await newPage();
   await page.goto(await chair.getByRole('link', { name: 'For the trustees' }).getAttribute('href'));
   await page.getByLabel('Your key file', { exact: true }).setInputFiles(keyOf(name));
+  await press(page, 'Use my key for this meeting');
   return page;
 }
 

@@ -80,6 +80,7 @@ test('a trustee’s page decrypts each secret vote as it closes', JOURNEY, async
   const { page, faults } = await openWindow(browser, app.url);
   await page.goto(`/app/trustee/${id}`);
   await page.getByLabel('Your key file', { exact: true }).setInputFiles(key);
+  await page.getByRole('button', { name: 'Use my key for this meeting' }).click();
   await page.getByText('No secret vote has been counted.').waitFor();
 
   fee = await vote({ title: 'Raise the fee', motion: true }, true, [Choice.for, Choice.against]);

@@ -15,6 +15,7 @@ const PATIENCE_MS = 120_000;
 const MIXER = /\/assets\/mixer/;
 const STEP = '**/elections/*/trustees';
 const COME_BACK = 'You have shuffled the ballots. Please come back once more to decrypt them.';
+const AGREE = 'Use my key for this vote';
 const COUNTED = 'The votes have been counted. There is nothing left to do.';
 const DECRYPTED = new RegExp(`^(Your part of the decryption is recorded|${COUNTED})$`);
 
@@ -204,6 +205,9 @@ test.describe('three trustees who are never online together', () => {
       });
     const refuses = async (page) => {
       await shows(page, 'It comes from an earlier ceremony');
+      await shows(page, 'Use your key for “Treasurer”?');
+      await inOrder(page, 'a new election under a shared key');
+      await button(page, AGREE).click();
       await shows(page, 'A check has failed');
     };
     await visit(devices.Ann, second.link, refuses, lie);
@@ -246,6 +250,7 @@ test.describe('three trustees who are never online together', () => {
     });
     const slowly = (page) => page.route(STEP, (route) => released.then(() => route.continue()));
     const works = async (page) => {
+      await button(page, AGREE).click();
       await page.getByRole('progressbar', { name: 'Sending your part' }).waitFor();
       await inOrder(page, 'a mix in progress');
       release();
@@ -261,6 +266,7 @@ test.describe('three trustees who are never online together', () => {
     await visit(borrowed, second.link, async (page) => {
       await shows(page, 'you will need your key file on every visit');
       await page.getByLabel('Your key file', { exact: true }).setInputFiles(fileOf('Cyd'));
+      await button(page, AGREE).click();
       await shows(page, DECRYPTED);
     });
     assert.deepEqual(borrowed.faults, []);
@@ -285,6 +291,17 @@ test.describe('three trustees who are never online together', () => {
       await shows(page, COUNTED);
     });
     assert.deepEqual(await winnersOf(second.id), ['Grace']);
+  });
+
+  test('check that the result comes from the ballots that they decrypted', async () => {
+    await visit(devices.Ann, second.link, async (page) => {
+      await shows(page, 'This browser has checked that the result comes from');
+      const earlier = JSON.stringify([{ ballotsHash: 'other', ballots: 5, at: new Date() }]);
+      await page.evaluate(([name, text]) => localStorage.setItem(name, text), [`voting.trustee.decrypted.${second.id}`, earlier]);
+      await page.reload();
+      await shows(page, 'The result of “Treasurer” is not the one that you helped to decrypt');
+      await inOrder(page, 'another result');
+    });
   });
 
   test('can remove their keys from their devices', async () => {

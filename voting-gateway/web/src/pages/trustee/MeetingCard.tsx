@@ -3,6 +3,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Loaded } from '../../ui/Loaded';
 import { useMeeting } from '../meeting/useMeeting';
+import { Agreed } from './Agreed';
 import type { KeeperClient } from './client';
 import { DecryptCard } from './DecryptCard';
 import { ceremonyQuery, followedElection } from './queries';
@@ -30,7 +31,7 @@ export function MeetingCard({ status, keeper, publicKey }: MeetingCardProps) {
   const due = closed.find((_, at) => turns[at]?.data?.due.some(({ trustee }) => trustee === status.number));
   const current = due ?? closed.at(-1);
   const isOver = meeting?.phase === 'published' || meeting?.phase === 'cancelled';
-  return (
+  const work = (
     <>
       <section className="card stack" aria-labelledby="votes">
         <h2 id="votes" className="h3">
@@ -43,13 +44,22 @@ export function MeetingCard({ status, keeper, publicKey }: MeetingCardProps) {
             : t('done', { count: secret.filter(({ phase }) => phase === 'tallied' || phase === 'published').length })}
         </p>
       </section>
-      {current && <Vote key={current.id} id={current.id} keeper={keeper} publicKey={publicKey} />}
+      {current && <Vote key={current.id} id={current.id} meeting={status.definition.id} keeper={keeper} publicKey={publicKey} />}
     </>
   );
+  return isOver && !current ? work : <Agreed subject={status}>{work}</Agreed>;
 }
 
-function Vote({ id, keeper, publicKey }: { id: string } & Omit<MeetingCardProps, 'status'>) {
+function Vote({ id, meeting, keeper, publicKey }: { id: string; meeting: string } & Omit<MeetingCardProps, 'status'>) {
   const ceremony = useQuery(ceremonyQuery(id, keeper, publicKey));
   const election = useQuery(followedElection(id)).data;
-  return <Loaded query={ceremony}>{({ status }) => <DecryptCard election={election} status={status} keeper={keeper} />}</Loaded>;
+  return (
+    <Loaded query={ceremony}>
+      {({ status }) => {
+        const card = <DecryptCard election={election} status={status} keeper={keeper} />;
+        // The list of votes is the gateway's word. The vote's own terms are verified before anything is decrypted.
+        return status.statutes.vote?.meeting === meeting ? card : <Agreed subject={status}>{card}</Agreed>;
+      }}
+    </Loaded>
+  );
 }

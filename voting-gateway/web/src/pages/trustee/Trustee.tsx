@@ -9,6 +9,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
+import { Agreed } from './Agreed';
 import { BackupCard } from './BackupCard';
 import { CeremonyCard } from './CeremonyCard';
 import { DecryptCard } from './DecryptCard';
@@ -21,6 +22,7 @@ import { Invited } from './Invited';
 import { LoadKey, type Key } from './LoadKey';
 import { MeetingCard } from './MeetingCard';
 import { ceremonyQuery, followedElection, keyUseQuery } from './queries';
+import { ResultCheck, useComparison, VoteChecks } from './ResultCheck';
 import type { CeremonyStatus } from './tasks';
 
 export default function Trustee() {
@@ -80,17 +82,21 @@ function Workspace({ id, status, keeper, publicKey, onKey, onStepSent }: Workspa
   const keyUse = useQuery(keyUseQuery(id)).data;
   const t = useTranslations('trusteeKeys');
   const kept = useKeptKeys();
+  const comparison = useComparison(election, keeper);
   const isDone = status.phase === 'done';
   const isTrustee = status.number !== null;
   const mayDecrypt = isTrustee && !status.trouble && isDone;
   const isMeeting = status.statutes.quorum !== undefined;
+  const isFinished = ['tallied', 'published', 'cancelled'].includes(election?.phase ?? '');
+  const decryption = <DecryptCard election={election} status={status} keeper={keeper} />;
   if (keyUse?.erased_at) return <ErasedNotice trustees={status.definition.sealing?.trustees ?? []} sharedKeys={keyUse.shared_keys} />;
   return (
     <div className="two-columns">
       <div className="stack-wide">
+        {isMeeting ? isDone && election && <VoteChecks id={id} keeper={keeper} /> : <ResultCheck title={status.definition.title} comparison={comparison} />}
         <LoadKey status={status} keeper={keeper} publicKey={publicKey} onKey={onKey} />
         {isTrustee && !status.trouble && !isDone && <CeremonyCard id={id} status={status} onStepSent={onStepSent} />}
-        {mayDecrypt && !isMeeting && <DecryptCard election={election} status={status} keeper={keeper} />}
+        {mayDecrypt && !isMeeting && comparison.data?.kind !== 'otherResult' && (status.isShared && !isFinished ? <Agreed subject={status}>{decryption}</Agreed> : decryption)}
         {mayDecrypt && isMeeting && publicKey && <MeetingCard status={status} keeper={keeper} publicKey={publicKey.publicKey} />}
         {isTrustee && publicKey && kept.includes(publicKey.publicKey) && <DeviceKeyCard publicKey={publicKey.publicKey} />}
         {publicKey && keyUse?.shared_keys.includes(publicKey.publicKey) && <p className="small muted">{t('shared')}</p>}

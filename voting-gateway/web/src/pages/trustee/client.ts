@@ -9,7 +9,7 @@ import type { TrustRoot } from 'voting-sdk/ballot/finality';
 import { saveFile } from '../../ui/saveFile';
 import { fingerprintOf } from '../../services/sealing';
 import { keepKey, keptKey } from './device';
-import type { CeremonyStatus, LoadedKey, SumsSummary, Task } from './tasks';
+import type { CeremonyStatus, LoadedKey, NamedBallots, SumsSummary, Task } from './tasks';
 
 /** Saves a key file as a download, named after the key's fingerprint. */
 export async function saveKeyFile(content: BlobPart, publicKey: string): Promise<void> {
@@ -27,6 +27,7 @@ export class KeeperClient {
   attend = (id: string, { definition, record }: Schemas['CeremonyModel'], trusted: TrustRoot): Promise<CeremonyStatus> =>
     this.do({ do: 'attend', id, definition, record, trusted });
   verify = (request: AuditRequest, onProgress: (progress: Progress) => void): Promise<SumsSummary> => this.do({ do: 'verify', request }, onProgress);
+  name = (request: AuditRequest): Promise<NamedBallots> => this.do({ do: 'name', request });
   decrypt = (id: string): Promise<string> => this.do({ do: 'decrypt', id });
 
   /** Lets the page's further requests show that they are a trustee's. */

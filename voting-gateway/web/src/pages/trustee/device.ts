@@ -1,4 +1,4 @@
-/** What a trustee's device remembers: the keys that were left on it, and the ballots that it has helped to decrypt. */
+/** What a trustee's device remembers: the keys that were left on it, what they may be used for, and the ballots that it has helped to decrypt. */
 import { useSyncExternalStore } from 'react';
 import { scopedName } from '../../basePath';
 import { browserStorage } from '../../storage';
@@ -81,4 +81,10 @@ export function historyOf(election: string): History {
     return Array.isArray(stored) ? stored : [];
   };
   return { list, add: (decrypted) => browserStorage.set(name, JSON.stringify([...list(), decrypted])) };
+}
+
+/** Whether the trustee has agreed, on this device, to use their key for an election. `what` is what they were shown of it. */
+export function agreementTo(election: string, what: string): { isGiven(): boolean; give(): void } {
+  const name = `voting.trustee.agreed.${election}`;
+  return { isGiven: () => browserStorage.get(name) === what, give: () => browserStorage.set(name, what) };
 }

@@ -1,11 +1,13 @@
 /** The two ways to do a trustee's work after the close. Only an election with secret rankings loads WebAssembly. */
 import { networkProblem, problemOf } from 'voting-sdk/api/problem';
+import type { AuditRequest } from 'voting-sdk/audit/everything';
 import { require } from 'voting-sdk/audit/fault';
 import { fetchBytes } from '../../api/client';
 import { gateway } from '../../services/gateway';
 import { runInWorker } from '../verify/messages';
 import { requireKnownNetwork } from '../verify/verification';
 import type { KeeperClient } from './client';
+import type { Counted } from './comparison';
 import type { Engine, OnProgress, Review } from './duty';
 import type { MixerTask } from './mixer';
 import program from './program/mixer_bg.wasm?url';
@@ -14,13 +16,27 @@ import type { CeremonyStatus } from './tasks';
 export const engineFor = (status: CeremonyStatus, keeper: KeeperClient): Engine =>
   status.isMixed ? mixing(status, keeper) : summing(status, keeper);
 
-function summing({ chain, definition, statutes }: CeremonyStatus, keeper: KeeperClient): Engine {
-  const { id } = definition;
+/** Verifies an election that is already counted, and names its ballots as {@link Engine.verify} did before. */
+export async function countedIn(status: CeremonyStatus, keeper: KeeperClient): Promise<Counted> {
+  if (status.isMixed) {
+    const engine = mixing(status, keeper);
+    return engine.verify(() => undefined).finally(engine.release);
+  }
+  const counted = await keeper.name(await requestFor(status, 'tallied'));
+  requireKnownNetwork(counted.genesis);
+  return counted;
+}
+
+async function requestFor({ chain, definition, statutes }: CeremonyStatus, phase: string): Promise<AuditRequest> {
+  return { id: definition.id, chain, definition, statutes, phase, trusted: await gateway.trustRoot(definition.id) };
+}
+
+function summing(status: CeremonyStatus, keeper: KeeperClient): Engine {
+  const { id } = status.definition;
   return {
     async verify(onProgress) {
       await keeper.identify(id);
-      const request = { id, chain, definition, statutes, phase: 'closed', trusted: await gateway.trustRoot(id) };
-      const review = await keeper.verify(request, onProgress);
+      const review = await keeper.verify(await requestFor(status, 'closed'), onProgress);
       requireKnownNetwork(review.genesis);
       return review;
     },

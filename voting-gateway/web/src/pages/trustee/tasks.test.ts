@@ -186,6 +186,18 @@ describe('a decryption', () => {
     expect(await hashOf(world, 1)).not.toBe(await hashOf(await closedWorld(2), 1));
   });
 
+  it('names the ballots of a counted election as before, without a key', async () => {
+    const world = await closedWorld();
+    const hashes = [];
+    for (const number of [1, 3]) {
+      const perform = await trustee(world, number);
+      hashes.push((await perform<SumsSummary>(asked(world))).ballotsHash);
+      await world.append(decodeEntry(fromBase64(await perform<string>(DECRYPT), 65_535)));
+    }
+    await world.tally();
+    expect(await keeper(world.gateway())({ do: 'name', request: world.request() })).toMatchObject({ ballots: 3, ballotsHash: hashes[0] });
+  });
+
   it('is not made of too few ballots, or before everything was verified', async () => {
     const world = await closedWorld(2);
     const perform = await trustee(world, 1);

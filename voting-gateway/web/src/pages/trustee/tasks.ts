@@ -35,6 +35,8 @@ export type Task =
   /** Proves to the gateway that this is a trustee of the election. */
   | { do: 'prove'; id: string }
   | { do: 'verify'; request: AuditRequest }
+  /** Names the ballots of an election that is counted. It needs no key, and leaves the sums for `decrypt` alone. */
+  | { do: 'name'; request: AuditRequest }
   /** `id` names the election that the page has approved. A meeting's page verifies one vote after another. */
   | { do: 'decrypt'; id: string };
 
@@ -74,6 +76,8 @@ export interface CeremonyStatus {
 export interface SumsSummary extends Review {
   genesis: string;
 }
+
+export type NamedBallots = Pick<SumsSummary, 'ballots' | 'ballotsHash' | 'genesis'>;
 
 /** The gateway's ceremony is invalid, or a task lacks its key or verified sums. */
 export class InvalidCeremony extends Error {
@@ -116,6 +120,8 @@ export class Keeper {
         return this.key && keyProof(task.id, this.key);
       case 'verify':
         return this.verify(task.request);
+      case 'name':
+        return this.name(task.request);
       case 'decrypt':
         return this.decrypt(task.id);
     }
@@ -201,6 +207,13 @@ export class Keeper {
     this.ready = { share, sums, least, seat: { chain: request.chain, ceremony, definition } };
     const counts = { ballots: Number(sums.ballots), weight: Number(sums.weight), tests: replay.challenged.size };
     return { ...counts, ballotsHash: sums.hash(), isRestored: replay.wasRestoredBeforeClose, genesis: board.genesis };
+  }
+
+  private async name(request: AuditRequest): Promise<NamedBallots> {
+    const { board, ledger } = await replayElection(request, this.fetchBytes, this.onProgress);
+    require(!!ledger?.replay.seal, 'ledger', 'no_bundle');
+    const sums = await addUpSealed(ledger.replay, ledger.replay.seal, (done, of) => this.onProgress({ check: 'seals', done, of }));
+    return { ballots: Number(sums.ballots), ballotsHash: sums.hash(), genesis: board.genesis };
   }
 
   /** Returns the signed partial decryption of the verified sums. */
