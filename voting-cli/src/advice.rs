@@ -1,10 +1,13 @@
 //! The exit code and the next step for each error of the client library.
 
 use std::fmt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use voting_client::api::{CannotVoteReason, InvalidField};
-use voting_client::error::{AddressError, BoardChange, BoardError, LinkError, StorageError, TrustError, TrusteeError, VoteError};
+use voting_client::error::{
+    AddressError, BoardChange, BoardError, LinkError, ReportedRestore, SecondHistory, StorageError, TrustError, TrusteeError,
+    VoteError,
+};
 use voting_client::system::now;
 use voting_client::{Error, MissingBallot};
 use voting_core::receipt::ReceiptError;
@@ -221,6 +224,15 @@ fn for_trustee(error: &TrusteeError) -> Advice {
         TrusteeError::Sums(_) => {
             advise(Exit::Refused, "the totals of so few ballots would reveal too much: the election can only be cancelled")
         }
+        TrusteeError::OtherResult { .. } => advise(
+            Exit::Verification,
+            "tell the other trustees, the organiser and the voters at once, and keep this device's state directory. Do not accept \
+             the result until this is explained",
+        ),
+        TrusteeError::Reopened { .. } => advise(
+            Exit::Verification,
+            "tell the other trustees and the organiser at once: nobody should decrypt this election again",
+        ),
         TrusteeError::OtherSums { .. } => advise(
             Exit::Refused,
             "talk to the other trustees and the organiser; the safe way is to cancel the election and hold it again. To decrypt \
@@ -239,6 +251,7 @@ fn for_board(error: &BoardError) -> Advice {
             advise(Exit::Verification, "remove the file and copy again, from another gateway if it comes back the same")
         }
         BoardError::Changed(change) => advise(Exit::Verification, for_change(change)),
+        BoardError::SecondHistory(second) => advise(Exit::Verification, for_second_history(second)),
         BoardError::NoCheckpoint(_) => advise(Exit::Usage, "make a copy first: voting board copy ELECTION DIR"),
         BoardError::NotWitnessed(_) => advise(Exit::Usage, "bring it with: voting board copy --witness KEY"),
         BoardError::BehindWitnesses { .. } => advise(Exit::Failure, "bring the copy up to date: voting board copy ELECTION DIR"),
@@ -255,7 +268,20 @@ fn for_change(change: &BoardChange) -> String {
     let Some(restore) = change.restore else {
         return "keep both as they are: together they prove it. Tell everyone involved in the election".to_owned();
     };
-    let dir = change.dir.components().collect::<PathBuf>(); // without a final slash, which would put the new name inside it
+    after_restore(&change.dir, restore)
+}
+
+fn for_second_history(second: &SecondHistory) -> String {
+    match second.restore {
+        Some(restore) => after_restore(&second.dir, restore),
+        None => "keep the copy and any bundle that you have exported, and tell the trustees and everyone else involved in the \
+                 election: two results would reveal the ballots in which they differ"
+            .to_owned(),
+    }
+}
+
+fn after_restore(dir: &Path, restore: ReportedRestore) -> String {
+    let dir = dir.components().collect::<PathBuf>(); // without a final slash, which would put the new name inside it
     format!(
         "ask the organiser to confirm the restore. To continue, keep the old copy as evidence and run the command again: \
          mv '{0}' '{0}.before-restore-{1}'",

@@ -49,6 +49,7 @@ mod released;
 mod report;
 mod run_off;
 mod sealed;
+mod second_history;
 mod secret;
 mod serve;
 mod shares;

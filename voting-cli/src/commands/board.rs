@@ -34,6 +34,9 @@ enum Command {
 /// or removed a ballot, the new checkpoint goes into a second folder: two valid folders prove that a quorum signed conflicting
 /// histories. The copy includes the ballots if you may see the result, and otherwise only their hashes.
 ///
+/// The copy also notes the election's close. If the server later shows it open, closed at another time or with more ballots, that
+/// is a second history, and is refused. So update the copy as soon as voting has closed, and again once the result is out.
+///
 /// A server that was restored from a backup may have lost ballots. Its board is refused too; the error names the restore, and
 /// says how to keep the old copy and start a new one.
 #[derive(Debug, clap::Args)]

@@ -11,7 +11,7 @@ use serde_json::json;
 use voting_client::VerifiedElection;
 use voting_client::api::proofs::proof;
 use voting_client::audit::Extent;
-use voting_client::trustee::{Awaited, Decryption, POLL_INTERVAL, Step, VerifiedCeremony};
+use voting_client::trustee::{Awaited, Comparison, Decryption, POLL_INTERVAL, Step, VerifiedCeremony};
 use voting_cluster::deploy::{generate_key, read_key, write_key};
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::verify::Options;
@@ -20,6 +20,7 @@ use voting_core::{Canonical as _, ElectionId};
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::election::WEAK_THRESHOLD;
 use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::naming::{readable, resolve};
@@ -104,6 +105,9 @@ struct CheckArgs {
 ///
 /// Two different sums of one election would reveal the ballots in which they differ. So the command warns you if the server was
 /// restored from a backup before voting closed, and refuses if this device has decrypted other sums of the election.
+///
+/// Run it once more when the result is published. It then checks that the result comes from the sums that you decrypted, and
+/// fails with exit code 5 if it does not.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -128,7 +132,8 @@ struct DecryptArgs {
 
 /// Show the state of an election's key ceremony.
 ///
-/// Once the election is erased, it also says who should delete their key.
+/// If this device has decrypted the election, it checks that the result comes from the same sums. Once the election is erased, it
+/// also says who should delete their key.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -170,6 +175,8 @@ struct CeremonySummary {
     title: String,
     phase: CeremonyPhase,
     threshold: u16,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    weak_threshold: bool,
     trustees: Vec<Trustee>,
     /// Hash of all messages. It is equal for all trustees who saw the same ceremony.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -202,7 +209,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             let verified = client.ceremony(id).await?;
             key_use::advise(&client, &verified, None, &context.out).await;
             let summary = summarize(&verified);
-            context.out.result(&summary, || describe(&summary))
+            context.out.result(&summary, || describe(&summary))?;
+            match client.compare_decrypted(id).await {
+                Err(error) if error.has_code("unknown_election") => {} // not announced yet
+                compared => note_comparison(compared?, &context.out),
+            }
+            Ok(())
         }
     }
 }
@@ -269,13 +281,13 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let ((mut trustee, client, mut id), out) = (args.who.connect(context).await?, &context.out);
     if args.bundle.is_none() && client.meeting(id).await.is_ok() {
         let Some(vote) = trustee.due_vote().await? else {
-            return out.result(&json!({ "election": id, "needed": false }), || "No vote is waiting for you.\n".to_owned());
+            return conclude(&client, id, "No vote is waiting for you.\n", out).await;
         };
         (trustee, id) = (trustee.in_vote(vote), vote);
     }
     let (mut saved, mut has_mixed, mut has_waited) = (args.bundle.as_deref(), false, false);
     let election = loop {
-        let Some(election) = audit(&client, id, saved.take(), context).await? else { return not_needed(out, id) };
+        let Some(election) = audit(&client, id, saved.take(), context).await? else { return not_needed(&client, id, out).await };
         let Some(step) = trustee.mix(&election).await? else { break election };
         if step == Step::Waiting(Awaited::Paper) {
             if !args.wait {
@@ -308,7 +320,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
             must_wait = trustee.must_wait_for_mixers(&ceremony).await?;
         }
     };
-    let Some(mut decryption) = trustee.prepare_decryption(&election).await? else { return not_needed(out, id) };
+    let Some(mut decryption) = trustee.prepare_decryption(&election).await? else { return not_needed(&client, id, out).await };
     let (number, ballots) = (decryption.trustee(), decryption.ballots());
     out.note(format!("the bundle is valid; {ballots} ballots are added up here"));
     let restore = decryption.allow_restore().inspect(|danger| out.warn(danger.to_string()));
@@ -325,11 +337,13 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let question = format!("Decrypt {what} of `{}` as trustee {number}{despite}?", election.summary().title);
     args.consent.confirm(out, &question, "nothing was decrypted")?;
     match decryption.submit().await {
-        Err(error) if Decryption::is_overtaken(&error) => return not_needed(out, id),
+        Err(error) if Decryption::is_overtaken(&error) => return not_needed(&client, id, out).await,
         sent => sent?,
     }
     let answer = json!({ "election": id, "needed": true, "trustee": number, "ballots": ballots });
-    out.result(&answer, || format!("Trustee {number}'s part of the decryption is recorded.\n"))
+    out.result(&answer, || format!("Trustee {number}'s part of the decryption is recorded.\n"))?;
+    note_comparison(Comparison::Pending, out);
+    Ok(())
 }
 
 /// Verifies a saved bundle, or fetches one. Returns `None` if the result is decrypted, but held back until it is published.
@@ -350,9 +364,28 @@ async fn audit(client: &Client, id: ElectionId, saved: Option<&Path>, context: &
     Ok(Some(replay.accept(id)?))
 }
 
-fn not_needed(out: &Output, id: ElectionId) -> Result<()> {
+async fn not_needed(client: &Client, id: ElectionId, out: &Output) -> Result<()> {
+    conclude(client, id, "nothing to do\n", out).await?;
     out.note("enough trustees have decrypted already; your part is not needed");
-    out.result(&json!({ "election": id, "needed": false }), || "nothing to do\n".to_owned())
+    Ok(())
+}
+
+/// Says that nothing is left to do, unless the result contradicts what this device has decrypted.
+async fn conclude(client: &Client, id: ElectionId, text: &str, out: &Output) -> Result<()> {
+    let comparison = client.compare_decrypted(id).await?;
+    out.result(&json!({ "election": id, "needed": false, "comparison": comparison }), || text.to_owned())?;
+    note_comparison(comparison, out);
+    Ok(())
+}
+
+fn note_comparison(comparison: Comparison, out: &Output) {
+    match comparison {
+        Comparison::Same => out.note("checked: the result comes from the ballots that you decrypted"),
+        Comparison::Pending => {
+            out.note("once the result is published, run this command again: it checks that the same ballots were counted");
+        }
+        _ => {}
+    }
 }
 
 impl TrusteeArgs {
@@ -384,6 +417,7 @@ fn summarize(verified: &VerifiedCeremony) -> CeremonySummary {
         title: definition.title.clone(),
         phase: ceremony.phase(),
         threshold: trustees.map_or(0, |trustees| trustees.threshold),
+        weak_threshold: definition.secrecy.has_weak_threshold(),
         trustees: (1..).zip(named).map(trustee).collect(),
         transcript: outcome.as_ref().map(|outcome| outcome.transcript.to_string()),
         key: outcome.as_ref().map(|outcome| outcome.key.to_string()),
@@ -404,6 +438,9 @@ fn describe(summary: &CeremonySummary) -> String {
         ("decrypt", format!("{} of {} trustees together", summary.threshold, summary.trustees.len())),
         ("step", summary.phase.to_string()),
     ];
+    if summary.weak_threshold {
+        lines.push(("warning", WEAK_THRESHOLD.to_owned()));
+    }
     let short = |hex: &String| hex.chars().take(32).collect::<String>();
     if let (Some(transcript), Some(key)) = (&summary.transcript, &summary.key) {
         lines.push(("transcript", format!("{}… (compare it with the other trustees)", short(transcript))));

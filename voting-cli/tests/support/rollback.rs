@@ -30,11 +30,22 @@ impl Snapshot {
 
     /// Puts the data back, and records a restore in `election` that may have lost ballots.
     pub(crate) fn restore(&self, network: Network, election: &str) -> Network {
+        self.put_back(network, |data| {
+            tokio::runtime::Runtime::new().unwrap().block_on(record_restore(data, election.parse().unwrap()))
+        })
+    }
+
+    /// Puts the data back, and leaves no trace of that on the ledger.
+    pub(crate) fn put_back_in_silence(&self, network: Network) -> Network {
+        self.put_back(network, |_| ())
+    }
+
+    fn put_back(&self, network: Network, then: impl FnOnce(&Path)) -> Network {
         let data = network.data();
         let stopped = network.stopped();
         std::fs::remove_dir_all(&data).unwrap();
         copy(&self.dir.path().join("data"), &data);
-        tokio::runtime::Runtime::new().unwrap().block_on(record_restore(&data, election.parse().unwrap()));
+        then(&data);
         stopped.restart()
     }
 }

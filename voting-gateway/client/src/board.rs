@@ -3,6 +3,7 @@
 //! ```text
 //! DIR/checkpoint          size and root, signed by a quorum of the authorities
 //! DIR/witnessed           the newest checkpoint that witnesses have cosigned
+//! DIR/closed              when the election was closed, and with how many ballots
 //! DIR/restores            the restores of the server that the copy has outlasted, if any
 //! DIR/tile/0/000 …        hashes, as served at /board/{election_id}/tile/…
 //! DIR/tile/entries/000 …  ballots
@@ -10,6 +11,7 @@
 //! ```
 
 mod checkpoint;
+mod close;
 mod restores;
 mod update;
 
@@ -70,7 +72,7 @@ impl BoardCopy {
         Self { witnesses: witnesses.into_iter().collect(), ..self }
     }
 
-    /// Fetches what is new, verifies all of it, and checks that the board has only grown.
+    /// Fetches what is new, verifies all of it, and checks that the board has only grown, and not since its close.
     ///
     /// The copy includes the ballots if the client may see the result, and otherwise only their hashes.
     pub async fn update(&self, client: &Client, election: ElectionId) -> Result<CopySummary> {

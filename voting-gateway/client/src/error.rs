@@ -21,7 +21,7 @@ use std::convert::Infallible;
 use voting_api::InvalidField;
 use voting_core::election::Phase;
 
-pub use self::board::{BoardChange, BoardError, ReportedRestore};
+pub use self::board::{BoardChange, BoardError, ReportedRestore, SecondHistory};
 pub use self::storage::StorageError;
 pub use self::trust::TrustError;
 pub use self::trustee::TrusteeError;

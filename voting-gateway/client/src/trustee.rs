@@ -11,12 +11,14 @@
 //! is in the ledger. So the key is enough to resume after an interruption, or to decrypt months later.
 //!
 //! It decrypts only sums and mixed rankings that it has computed itself from a verified bundle. Its wallet remembers them, because two different sums
-//! of one election would reveal the ballots in between. Give a trustee a wallet that lasts.
+//! of one election would reveal the ballots in between. Give a trustee a wallet that lasts, and call [`Client::compare_decrypted`]
+//! once the result is published.
 //!
 //! The trustee of a meeting makes one key, and decrypts each secret vote when it closes.
 
 mod ceremony;
 mod decryption;
+mod history;
 mod invitation;
 mod meeting;
 mod mixing;
@@ -36,6 +38,7 @@ use voting_core::{ChainId, ElectionId};
 
 pub use self::ceremony::VerifiedCeremony;
 pub use self::decryption::Decryption;
+pub use self::history::Comparison;
 pub use self::invitation::Invitation;
 use crate::client::Client;
 use crate::error::{Result, TrusteeError};
@@ -121,7 +124,8 @@ impl Trustee {
             Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open => Ok(Step::Waiting(Awaited::Close)),
             Phase::Closed if self.must_wait_for_mixers(&ceremony).await? => Ok(Step::Waiting(Awaited::Mixers)),
             Phase::Closed => self.step_after_close().await,
-            Phase::Tallied | Phase::Published | Phase::Cancelled => Ok(Step::Done),
+            Phase::Tallied | Phase::Published => self.last_step().await,
+            Phase::Cancelled => Ok(Step::Done),
         }
     }
 

@@ -3,11 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
-use http::Method;
 use voting_api::{ElectionNotes, RestoreModel};
-use voting_core::ElectionId;
 
-use crate::client::Client;
 use crate::error::{ReportedRestore, Result, StorageError};
 use crate::files;
 
@@ -20,9 +17,8 @@ pub(super) struct Restores {
 }
 
 impl Restores {
-    /// Call this before fetching the checkpoint, so that a copy never takes a restore for seen that came after its board.
-    pub(super) async fn fetch(client: &Client, election: ElectionId, dir: &Path) -> Result<Self> {
-        let notes: ElectionNotes = client.discreet(Method::GET, format!("/elections/{election}")).fetch().await?;
+    /// Compares an election's restores with those that the copy in `dir` has seen.
+    pub(super) fn of(notes: &ElectionNotes, dir: &Path) -> Result<Self> {
         let all: Vec<_> = notes.restores.iter().filter_map(before_close).collect();
         let file = dir.join("restores");
         let seen: Vec<ReportedRestore> = match files::read(&file)? {

@@ -1,10 +1,14 @@
 //! Bringing the hashes of a copy up to date, and telling a damaged copy from a changed board.
 
+use http::Method;
+use serde::Deserialize;
+use voting_api::ElectionNotes;
 use voting_core::ElectionId;
 use voting_core::board::{BoardTree, CopyError, Origin, SignedCheckpoint, TileLevel};
 use voting_core::epoch::change::Epochs;
 
 use super::checkpoint::{extends, invalid_checkpoint, read_checkpoint, verify_signers};
+use super::close::ShownClose;
 use super::restores::Restores;
 use super::{BoardCopy, fetch};
 use crate::client::Client;
@@ -21,11 +25,22 @@ pub(crate) struct Updated {
     pub(super) extends: Option<u64>,
 }
 
+/// What the gateway says of the election.
+#[derive(Deserialize)]
+struct Shown {
+    #[serde(flatten)]
+    close: ShownClose,
+    #[serde(flatten)]
+    notes: ElectionNotes,
+}
+
 impl BoardCopy {
     /// Updates the hashes, and checks that the board has only grown.
     pub(crate) async fn update_hashes(&self, client: &Client, epochs: &Epochs, election: ElectionId) -> Result<Updated> {
         let origin = Origin { chain: epochs.chain(), election };
-        let restores = Restores::fetch(client, election, &self.dir).await?;
+        // This comes before the checkpoint, so that a copy never notes a restore or a close that came after its board.
+        let shown: Shown = client.discreet(Method::GET, format!("/elections/{election}")).fetch().await?;
+        let restores = Restores::of(&shown.notes, &self.dir)?;
         let fresh = read_checkpoint(&fetch(client, election, "checkpoint").await?, client.address())?;
         let signers = verify_signers(&fresh, origin, epochs).map_err(invalid_checkpoint(client.address()))?;
         let before = self.checkpoint()?;
@@ -48,6 +63,7 @@ impl BoardCopy {
             let change = BoardChange { dir: self.dir.clone(), copied, served, conflict: None, restore: restores.unseen };
             return Err(BoardError::Changed(Box::new(change)).into());
         }
+        shown.close.check(&self.dir, served, restores.unseen)?;
         files::write(&self.checkpoint_path(), newest.to_string().as_bytes())?;
         restores.mark_seen()?;
         Ok(Updated { checkpoint: newest, origin, signers, tree, extends: before.map(|before| before.checkpoint().size) })

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 use voting_core::Timestamp;
 use voting_core::board::{CheckpointError, CopyError};
+use voting_core::text::pluralize;
 
 /// Why a public board, or a copy of it, is not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -30,6 +31,9 @@ pub enum BoardError {
     /// The board does not extend the copy.
     #[error("{0}")]
     Changed(Box<BoardChange>),
+    /// The copy has seen the election close, and the server now shows it open, closed at another time, or with more ballots.
+    #[error("{0}")]
+    SecondHistory(Box<SecondHistory>),
     /// The folder has no checkpoint.
     #[error("{} is not there", .0.display())]
     NoCheckpoint(PathBuf),
@@ -60,7 +64,7 @@ impl BoardError {
         match self {
             Self::Checkpoint { reason, .. } => Some(reason.code()),
             Self::Copy { reason, .. } => Some(reason.code()),
-            Self::Changed(_) | Self::OtherThanWitnessed { .. } => Some("history_changed"),
+            Self::Changed(_) | Self::SecondHistory(_) | Self::OtherThanWitnessed { .. } => Some("history_changed"),
             _ => None,
         }
     }
@@ -99,6 +103,40 @@ impl fmt::Display for BoardChange {
             f,
             ". The server reports that it was restored at {restored_at}, from a copy made at {copied_at}. That would explain it: \
              ballots recorded in between were lost"
+        )
+    }
+}
+
+/// How an election contradicts the close that a copy has seen.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SecondHistory {
+    /// The folder of the copy, whose checkpoint is unchanged.
+    pub dir: PathBuf,
+    /// When the election was closed, as the copy has noted it.
+    pub closed_at: Timestamp,
+    /// Number of ballots at that close.
+    pub ballots: u64,
+    /// When it was closed, as the gateway says now. `None` if it is not closed.
+    pub now_closed_at: Option<Timestamp>,
+    /// Number of ballots on the board now.
+    pub served: u64,
+    /// A restore since the copy was made, which would explain it.
+    pub restore: Option<ReportedRestore>,
+}
+
+impl fmt::Display for SecondHistory {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (dir, closed_at, ballots) = (self.dir.display(), self.closed_at, pluralize(self.ballots, "ballot", "ballots"));
+        write!(f, "the election has a second history: the copy in {dir} saw it close at {closed_at} with {ballots}, but now ")?;
+        match self.now_closed_at {
+            Some(at) => write!(f, "it was closed at {at} with {}", self.served)?,
+            None => write!(f, "it is not closed, and has {}", self.served)?,
+        }
+        let Some(ReportedRestore { copied_at, restored_at }) = self.restore else { return Ok(()) };
+        write!(
+            f,
+            ". The server reports that it was restored at {restored_at}, from a copy made at {copied_at}. That would explain it"
         )
     }
 }

@@ -56,6 +56,35 @@ pub enum TrusteeError {
         /// Number of ballots in the present sums.
         now: u64,
     },
+    /// The election's result comes from other sums than those that the wallet has decrypted.
+    #[error(
+        "the result is not the one that you helped to decrypt: this device decrypted {} at {at}, but the result comes from a \
+         different set of {now}. The election was closed twice, and anyone who has both results can work out the ballots in which \
+         they differ",
+        pluralize(*before, "ballot", "ballots")
+    )]
+    #[non_exhaustive]
+    OtherResult {
+        /// Number of ballots in the sums that were decrypted here.
+        before: u64,
+        /// When they were decrypted.
+        at: Timestamp,
+        /// Number of ballots in the result.
+        now: u64,
+    },
+    /// The server shows an election as not yet closed, although the wallet has decrypted its sums.
+    #[error(
+        "this device decrypted {} of this election at {at}, but the server now says that voting has not closed. It has gone back \
+         to an earlier state, and a second result would reveal the ballots in which the two differ",
+        pluralize(*before, "ballot", "ballots")
+    )]
+    #[non_exhaustive]
+    Reopened {
+        /// Number of ballots in the sums that were decrypted here.
+        before: u64,
+        /// When they were decrypted.
+        at: Timestamp,
+    },
 }
 
 impl From<DutyError> for TrusteeError {
@@ -75,6 +104,8 @@ impl TrusteeError {
             Self::NotMixed => Some("mix_unfinished"),
             Self::PaperUnfinished => Some("paper_unfinished"),
             Self::OtherSums { .. } => Some("other_sums_decrypted"),
+            Self::OtherResult { .. } => Some("other_sums_published"),
+            Self::Reopened { .. } => Some("history_changed"),
             _ => None,
         }
     }

@@ -3,8 +3,6 @@
 //! A ledger closes an election once, but a server that is restored from a backup can close it again with other ballots. Two
 //! safeguards stand against that: the restores that the ledger records, and the sums that this wallet has decrypted.
 
-use serde::{Deserialize, Serialize};
-use voting_core::Timestamp;
 use voting_core::crypto::HashRng;
 use voting_core::election::Phase;
 use voting_core::entry::TrusteeStep;
@@ -12,12 +10,12 @@ use voting_core::sealed::ceremony::Dealer;
 use voting_core::sealed::{Aggregate, SealedHash, ShareOfKey};
 use voting_core::state::Restore;
 
+use super::history::History;
 use super::mixing::awaits_mixes;
 use super::{Awaited, Step, Trustee};
 use crate::audit::VerifiedElection;
 use crate::error::{Error, Result, TrusteeError};
-use crate::system::{now, random_seed};
-use crate::wallet::Section;
+use crate::system::random_seed;
 
 /// A trustee's part of a decryption, before it is computed and sent.
 #[derive(Debug)]
@@ -32,13 +30,6 @@ pub struct Decryption<'a> {
     /// The restores that stand in the way.
     restores: Vec<Restore>,
     allows_other_sums: bool,
-}
-
-/// The wallet's record of decrypted sums, named by their hash.
-#[derive(Serialize, Deserialize)]
-struct Decrypted {
-    ballots: u64,
-    at: Timestamp,
 }
 
 impl Trustee {
@@ -62,7 +53,7 @@ impl Trustee {
     pub(super) async fn step_after_close(&self) -> Result<Step> {
         let election = match self.client.audit(self.election).await {
             // The sums are already decrypted, but hidden until publication because they reveal too much about individuals.
-            Err(error) if error.has_code("results_hidden") => return Ok(Step::Done),
+            Err(error) if error.has_code("results_hidden") => return self.last_step().await,
             election => election?,
         };
         if let Some(step) = self.mix(&election).await? {
@@ -77,9 +68,12 @@ impl Trustee {
 
     /// Prepares to decrypt the sums of a verified bundle. Returns `None` if enough trustees have decrypted already, or the
     /// paper ballots are counted alone.
+    ///
+    /// Fails with [`TrusteeError::OtherResult`] or [`TrusteeError::Reopened`] if the bundle contradicts what this wallet has decrypted.
     pub async fn prepare_decryption<'a>(&'a self, verified: &'a VerifiedElection) -> Result<Option<Decryption<'a>>> {
         self.check_bundle(verified).await?;
         let election = verified.state();
+        self.history_of(verified).compare(election)?;
         let (trustees, sealed) = election.definition().secrecy.trustees().zip(election.sealed()).ok_or(TrusteeError::NotSealed)?;
         let sums = sealed.sums().zip(sealed.ballots_hash()).filter(|_| !matches!(election.phase(), Phase::Scheduled | Phase::Open));
         let (sums, ballots_hash) = sums.ok_or(TrusteeError::NotClosed(election.phase()))?;
@@ -104,6 +98,15 @@ impl Trustee {
             restores: election.restores_that_endanger_secrecy().copied().collect(),
             allows_other_sums: false,
         }))
+    }
+
+    /// Ends the trustee's work, unless the result contradicts what it has decrypted.
+    pub(super) async fn last_step(&self) -> Result<Step> {
+        self.client.compare_decrypted(self.election).await.map(|_| Step::Done)
+    }
+
+    fn history_of(&self, verified: &VerifiedElection) -> History {
+        History::of(&self.client, verified.summary().chain, self.election)
     }
 }
 
@@ -133,13 +136,8 @@ impl Decryption<'_> {
 
     /// Returns [`TrusteeError::OtherSums`] if this wallet has decrypted other sums, whether or not the ledger admits to a restore.
     pub fn other_sums(&self) -> Result<Option<TrusteeError>> {
-        let (history, name) = (self.history(), self.record_name());
-        let known = history.list()?;
-        let Some(other) = known.iter().find(|other| other.ends_with(".json")).filter(|_| !known.contains(&name)) else {
-            return Ok(None);
-        };
-        let Decrypted { ballots, at } = history.read_json(other)?.ok_or_else(|| history.damaged(other, "it has vanished"))?;
-        Ok(Some(TrusteeError::OtherSums { before: ballots, at, now: self.ballots() }))
+        let other = self.history().other_than(self.ballots_hash)?;
+        Ok(other.map(|other| TrusteeError::OtherSums { before: other.ballots, at: other.at, now: self.ballots() }))
     }
 
     /// Checks the safeguards, decrypts, and sends the trustee's part.
@@ -152,7 +150,7 @@ impl Decryption<'_> {
         let part = part.map_err(TrusteeError::Sums)?;
         let shares = self.trustee.steps_in(self.election).await?.into_iter().filter(|step| matches!(step, TrusteeStep::Mix(_)));
         // Before the part leaves the device: a request that seems to fail may have arrived.
-        self.remember()?;
+        self.history().add(self.ballots_hash, self.ballots())?;
         for step in shares.chain([TrusteeStep::Decrypt(part)]) {
             self.trustee.post(self.election.summary().chain, step).await?;
         }
@@ -165,17 +163,7 @@ impl Decryption<'_> {
         error.has_code("already_decrypted") || error.has_code("wrong_phase")
     }
 
-    fn remember(&self) -> Result<()> {
-        let (history, name) = (self.history(), self.record_name());
-        let record = serde_json::to_vec(&Decrypted { ballots: self.ballots(), at: now() });
-        history.write_new(&name, &record.map_err(|error| history.damaged(&name, error))?).map(drop)
-    }
-
-    fn history(&self) -> Section {
-        self.trustee.client.wallet().decrypted(self.election.summary().chain, self.trustee.election)
-    }
-
-    fn record_name(&self) -> String {
-        format!("{}.json", self.ballots_hash)
+    fn history(&self) -> History {
+        self.trustee.history_of(self.election)
     }
 }

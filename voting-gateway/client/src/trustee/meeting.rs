@@ -24,7 +24,9 @@ impl Trustee {
         let meeting = self.client.meeting(self.election).await?;
         let step = match self.due_vote_of(&meeting, ceremony).await? {
             Some(vote) => self.in_vote(vote).step_after_close().await?,
-            None if is_over(&meeting) && meeting.votes.iter().all(|vote| vote.waiting_for.is_none()) => return Ok(Step::Done),
+            None if is_over(&meeting) && meeting.votes.iter().all(|vote| vote.waiting_for.is_none()) => {
+                return if meeting.phase == "cancelled" { Ok(Step::Done) } else { self.last_step().await };
+            }
             None => Step::Done,
         };
         Ok(if matches!(step, Step::Done | Step::Decrypted) { Step::Waiting(Awaited::Close) } else { step })

@@ -22,6 +22,7 @@ export async function countedIn(status: CeremonyStatus, keeper: KeeperClient): P
     const engine = mixing(status, keeper);
     return engine.verify(() => undefined).finally(engine.release);
   }
+  await keeper.identify(status.definition.id);
   const counted = await keeper.name(await requestFor(status, 'tallied'));
   requireKnownNetwork(counted.genesis);
   return counted;
