@@ -6,9 +6,10 @@ use futures_util::future::try_join_all;
 use reqwest::Method;
 use serde_json::json;
 use voting_api::{
-    AwaitedPaper, FiguresModel, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedEffectModel, UnopenedNotes,
+    AwaitedPaper, FiguresModel, NewMeeting, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedEffectModel,
+    UnopenedNotes,
 };
-use voting_client::office::{Election, Invitation, WaitsFor};
+use voting_client::office::{Election, Invitation, VoteDraft, WaitsFor};
 use voting_client::trustee::{Awaited, Step};
 use voting_client::{Audience, Choice, Client, Draft, Question};
 use voting_core::election::{CountMethodId, Phase, Precedence};
@@ -302,6 +303,34 @@ async fn a_secret_election_wholly_on_paper_is_counted() {
     desk.agree(0, &figures(9, 3)).await;
     desk.reaches(Phase::Published).await;
     assert_eq!(desk.votes(0).await, [9, 3]);
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meetings_secret_vote_wholly_on_paper_is_carried() {
+    let gateway = Gateway::start().await;
+    let token = gateway.login("admin").await;
+    let office = |token: String| Client::new(gateway.url("")).unwrap().with_token(token).office();
+    let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
+    let meeting = office(token.clone()).create_meeting(&new).await.unwrap();
+    let members: Vec<_> = (0..12).map(label).collect();
+    meeting.roll().enrol(members.clone()).await.unwrap();
+    meeting.open().await.unwrap();
+    try_join_all(members.iter().map(|member| meeting.check_in(member))).await.unwrap();
+    let vote = meeting.ask(VoteDraft::new(Question::motion("Raise the dues")).paper(Precedence::PaperWins)).await.unwrap();
+    let ben = office(someone(&gateway, "ben", Role::Admin).await).election(vote.id());
+    let desk = Desk { gateway, token, ann: vote.election(), ben, links: Vec::new() };
+
+    desk.mark(0..12).await;
+    vote.close().await.unwrap();
+    desk.ann.settle_paper(Some(12)).await.unwrap();
+    meeting.close().await.unwrap();
+    desk.agree(0, &figures(9, 3)).await;
+    desk.reaches(Phase::Published).await;
+    let winner = desk.ann.client().reported_result(vote.id()).await.unwrap().contests[0].options[0].clone();
+    assert_eq!((winner.name.as_str(), winner.votes, winner.elected), ("For", 9, true));
+    desk.ann.client().audit(meeting.id()).await.unwrap();
+    drop((meeting, vote));
     desk.stop().await;
 }
 
