@@ -42,6 +42,7 @@ impl LedgerState {
             timestamp: added.at,
             elections: imbl::OrdMap::new(),
             preferred: None,
+            last_breach: None,
             disk: None,
         })
     }
