@@ -12,8 +12,7 @@ use tracing::{debug, info};
 use voting_core::Timestamp;
 use voting_core::block::{Block, BlockError, BlockHeader, EntryBytes, MAX_BLOCK_BYTES, Parent, payload_root};
 use voting_core::entry::{EntryError, VerifiedEntry};
-use voting_core::ids::BlockHash;
-use voting_core::ids::View;
+use voting_core::ids::{BlockHash, View};
 use voting_core::seams::Clock as _;
 use voting_core::state::{ApplyError, BlockContext};
 
