@@ -893,6 +893,7 @@ export interface paths {
          *     `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
          *
          *     A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
+         *     While the figures of a vote are held, it is only for those who run the meeting and for its trustees.
          */
         get: operations["getBundle"];
         put?: never;
@@ -992,7 +993,9 @@ export interface paths {
         put?: never;
         /**
          * Challenge a sealed ballot
-         * @description Opens the ballot instead of casting it, so that anyone can check its encryption. The ballot becomes void.
+         * @deprecated
+         * @description Only for earlier clients. **Do not call this: it shows the ballot's choices to the gateway.** The gateway checks the
+         *     opening, and neither records nor keeps it. Test a seal on a second device instead, as docs/SPEC.md describes.
          */
         post: operations["postChallenge"];
         delete?: never;
@@ -1037,7 +1040,8 @@ export interface paths {
         /**
          * Pre-register credentials
          * @description For those who run the election, until the election is published: each puts a voter on the roll and certifies their
-         *     key. Repeating the same list is harmless.
+         *     key. Repeating the same list is harmless. The ledger does not show the order within a request, but it shows which keys came
+         *     together. So sort a longer list by key before you split it, and never send members one by one.
          */
         post: operations["addCredentials"];
         delete?: never;
@@ -1585,7 +1589,8 @@ export interface paths {
         /**
          * Read a file of ranked paper ballots
          * @description For those who run the election. Returns the figures to enter, and records nothing. A name that is not on the ballot is
-         *     refused. A ballot with irregular marks counts as far as its order is clear.
+         *     refused. A ballot with irregular marks counts as far as its order is clear. The file counts votes as the roll has them, and the
+         *     figures are in the ledger's whole units.
          */
         post: operations["readBallotFile"];
         delete?: never;
@@ -1605,7 +1610,8 @@ export interface paths {
         /**
          * Enter a teller's figures
          * @description For people who run the election, once the paper is settled. The figures replace the caller's earlier ones, and go on the
-         *     ledger under the caller's name. When two tellers' figures are equal, they are final.
+         *     ledger under the caller's name. When two tellers' figures are equal, they are final. What they leave out counts as invalid;
+         *     if that is more than half of the paper's weight, they are refused with `paper_figures`.
          */
         put: operations["countPaper"];
         post?: never;
@@ -1648,7 +1654,7 @@ export interface paths {
         /**
          * Settle who has voted on paper
          * @description For those who run the election, once it is closed. The marks become final, and so does the vote that counts for anyone who
-         *     has voted both ways. It is safe to repeat.
+         *     has voted both ways. Where too few have voted online for a decryption, the paper is counted alone. It is safe to repeat.
          */
         post: operations["settlePaper"];
         delete?: never;
@@ -1768,14 +1774,16 @@ export interface paths {
         };
         /**
          * List proxies
-         * @description For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name.
+         * @description For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name, and warns of
+         *     proxies under which nobody will vote.
          */
         get: operations["listProxies"];
         put?: never;
         /**
          * Record a written proxy
          * @description For those who run the meeting or election, from its announcement until it closes. The proxy replaces the member's earlier
-         *     one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. It is safe to repeat.
+         *     one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. While a holder has yet to
+         *     cast the member's ballot in a called vote, a new holder is refused with 409 `proxy_in_use`. It is safe to repeat.
          */
         post: operations["setProxy"];
         delete?: never;
@@ -1970,7 +1978,8 @@ export interface paths {
         /**
          * Set up a run-off
          * @description For those who run the election. Creates a draft for one contest's unfilled seats, with the same organisers, roll, audience,
-         *     rules and level of secrecy. Trustees who guarded the election use their key again. Voters with a pre-registered key must be
+         *     rules and level of secrecy. Proxies carry over when it is published. Trustees who guarded the election use their key
+         *     again. Voters with a pre-registered key must be
          *     registered again. With fixed times, it is to open now and last as long as the earlier round. `top-two` is accepted even if it
          *     leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
          *     deleted or cancelled.
@@ -2684,7 +2693,8 @@ export interface paths {
         /**
          * Close a meeting
          * @description For those who run the meeting, when no vote is in progress. Cancels the votes that were never called, even if they have
-         *     ballots from ahead of the meeting. The meeting is published as soon as its last vote is counted.
+         *     ballots from ahead of the meeting. The meeting is published as soon as its last vote is. While the figures of a
+         *     vote are held, it stays closed.
          */
         post: operations["closeMeeting"];
         delete?: never;
@@ -2753,6 +2763,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/meetings/{id}/secrecy-warning": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Check what a secret vote may reveal
+         * @description For those who run the meeting. Examines the members who would be entitled if the vote were called now. Without `vote`, it
+         *     is about a new motion. Once a vote is called, everybody sees its `warning`.
+         */
+        get: operations["getSecrecyWarning"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/meetings/{id}/votes": {
         parameters: {
             query?: never;
@@ -2798,6 +2829,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/meetings/{id}/votes/{vote}/announce": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Announce the outcome of a held vote
+         * @description For those who run the meeting. The meeting's `verdicts` and its minutes then say what was decided, without any figure. The
+         *     vote stays `tallied`, and can still be published.
+         */
+        post: operations["announceVerdict"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/meetings/{id}/votes/{vote}/by-head": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Count a vote by head
+         * @description For those who run the meeting. Gives every member one vote, whatever their weight. A vote on the agenda is changed. One that
+         *     has been called is cancelled unread and called again, so members vote again; the response is the new vote.
+         */
+        post: operations["countVoteByHead"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/meetings/{id}/votes/{vote}/cancel": {
         parameters: {
             query?: never;
@@ -2829,7 +2902,8 @@ export interface paths {
         put?: never;
         /**
          * Close a vote
-         * @description For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous or has few ballots. If it has
+         * @description For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous. A secret vote is `held`
+         *     instead if fewer than three people voted, or if weights would reveal a vote; closing it again does not publish it. If it has
          *     to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
          *     nobody voted is cancelled. The result is at `/elections/{vote}/results`.
          */
@@ -2881,6 +2955,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/meetings/{id}/votes/{vote}/publish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Publish the figures of a held vote
+         * @description For those who run the meeting. `discloses` in `GET /elections/{vote}` tells them what the figures reveal.
+         */
+        post: operations["publishVote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/meetings/{id}/votes/{vote}/repeat": {
         parameters: {
             query?: never;
@@ -2892,7 +2986,7 @@ export interface paths {
         put?: never;
         /**
          * Repeat a vote, or call its run-off
-         * @description For those who run the meeting, once the vote is published or cancelled. `GET /elections/{vote}/run-off` lists the run-offs on
+         * @description For those who run the meeting, once the vote is published, held or cancelled. `GET /elections/{vote}/run-off` lists the run-offs on
          *     offer; if there are none, `all` asks the same again. The new vote is called at once. Repeating the request returns it, unless
          *     it was cancelled.
          */
@@ -3515,6 +3609,36 @@ export interface components {
              * @description The view in which it signed two conflicting consensus votes.
              */
             view: number;
+        };
+        /**
+         * @description What a question decided. It does not tell a tie from a missed majority, which would give figures away.
+         * @enum {string}
+         */
+        AnnouncedOutcome: "carried" | "rejected" | "elected" | "answered" | "nobody" | "undecided";
+        /**
+         * AnnouncedVerdict
+         * @description The outcome of a question, without its figures.
+         */
+        AnnouncedVerdict: {
+            /** @description What was decided. */
+            outcome: components["schemas"]["AnnouncedOutcome"] & unknown;
+            /** @description The question. */
+            title: string;
+            /** @description The options that won, in the order of the ballot. Empty for a motion. */
+            winners: components["schemas"]["AnnouncedWinner"][];
+        };
+        /**
+         * AnnouncedWinner
+         * @description An option that has won.
+         */
+        AnnouncedWinner: {
+            /** @description Its name. */
+            name: string;
+            /**
+             * Format: uint16
+             * @description Its seats. Only a party list can have several.
+             */
+            seats: number;
         };
         /**
          * AttachmentModel
@@ -4552,7 +4676,8 @@ export interface components {
             alike: number[];
             /**
              * Format: uint64
-             * @description The number of counted ballots. Present if it is so small that each voter learns much about the others.
+             * @description The number of people who voted. Present if it is so small that each learns much about the others. A holder of proxies is
+             *     one person.
              */
             few?: number;
             /** @description Indexes of the contests with too few ballots, if others have enough. `few` is then the smallest of their numbers. */
@@ -4718,8 +4843,20 @@ export interface components {
              */
             voted: number;
             /**
-             * @description Present until a sealed election closes if its result is likely to reveal votes, because of the weights on the roll. Tell
-             *     voters before they cast.
+             * Format: uint8
+             * @description Decimal places of the roll's weights, from 1 to 4: with 2, a figure of 43275 means 432.75 votes. It applies to every weight
+             *     and sum of weights in the election, except in a contest that is counted by head. Omitted if weights are whole votes, and in
+             *     live frames.
+             */
+            weight_decimals?: number;
+            /**
+             * @description Present if the roll is weighted and the gateway cannot tell whether its weights had decimals, usually because an earlier
+             *     release has erased it. Say so beside the figures.
+             */
+            weight_decimals_unknown?: boolean;
+            /**
+             * @description Present until a sealed election closes if its result is likely to reveal votes, because of the weights on the roll, or
+             *     of those entitled to a meeting's vote. Tell voters before they cast.
              */
             weights_may_reveal?: boolean;
             /** @description Options withdrawn after the election was published, in addition to `withdrawn` in `contests`. */
@@ -4801,6 +4938,11 @@ export interface components {
              * @description Number of voters whose ballot counts, online or on paper.
              */
             total_votes: number;
+            /**
+             * @description The contests whose paper is counted without their few online ballots, or would be if it were settled now. Omitted if
+             *     there are none.
+             */
+            unopened?: components["schemas"]["UnopenedBallots"][];
             /** @description The votes of the requested number of counted ballots, one for each mark. */
             votes: components["schemas"]["VoteRecord"][];
             /** @description Pass this as `votes_after` to get the next votes. */
@@ -4926,6 +5068,11 @@ export interface components {
             due_at?: string;
             /** @description When the ledger recorded the erasure. */
             erased_at?: string;
+            /**
+             * @description The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
+             *     expires there, so the operator must delete them. Omitted if there are none.
+             */
+            former_copies?: string[];
             /** @description The hold that keeps it from being erased. */
             hold?: components["schemas"]["ErasureHold"] & unknown;
             /** @description What was erased. Omitted until the erasure is complete. */
@@ -6421,6 +6568,18 @@ export interface components {
             title: string;
             /** @description The votes, in the order in which they were set up. */
             votes: components["schemas"]["MeetingVote"][];
+            /**
+             * Format: uint8
+             * @description Decimal places of the roll's weights, from 1 to 4: with 2, a figure of 43275 means 432.75 votes. It applies to every weight
+             *     and sum of weights in the election, except in a contest that is counted by head. Omitted if weights are whole votes, and in
+             *     live frames.
+             */
+            weight_decimals?: number;
+            /**
+             * @description Present if the roll is weighted and the gateway cannot tell whether its weights had decimals, usually because an earlier
+             *     release has erased it. Say so beside the figures.
+             */
+            weight_decimals_unknown?: boolean;
         };
         /**
          * MeetingAudience
@@ -6487,6 +6646,11 @@ export interface components {
             /** @description Their arrivals, departures, grants and revocations, the oldest first. */
             steps: components["schemas"]["MemberStep"][];
             /**
+             * @description The proxies under which nobody may vote. For one member, these are their own and those that they hold. Omitted if there
+             *     are none.
+             */
+            warnings?: components["schemas"]["ProxyWarning"][];
+            /**
              * Format: uint64
              * @description The weight of their vote.
              */
@@ -6499,6 +6663,11 @@ export interface components {
         MeetingMembers: {
             /** @description The members. */
             members: components["schemas"]["MeetingMember"][];
+            /**
+             * @description The proxies under which nobody may vote. For one member, these are their own and those that they hold. Omitted if there
+             *     are none.
+             */
+            warnings?: components["schemas"]["ProxyWarning"][];
         };
         /**
          * MeetingVote
@@ -6519,6 +6688,11 @@ export interface components {
             entitled?: components["schemas"]["Headcount"] & unknown;
             /** @description The id of the vote that it repeats, or whose run-off it is. */
             follows?: string;
+            /**
+             * @description Present if the vote is counted, but its figures would show how members voted. Only those who run the meeting see them,
+             *     until they publish them.
+             */
+            held?: boolean;
             /** @description Id. The routes for an election's details, ballots, paper and result accept it too. */
             id: string;
             /** @description draft (on the agenda), open, closed, tallied, published or cancelled. */
@@ -6535,6 +6709,8 @@ export interface components {
             secret: boolean;
             /** @description Title. */
             title: string;
+            /** @description The outcome of each question. Present if the figures are held, and the chair has announced the outcome without them. */
+            verdicts?: components["schemas"]["AnnouncedVerdict"][];
             /**
              * Format: uint64
              * @description Number of members who have voted.
@@ -6544,6 +6720,8 @@ export interface components {
             voted_ahead?: components["schemas"]["Headcount"] & unknown;
             /** @description Present while a closed vote cannot be counted. */
             waiting_for?: components["schemas"]["VoteObstacle"] & unknown;
+            /** @description Present from the call to the close if the result may show how members voted. Tell them before they cast. */
+            warning?: components["schemas"]["SecrecyWarning"] & unknown;
         };
         /**
          * MemberChanges
@@ -6573,6 +6751,11 @@ export interface components {
          * @description The outcome of erasing one member from the member list.
          */
         MemberErased: {
+            /**
+             * @description The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
+             *     expires there, so the operator must delete them. Omitted if there are none.
+             */
+            former_copies?: string[];
             /** @description What else the server could not erase. */
             remains: components["schemas"]["Remainder"][];
             /** @description The titles of the elections and meetings whose rolls still have them. */
@@ -6785,6 +6968,11 @@ export interface components {
              * @description Number of authorities that form a quorum.
              */
             quorum: number;
+            /**
+             * @description Whether all authorities run on the server that answers. Their signatures are then one operator's word. `false` does not prove
+             *     that they have different operators.
+             */
+            single_server?: boolean;
             /** @description The default trustees for elections that name none, if any are configured. */
             trustees?: components["schemas"]["NewSealing"] & unknown;
             /**
@@ -7206,7 +7394,8 @@ export interface components {
             min_ballots?: number;
             /**
              * Format: uint16
-             * @description Number of trustees needed to decrypt. Default: more than half.
+             * @description Number of trustees needed to decrypt. Default: more than half of the people, plus the server if it is a trustee. With
+             *     fewer, the server's operator could obtain two results and compare them, and voters are told so.
              */
             threshold?: number;
             /** @description The trustees. They are numbered in this order, from 1. */
@@ -7621,6 +7810,11 @@ export interface components {
             stage: components["schemas"]["PaperStage"] & unknown;
             /** @description The caller's name as a teller, which becomes public with their figures. Omitted if the caller is not a person. */
             teller?: string;
+            /**
+             * @description The contests whose paper is counted without their few online ballots, or would be if it were settled now. Omitted if
+             *     there are none.
+             */
+            unopened?: components["schemas"]["UnopenedBallots"][];
         };
         /**
          * PaperVersion
@@ -7962,6 +8156,11 @@ export interface components {
             reauthenticate?: boolean;
         };
         /**
+         * @description Why nobody may vote under a proxy.
+         * @enum {string}
+         */
+        ProxyLapse: "not-passed-on" | "holder-left" | "only-in-person" | "from-next-vote" | "not-carried-over" | "other";
+        /**
          * ProxyRules
          * @description The limits on the proxies that one member may hold.
          */
@@ -7978,6 +8177,20 @@ export interface components {
              * @description The most weight, including the holder's own, as a percentage of the roll's.
              */
             most_percent?: number;
+        };
+        /**
+         * ProxyWarning
+         * @description A proxy under which nobody may vote.
+         */
+        ProxyWarning: {
+            /** @description The name of its holder. */
+            holder: string;
+            /** @description The reason. */
+            kind: components["schemas"]["ProxyLapse"] & unknown;
+            /** @description The name of the member who granted it. */
+            member: string;
+            /** @description The warning in English. */
+            message: string;
         };
         /**
          * @description The total that a turnout quorum is a percentage of.
@@ -8446,7 +8659,7 @@ export interface components {
              * @description Number of ballots opened to test the encryption. They do not count.
              */
             challenged: number;
-            /** @description Whether enough trustees have decrypted. */
+            /** @description Whether enough trustees have decrypted, or none has to because the paper ballots are counted alone. */
             decrypted: boolean;
             /** @description The hash that every proof is bound to: docs/SPEC.md, section 20. */
             election_hash?: string;
@@ -8506,12 +8719,38 @@ export interface components {
              * @description The most visits that a trustee needs before the election if they come one at a time, including the one to make their key.
              */
             visits: number;
+            /**
+             * @description Present if the level is `guarded`, but two sets of trustees can decrypt that have no person in common. The server's operator
+             *     could then obtain two results, and work out votes by comparing them. Tell voters before they cast.
+             */
+            weak_threshold?: boolean;
         };
         /**
          * @description Whether ballots are encrypted.
          * @enum {string}
          */
         SecrecyRule: "open" | "sealed" | "secret";
+        /**
+         * SecrecyWarning
+         * @description The ways in which a secret vote may show how members voted. It follows from who is entitled, so it is known beforehand.
+         */
+        SecrecyWarning: {
+            /** @description Whether members' unequal weights cause that, so that counting by head would help. */
+            by_head_helps: boolean;
+            /**
+             * Format: uint64
+             * @description The number of people who have come or gone since an earlier round. Present if it is one or two, so that the difference
+             *     between the results may show their votes.
+             */
+            differs_by?: number;
+            /**
+             * Format: uint64
+             * @description The number of people who can vote. Present if they are fewer than three. A holder of proxies is one person.
+             */
+            few?: number;
+            /** @description Whether the totals are likely to add up in only one way. A holder's ballots count as one weight. */
+            weights: boolean;
+        };
         /** @description A voter's choice in one contest: `blank`, the `marks` on options, `scores` as pairs of option and score, or a `ranking` as groups of equal options, best first. Options are indexes from 0. */
         Selection: "blank" | {
             marks: number[];
@@ -8791,6 +9030,11 @@ export interface components {
             pseudonym: string;
             /** @description Each open vote, or the election itself if it is no meeting. */
             votes: components["schemas"]["StandingVote"][];
+            /**
+             * @description The proxies under which nobody may vote. For one member, these are their own and those that they hold. Omitted if there
+             *     are none.
+             */
+            warnings?: components["schemas"]["ProxyWarning"][];
         };
         /**
          * StandingBallot
@@ -9144,6 +9388,34 @@ export interface components {
          */
         TrusteeTurn: "key" | "ceremony" | "mix" | "decrypt";
         /**
+         * UnopenedBallots
+         * @description The online ballots of one contest that are never decrypted. They count towards its turnout, but for no option.
+         */
+        UnopenedBallots: {
+            /**
+             * Format: uint64
+             * @description Their number.
+             */
+            ballots: number;
+            /**
+             * Format: uint16
+             * @description Index of the contest, from 0.
+             */
+            contest: number;
+            /** @description What they mean for the outcome. Present once the count is certified. */
+            effect?: components["schemas"]["UnopenedEffect"] & unknown;
+            /**
+             * Format: uint64
+             * @description Their total weight.
+             */
+            weight: number;
+        };
+        /**
+         * @description What unopened ballots mean for an outcome.
+         * @enum {string}
+         */
+        UnopenedEffect: "harmless" | "not-ruled-out" | "decisive";
+        /**
          * @description The rule for options that a ballot does not rank.
          * @enum {string}
          */
@@ -9323,7 +9595,7 @@ export interface components {
             undeliverable?: string;
             /**
              * Format: uint64
-             * @description Weight of their ballot, in the roll's units. It can change only until the roll is fixed.
+             * @description Weight of their ballot, in the ledger's whole units unless the request gives `decimals`. It can change only until the roll is fixed.
              */
             weight?: number;
         };
@@ -17184,6 +17456,8 @@ export interface operations {
         parameters: {
             query?: {
                 short?: boolean;
+                /** @description Asks for the bundle in order to check the roll. That needs no permission between the announcement and the first ballot. */
+                for_roll?: boolean;
             };
             header?: never;
             path: {
@@ -17953,7 +18227,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is recorded. */
+            /** @description It is valid. It is not recorded, so `height` and `index` are 0. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -18095,7 +18369,7 @@ export interface operations {
     closeElection: {
         parameters: {
             query?: {
-                /** @description Never publish a result that reveals how people voted, even if the call is repeated. It has no effect in meetings. */
+                /** @description Never publish a result that reveals how people voted, even if the call is repeated. A meeting's vote never is. */
                 hold_revealing?: boolean;
             };
             header?: never;
@@ -28617,7 +28891,13 @@ export interface operations {
     };
     correctVoter: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description The decimal places of `weight`, from 0 to 4: with 2, a weight of 1275 means 12.75 votes. If the roll has fewer, all its
+                 *     weights are converted. Default: those of the roll.
+                 */
+                decimals?: number;
+            };
             header?: never;
             path: {
                 id: string;
@@ -33171,6 +33451,11 @@ export interface operations {
                 q?: string;
                 /** @description `csv` returns the attendance sheet. Default: `json`. */
                 format?: components["schemas"]["MembersFormat"];
+                /**
+                 * @description `false` leaves out all steps and their times, which match the ledger's and so give each member's pseudonym. `status`
+                 *     then says who attended at any time. Keep only such a list after an erasure. Default: `true`.
+                 */
+                times?: boolean;
             };
             header?: never;
             path: {
@@ -33626,6 +33911,163 @@ export interface operations {
             };
         };
     };
+    getSecrecyWarning: {
+        parameters: {
+            query?: {
+                /** @description The id of a vote that is still to be called, or of one that is to be repeated. */
+                vote?: string;
+                /** @description The name of the meeting's audience that a new motion is limited to. */
+                audience?: string;
+                /** @description Whether a new motion is counted by head. */
+                by_head?: boolean;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["SecrecyWarning"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
     createVote: {
         parameters: {
             query?: never;
@@ -33798,6 +34240,308 @@ export interface operations {
                 "application/json; charset=utf-8": components["schemas"]["NewVote"];
             };
         };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MeetingVote"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
+    announceVerdict: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                vote: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MeetingVote"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
+    countVoteByHead: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                vote: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description Success. */
             200: {
@@ -34410,6 +35154,157 @@ export interface operations {
                 "application/json; charset=utf-8": components["schemas"]["OpenVote"];
             };
         };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MeetingVote"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
+    publishVote: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                vote: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description Success. */
             200: {
