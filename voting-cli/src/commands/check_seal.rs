@@ -7,7 +7,7 @@ use voting_client::voter::{CheckedSeal, SealTest};
 
 use crate::client::Client;
 use crate::context::Context;
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::readable;
 use crate::output::fields;
@@ -42,7 +42,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         None if context.is_url_given => context.client()?,
         None => Client::new(test.server(), context.out)?,
     };
-    let CheckedSeal { title, code, contests, selections, .. } = client.check_seal(&test).await?;
+    let CheckedSeal { title, code, contests, selections, .. } = client.check_seal(&test).await.map_err(advise)?;
     let is_answered = |at: &usize| selections.get(*at).is_some_and(|selection| !selection.is_absent());
     let questions: Vec<_> = contests.into_iter().enumerate().filter(|(at, _)| is_answered(at)).collect();
     let held: Vec<_> = read_back(&questions, &selections).collect();
@@ -57,4 +57,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             fields(&rows)
         )
     })
+}
+
+fn advise(error: voting_client::Error) -> CliError {
+    let error = CliError::from(error);
+    match error.has_code("unknown_election") {
+        true => CliError { next: "if it is for members only, add your voting link: --election 'LINK'".to_owned(), ..error },
+        false => error,
+    }
 }

@@ -242,7 +242,9 @@ fn keys_that_were_made_offline_are_sent_as_links_for_the_whole_meeting() {
     }
     admin.line("meetings open-vote Spring Boat").exits(0);
     for member in &members {
-        member.line("vote LINK --choice For").exits(0);
+        let told = member.line("vote LINK --choice For --test-seal 1").exits(0).stderr;
+        let test = told.split_whitespace().find(|word| word.contains("/app/check-seal#")).unwrap();
+        admin.run(&["check-seal", test]).exits(0).says("Boat: For");
     }
     admin.line("meetings close-vote Spring --wait 60").exits(0).says("2 of 2");
 }
