@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import type { Meeting, MeetingVote } from '../../meeting/api';
+import { warns } from '../../meeting/SecrecyNotice';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { agendaOf, canCall } from './agenda';
@@ -40,6 +41,7 @@ export function AgendaList({ meeting }: { meeting: Meeting }) {
                 key={vote.id}
                 meeting={meeting}
                 vote={vote}
+                isNextSecret={vote === votes.find(({ secret }) => secret)}
                 onEdit={isEditing || vote.ahead ? undefined : () => setWanted(vote.id)}
               />
             ),
@@ -56,7 +58,15 @@ export function AgendaList({ meeting }: { meeting: Meeting }) {
   );
 }
 
-function Item({ meeting, vote, onEdit }: { meeting: Meeting; vote: MeetingVote; onEdit?: () => void }) {
+interface ItemProps {
+  meeting: Meeting;
+  vote: MeetingVote;
+  /** Only the next secret vote has its warning in full, so that a long agenda does not repeat it. */
+  isNextSecret: boolean;
+  onEdit?: () => void;
+}
+
+function Item({ meeting, vote, isNextSecret, onEdit }: ItemProps) {
   const t = useTranslations('chair');
   const { id, phase } = meeting;
   const refresh = useRefresh(id);
@@ -72,6 +82,7 @@ function Item({ meeting, vote, onEdit }: { meeting: Meeting; vote: MeetingVote; 
           <p className="small muted">
             {t(vote.secret ? 'voting.secret' : 'voting.named')}
             {vote.audience && ` · ${t('groups.only', { name: vote.audience })}`}
+            {!isNextSecret && warns(warning) && ` · ${t('secrecy.mayReveal')}`}
             {vote.ahead && ` · ${t('agenda.isAhead', { count: vote.voted })}`}
           </p>
         </div>
@@ -99,7 +110,7 @@ function Item({ meeting, vote, onEdit }: { meeting: Meeting; vote: MeetingVote; 
           <CancelVote id={id} vote={vote} />
         </div>
       </div>
-      <VoteWarning meeting={meeting} vote={vote} warning={warning} />
+      {isNextSecret && <VoteWarning meeting={meeting} vote={vote} warning={warning} />}
       {calling.error && <AdminProblem error={calling.error} />}
       {isAsking && (
         <ActionDialog

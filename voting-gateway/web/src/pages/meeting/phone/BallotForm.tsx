@@ -57,6 +57,8 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
     <div className="stack">
       <form ref={form} className="stack" noValidate onSubmit={submit}>
         {election.description && <p>{linked(election.description)}</p>}
+        {/* A warning must come before the button that casts. */}
+        {election.weights_may_reveal && <Secrecy election={election} />}
         {showsNames && (
           <Notice tone="warning" title={t('byName')}>
             <p>{t('byNameBody')}</p>
@@ -106,7 +108,7 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
         </div>
         <div className="small muted stack-tight">
           <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
-          {!showsNames && <Secrecy election={election} />}
+          {!showsNames && !election.weights_may_reveal && <Secrecy election={election} />}
         </div>
       </form>
       {ballots && children(ballots)}
