@@ -83,7 +83,9 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
         text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
     }
-    text.push_str(if result.is_final {
+    text.push_str(if result.phase() == Ok(Phase::Tallied) {
+        "This is the final result. Anyone can check it once it is published: voting export, voting verify.\n"
+    } else if result.is_final {
         "This is the final result. Anyone can check it: voting export, voting verify.\n"
     } else {
         "Voting is still open: these are the votes so far.\n"

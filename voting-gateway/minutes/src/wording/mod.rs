@@ -33,6 +33,7 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Cat
     opening.extend(words.units_warning());
     // The signatures share a section with the hashes, so that they never stand alone on a page.
     let mut closing = words.verification(&minutes.verification, hashes);
+    closing.extend((!held.is_empty()).then(|| words.paragraph(Role::Body, "verify.held")));
     closing.extend(words.units_for_auditors());
     closing.push(Block::Signatures(["sign.place", chair, "sign.secretary"].map(|key| texts.text(key)).into()));
     let sections = [opening].into_iter().chain(body).chain([closing]).collect();
