@@ -381,7 +381,7 @@ async fn terms_outlast_trustees_keys_and_new_drafts_while_they_fit() {
     let later = club.server.office().create(motion().key_of(election.id())).await.unwrap();
     let people =
         json!([{"name": SERVER_TRUSTEE}, {"name": "Ann", "key": key_of(1).public()}, {"name": "Ben", "key": key_of(2).public()}]);
-    for (threshold, is_shared) in [(2, true), (3, false)] {
+    for (threshold, is_shared) in [(3, true), (2, false)] {
         let body = new(json!({"threshold": threshold, "trustees": people}));
         let replaced: Value = client.put(&format!("/elections/{}", later.id()), &body).await.unwrap();
         assert_eq!((terms(&later).await.2, &replaced["sealing"]["trustees"][0]["key"] == server_key), (is_shared, is_shared));
