@@ -411,7 +411,11 @@ fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
     let hall = write(&person, "hall.csv", "Motion\nSell\nKeep\nKeep\n");
     let motion = format!("count {hall} --method plurality --motion");
     person.line(&motion).exits(2).says("`Keep` or `Sell`").says("--for");
-    person.line(&format!("{motion} --for Sell")).exits(0).says("`Sell` as for the motion").says("The motion is rejected.");
+    person
+        .line(&format!("{motion} --for Sell"))
+        .exits(0)
+        .says("`Sell` is read as a vote for the motion")
+        .says("The motion is rejected.");
     let poll = write(&person, "poll.csv", "Ada,Bob\n5,3\n4,5\n5,2\n");
     person.line(&format!("count {poll} --method schulze")).exits(2).says("--best highest");
     assert_eq!(elected(&report(&person, &poll, &["--method", "schulze", "--best", "highest"])), ["Ada"]);

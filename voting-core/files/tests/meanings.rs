@@ -71,7 +71,7 @@ fn the_side_of_an_answer_never_follows_from_sorting() {
     for (yes, no) in [("Support", "Oppose"), ("Zustimmung", "Ablehnung"), ("Voor", "Tegen"), ("Ie", "Na"), ("Yes vote", "No vote")]
     {
         let source = read(&form("Motion", &[yes, no, no]), Plurality).settle_doubts(&motion()).unwrap();
-        assert!(notes(&source).contains(&format!("`{yes}` as for the motion; `{no}` as against")), "{}", notes(&source));
+        assert!(notes(&source).contains(&format!("`{yes}` is read as a vote for the motion; `{no}` is")), "{}", notes(&source));
         let count = source.count(&motion()).unwrap();
         assert_eq!(figures(&count), format!("{yes} 1, {no} 2"));
         assert!(count.text().contains("The motion is rejected.") && count.page().contains(&format!("<dt>for</dt><dd>{yes}</dd>")));
@@ -153,7 +153,21 @@ fn a_ballot_is_no_heading() {
 #[test]
 fn a_cross_beside_ticks_and_a_row_of_totals_are_refused() {
     assert!(refused("Ada,Bob\n✓,✗\n✓,✓\n", Approval).what.contains("`✗` could mean yes or no"));
-    assert!(refused("Yes,No\n12,9\n", Plurality).what.contains("looks like totals"));
+    assert!(refused("Yes,No\n12,9\n", Plurality).what.contains("look like totals"));
+    assert!(refused("Branch,For,Against\nNorth,12,9\nSouth,1,20\n", Plurality).what.contains("look like totals"));
+}
+
+#[test]
+fn a_negative_number_is_not_read_without_its_sign() {
+    assert!(refused("Ada,Bob\n1,-1\n0,-1\n1,1\n", Score).what.contains("`-1` is not a score"));
+}
+
+#[test]
+fn no_lot_decides_between_support_and_opposition() {
+    let count =
+        |ties| read(&form("Motion", &["Support", "Oppose"]), Plurality).count(&Rules { ties, ..Rules::of(Plurality) }).unwrap();
+    assert!(count(None).text().contains("The motion has failed. It is a tie"));
+    assert!(count(Some(Ties::Lot)).text().contains("--ties lot"));
 }
 
 #[test]

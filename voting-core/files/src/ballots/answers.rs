@@ -94,6 +94,13 @@ pub(crate) fn side_among<'a>(text: &str, answers: impl IntoIterator<Item = &'a s
     if has_two_meanings { answers.into_iter().any(|other| are_opposites(text, other)).then_some(Side::Against) } else { side(text) }
 }
 
+/// Whether the options are two answers, one for and one against.
+#[cfg(feature = "reports")]
+pub(crate) fn are_two_sides(options: &[String]) -> bool {
+    let side = |name: &str| side_among(name, options.iter().map(String::as_str));
+    matches!(options, [one, other] if side(one).zip(side(other)).is_some_and(|(one, other)| one != other))
+}
+
 /// Whether two words form a pair, such as `No` and `Yes`.
 pub(super) fn are_opposites(one: &str, other: &str) -> bool {
     let (one, other) = (normalized(one), normalized(other));

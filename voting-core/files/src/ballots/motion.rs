@@ -29,10 +29,10 @@ impl BallotFile {
             side.first().cloned().or_else(missing).unwrap_or_else(|| usual.to_owned())
         };
         let names = vec![name(&ayes, &noes, "For"), name(&noes, &ayes, "Against")];
-        let reading = [(&ayes, "for the motion"), (&noes, "against the motion"), (&others, "an abstention")];
-        let reading = reading.into_iter().filter(|(words, _)| !words.is_empty());
-        let reading: Vec<String> = reading.map(|(words, meaning)| format!("{} as {meaning}", listed(words))).collect();
-        self.notes.push(Note(format!("the answers are read like this: {}", reading.join("; "))));
+        let meanings = [(&ayes, "a vote for the motion"), (&noes, "a vote against the motion"), (&others, "an abstention")];
+        let readings = meanings.into_iter().flat_map(|(words, meaning)| words.iter().map(move |word| (word, meaning)));
+        let readings: Vec<String> = readings.map(|(word, meaning)| format!("`{word}` is read as {meaning}")).collect();
+        self.notes.push(Note(readings.join("; ")));
 
         let places: Vec<Option<u16>> = sides.iter().map(|side| side.map(|side| u16::from(side == Side::Against))).collect();
         if let Ballots::Rankings(ballots) = &mut self.ballots {

@@ -4,6 +4,7 @@ use voting_count::{
     Comparison, Contest, Majority, MajorityBase, QuorumOf, RequiredMajority, Roll, Setting, Settings, Thresholds, Ties,
 };
 
+use super::file_count::default_ties;
 use super::{FileCount, Seed};
 use crate::ballots::{self, Side, side_among};
 
@@ -80,7 +81,7 @@ pub(super) fn to_repeat(counted: &FileCount) -> String {
     command.optional("rules", counted.statute.map(|statute| statute.name));
     command.settings(&counted.settings, |option| counted.name(option));
     command.seats(counted.seats, counted.withdrawals().into_iter().map(|option| counted.name(option)));
-    command.thresholds(counted.thresholds, counted.method.default_ties(&counted.candidates));
+    command.thresholds(counted.thresholds, default_ties(counted.method, &counted.candidates));
     command.optional("reopen", counted.thresholds.reopen().map(|option| counted.name(option)));
     command.optional("roll", counted.roll);
     command.optional("roll-weight", counted.roll_weight);
@@ -105,8 +106,9 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     let thresholds = contest.thresholds;
     // Without weights, a quorum of the weight equals a quorum of the voters.
     let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
-    command.thresholds(effective, contest.method.default_ties(contest.options.iter().map(|option| &option.name)));
-    let side = |option: u16| side_among(name(&option)?, contest.options.iter().map(|option| option.name.as_str()));
+    let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
+    command.thresholds(effective, default_ties(contest.method, &names));
+    let side = |option: u16| side_among(name(&option)?, names.iter().map(String::as_str));
     let is_evident = (side(0), side(1)) == (Some(Side::For), Some(Side::Against));
     command.optional(ballots::Setting::For.name(), name(&0).filter(|_| thresholds.is_motion() && !is_evident));
     command.optional("reopen", thresholds.reopen().as_ref().and_then(name));

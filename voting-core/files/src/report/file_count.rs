@@ -3,10 +3,10 @@
 use std::ops::Deref;
 
 use serde::Serialize;
-use voting_count::{BallotBox, Count, Digest, Round, Rules, RulesError};
+use voting_count::{BallotBox, Count, CountMethodId, Digest, Round, Rules, RulesError, Ties};
 
 use super::{FileCountError, Result};
-use crate::ballots::{Format, Setting};
+use crate::ballots::{Format, Setting, are_two_sides};
 use crate::source::Source;
 
 /// A [`Count`] together with the file that it comes from: everything needed to report it and to repeat it.
@@ -39,7 +39,9 @@ impl Source {
         let title = rules.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&source));
         let (format, read_options) = (source.file.format, source.file.said.clone());
         let file = File { name: source.name.clone(), sha256: source.digest, format, taken_for: source.file.describe_format() };
-        match BallotBox::from(source).count(rules) {
+        let has_order = !rules.tie_order.is_empty() || !rules.settings.tie_order.is_empty();
+        let usual = (!has_order).then(|| default_ties(rules.method, &source.file.candidates));
+        match BallotBox::from(source).count(&Rules { ties: rules.ties.or(usual), ..rules.clone() }) {
             Ok(count) => Ok(FileCount { title, file, read_options, count }),
             Err(RulesError::NeedsScores(method)) => Err(FileCountError::NoScores { format, method }),
             Err(error) => Err(error.into()),
@@ -90,6 +92,11 @@ impl FileCount {
     pub(super) fn last_round(&self) -> Option<&Round> {
         self.outcome.rounds.last()
     }
+}
+
+/// Returns the rule for ties if the user gives none. No lot decides between any two answers whose sides are known.
+pub(super) fn default_ties(method: CountMethodId, options: &[String]) -> Ties {
+    if are_two_sides(options) && !method.is_list_method() { Ties::Fail } else { method.default_ties(options) }
 }
 
 fn title(source: &Source) -> String {

@@ -8,7 +8,7 @@ use voting_count::{
 
 use super::Seed;
 use super::file_count::FileCount;
-use crate::ballots::{Setting, Side, side_among};
+use crate::ballots::{Setting, Side, are_two_sides, side_among};
 use crate::sheet::Standing;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
@@ -109,7 +109,9 @@ pub(super) fn conclusion(counted: &FileCount) -> Option<String> {
         Decision::NoVotes => "There are no votes.",
     };
     let outcome = match decision {
-        _ if !counted.thresholds.is_motion() && !asks_a_question(&counted.candidates) => "Nobody is elected.",
+        _ if !counted.thresholds.is_motion() && !asks_a_question(&counted.candidates) && !are_two_sides(&counted.candidates) => {
+            "Nobody is elected."
+        }
         Decision::NoQuorum => "Nothing is decided.",
         _ if counted.thresholds.is_motion() => "The motion is rejected.",
         _ => "The motion has failed.",
@@ -259,8 +261,7 @@ pub(super) fn status(counted: &FileCount, option: u16, standing: Option<Standing
 /// Says what it means that an answer such as `No` is elected.
 fn answer(counted: &FileCount) -> Option<String> {
     let side = |name: &str| side_among(name, counted.candidates.iter().map(String::as_str));
-    let sides: Vec<_> = counted.candidates.iter().map(|name| side(name)).collect();
-    let is_question = matches!(sides[..], [Some(one), Some(other)] if one != other) && !counted.thresholds.is_motion();
+    let is_question = are_two_sides(&counted.candidates) && !counted.thresholds.is_motion();
     let winner = counted.name(counted.winners().next().filter(|_| is_question && counted.seats == 1)?);
     let fate = if side(winner) == Some(Side::For) { "accepted" } else { "rejected" };
     Some(format!("The answer is “{winner}”, so the proposal is {fate}."))

@@ -70,8 +70,14 @@ pub(super) fn mark(cell: &str) -> Mark {
     match answer(cell) {
         Some(Answer::NoOpinion) => Mark::NoOpinion,
         Some(Answer::Skipped) => Mark::Nothing,
+        // Words ignore signs, so `-1` would become 1.
+        _ if is_negative(cell) => Mark::Other,
         _ => rank_in_words(cell).map_or(Mark::Other, Mark::Number),
     }
+}
+
+pub(super) fn is_negative(cell: &str) -> bool {
+    cell.strip_prefix(['-', '−', '–']).is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Parses a number of ballots, which may have thousands separators. Returns `Err` if a separator could be a decimal point.

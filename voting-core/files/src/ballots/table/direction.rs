@@ -63,9 +63,9 @@ impl Direction {
     }
 }
 
-/// The error for a single row whose numbers are too high to be ranks.
-pub(super) fn totals_in_a_row() -> ReadError {
-    let what = "the only row of numbers looks like totals, not like a ballot";
+/// The error for numbers that seem to count the votes for each column.
+pub(super) fn totals_in_rows() -> ReadError {
+    let what = "the numbers look like totals, not like ballots";
     ReadError::new(Reason::Wrong, what, "put the names in one column, and their totals in a column called `votes`")
 }
 

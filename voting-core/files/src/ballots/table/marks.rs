@@ -6,10 +6,11 @@ use voting_count::ranking::RankingWriter;
 use voting_count::text::{is_same_name, tidied};
 use voting_count::{CountMethodId, MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES};
 
+use super::super::answers::side;
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::irregular::{REDACTED, is_redacted};
 use super::cells::{Mark, mark};
-use super::direction::{reverse, totals_in_a_row};
+use super::direction::{reverse, totals_in_rows};
 use super::head;
 use super::plan::Column;
 use super::survey::Cells;
@@ -114,13 +115,18 @@ fn reading(
 ) -> Result<Option<Note>, ReadError> {
     let survey = rows.survey;
     let is_approval = options.method.is_some_and(CountMethodId::counts_approvals);
-    let is_lone_row = survey.rows == 1 && options.candidate_columns.is_empty();
+    let has_answers = columns.iter().filter(|column| side(&column.name).is_some()).count() > 1;
+    let may_be_totals = has_answers || (survey.rows == 1 && options.candidate_columns.is_empty());
     match (cells, best) {
         (Cells::Scores, Some(Best::Lowest)) => Err(scores_from_the_lowest()),
         (Cells::Scores | Cells::Ticks, _) if survey.has_ticks => survey.ticks.note(),
-        (Cells::Scores, _) => Ok(Some(Note("the numbers are read as scores, so the highest is best".to_owned()))),
+        (Cells::Scores, _) => {
+            let are_like_ranks = survey.is_consecutive_with_doubtful && survey.zeros == 0 && survey.highest > 1;
+            let doubt = if are_like_ranks { ", although every row looks like a ranking from 1" } else { "" };
+            Ok(Some(Note(format!("the numbers are read as scores, so the highest is best{doubt}"))))
+        }
         (Cells::Ticks, _) => survey.ticks.note(),
-        (_, None) if is_lone_row && survey.highest > columns.len() as u64 => Err(totals_in_a_row()),
+        (_, None) if may_be_totals && survey.highest > columns.len() as u64 => Err(totals_in_rows()),
         _ if is_approval => Ok(Some(Note("every number above 0 is read as an approval, however high it is".to_owned()))),
         (_, Some(best)) => Ok(Some(best_note(best))),
         (_, None) => {

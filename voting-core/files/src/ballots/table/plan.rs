@@ -8,7 +8,7 @@ use voting_count::{BallotForm, MAX_OPTIONS};
 
 use self::questions::is_question;
 use super::super::answers::{Side, side};
-use super::cells::{Mark, mark, whole};
+use super::cells::{Mark, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_summary_label};
@@ -102,7 +102,8 @@ impl ColumnStats {
                 Mark::Other if answer(cell).is_some() => stats.answers += 1,
                 Mark::Other => {
                     stats.texts += 1;
-                    stats.typos += usize::from(cell.starts_with(|c: char| c.is_ascii_digit()) && cell.len() < 8);
+                    stats.typos +=
+                        usize::from((cell.starts_with(|c: char| c.is_ascii_digit()) || is_negative(cell)) && cell.len() < 8);
                 }
             }
         }
@@ -404,7 +405,7 @@ impl Table<'_> {
         let is_one = |column: usize| {
             let stats = self.stats(column);
             // A candidate may get a `No` from everybody.
-            let is_answered = worded.len() > 1 && stats.has_words();
+            let is_answered = worded.len() > 1 && (stats.has_words() || stats.ayes > 0);
             let has_marks = stats.has_numbers() || is_answered || (stats.texts == 0 && stats.numbers + stats.answers < most);
             !self.name(column).is_empty()
                 && match self.kinds.get(column) {

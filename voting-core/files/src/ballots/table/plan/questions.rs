@@ -139,7 +139,9 @@ impl Table<'_> {
         if self.options.contest.is_none() {
             let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
             let what = format!("{} look like separate questions, which are counted one at a time", listed(&names));
-            return Err(ReadError::ambiguous(Setting::Contest, what, Advice::ChooseContestOrApproval).with_choices(&names));
+            let advice =
+                if self.takes_several_marks() { Advice::ChooseContest(Vec::new()) } else { Advice::ChooseContestOrApproval };
+            return Err(ReadError::ambiguous(Setting::Contest, what, advice).with_choices(&names));
         }
         let chosen = self.contest(&names)?;
         let named: Vec<usize> = columns.iter().copied().filter(|column| self.name(*column) == chosen).collect();
