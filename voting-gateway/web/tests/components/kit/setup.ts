@@ -11,6 +11,8 @@ Object.defineProperties(navigator, {
 });
 // happy-dom has this property, but no locks behind it.
 Reflect.deleteProperty(Navigator.prototype, 'locks');
+// happy-dom loads no fonts, but the projector waits for them.
+Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true });
 // The kit has a cheaper check of visibility.
 configure({ defaultHidden: true });
 
