@@ -40,7 +40,10 @@ export function statutesSummary(replay: ElectionReplay): { audiences?: AudienceS
     const [voters, answered] = [Number(replay.audiences.sizes[audience ?? -1]?.voters), Number(replay.turnoutOf(contest).voters)];
     return [{ contest, name, voters, answered, isWithheld: replay.isWithheld(contest) }];
   });
-  return { ...(audiences.length > 0 && { audiences }), ...(paper && { paper: { ...paperSummary(paper), ...besideFewOnline(replay, paper) } }) };
+  return {
+    ...(audiences.length > 0 && { audiences }),
+    ...(paper && { paper: { ...paperSummary(paper), ...besideFewOnline(replay, paper) } }),
+  };
 }
 
 function paperSummary({ marks, counted, twice, contests }: Paper): PaperSummary {
