@@ -100,7 +100,7 @@ export class Watch {
         return act.to === 'open' ? this.inWeights(() => false) : null;
       case 'paper': {
         const { step } = act;
-        return step !== 'settle' && 'teller' in step ? inFigures(step.figures, replay.defined.contests[step.contest]) : null;
+        return typeof step !== 'string' && 'teller' in step ? inFigures(step.figures, replay.defined.contests[step.contest]) : null;
       }
       case 'open vote':
         return inCharter(act.vote.charter) ?? this.inRepeat(act.vote.charter);
