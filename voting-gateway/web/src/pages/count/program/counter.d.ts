@@ -93,6 +93,12 @@ export interface CountOptions {
     tie_order?: string;
     write_ins?: 'exclude' | 'keep';
     repeated?: 'ignore' | 'exhaust';
+    best?: 'lowest' | 'highest';
+    subject?: 'election' | 'motion';
+    /**
+     * The answer that supports a motion.
+     */
+    in_favour?: string;
 }
 
 /**
@@ -113,7 +119,7 @@ export type Answer<T> = { ok: T } | { refused: Refusal };
 /**
  * What the user can do. Each kind but `text` has its words in `count.advice`.
  */
-export type PageAdvice = { kind: "text"; text: string } | { kind: "seats"; most: number } | { kind: "one-seat" } | { kind: "other-method" } | { kind: "count-as-scores" } | { kind: "count-as-approvals" } | { kind: "no-thresholds" } | { kind: "enter-roll" } | { kind: "correct-roll" } | { kind: "withdraw-fewer" } | { kind: "complete-tie-order" } | { kind: "ties-by-lot" } | { kind: "ties-or-order" } | { kind: "no-statute" } | { kind: "unranked-last" } | { kind: "unranked-no-opinion" } | { kind: "spell-alike" } | { kind: "tidy-columns" };
+export type PageAdvice = { kind: "text"; text: string } | { kind: "seats"; most: number } | { kind: "one-seat" } | { kind: "other-method" } | { kind: "count-as-scores" } | { kind: "count-as-approvals" } | { kind: "no-thresholds" } | { kind: "enter-roll" } | { kind: "correct-roll" } | { kind: "withdraw-fewer" } | { kind: "complete-tie-order" } | { kind: "ties-by-lot" } | { kind: "ties-or-order" } | { kind: "no-statute" } | { kind: "unranked-last" } | { kind: "unranked-no-opinion" } | { kind: "spell-alike" } | { kind: "tidy-columns" } | { kind: "highest-is-best" } | { kind: "end-at-repeats" };
 
 /**
  * Why a file was not read or counted.
@@ -123,7 +129,7 @@ export interface Refusal {
     /**
      * The option that resolves an ambiguity.
      */
-    setting: 'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | null;
+    setting: 'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | 'best' | 'for' | null;
     /**
      * Its possible values.
      */
