@@ -421,7 +421,7 @@ async function verifyInBrowser() {
     const decision = 'For' in totals ? (winner ? 'Carried' : 'Not carried') : winner ? `Elected: ${winner}` : 'Nobody is elected';
     assert.ok(found.includes(decision), `${title}: ${found}`);
     for (const [name, votes] of Object.entries(totals))
-      assert.match(found, new RegExp(`${name}: ${votes.toLocaleString('en-GB')}( ·|$)`), title);
+      assert.match(found, new RegExp(`${name}: ${votes.toLocaleString('en-GB')}( ·|$)`, 'm'), title);
   }
 }
 
