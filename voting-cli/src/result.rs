@@ -76,7 +76,7 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
         }
         for tie in contest.ties.iter().filter(|tie| tie.by == "more-votes" && tie.purpose == "election") {
             let (tied, picked) = (names(contest, &tie.options).join(", "), names(contest, &tie.picked).join(", "));
-            text.push_str(&format!("{tied} were tied for the last seat; more votes decided for {picked}\n"));
+            text.push_str(&format!("{tied} were tied for the last seat; more votes come first; placed ahead: {picked}\n"));
         }
         text.push('\n');
     }
@@ -230,7 +230,10 @@ mod tests {
         assert!(text.contains("elected") && text.contains("by lot between Ada, Bob"), "{text}");
         let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
         result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
-        assert!(result_text(&result, &rules, &[]).contains("Ada, Bob were tied for the last seat; more votes decided for Bob"));
+        assert!(
+            result_text(&result, &rules, &[])
+                .contains("Ada, Bob were tied for the last seat; more votes come first; placed ahead: Bob")
+        );
         result.result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(missed.contains("nobody is elected") && !missed.contains("by lot"), "{missed}");

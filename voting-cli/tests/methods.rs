@@ -75,6 +75,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
             // last seat.
             assert_eq!((elected(&result)[0], elected(&result)[1].1), (("Cyd", 3), 1));
             assert_eq!(result["contests"][0]["ties"][0]["options"], serde_json::json!([0, 1]));
+            assert_eq!(result["contests"][0]["ties"][1]["by"], "more-votes");
         } else {
             // Lists with equal numbers of seats are ordered by lot.
             let elected = elected(&result);

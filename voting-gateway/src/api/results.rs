@@ -338,7 +338,7 @@ fn round(round: &Round) -> RoundModel {
     }
 }
 
-/// Returns the ties that the outcome records, and those between lists that more votes broke, in the order of the count.
+/// Returns the ties that the outcome records, at their places in it, and then those between lists that more votes broke.
 fn ties(outcome: &Outcome, report: &ContestReport) -> Vec<TieModel> {
     let by_votes = outcome.list_ties(report.method).into_iter().map(|tie| TieModel {
         round: tie.round,
@@ -348,9 +348,7 @@ fn ties(outcome: &Outcome, report: &ContestReport) -> Vec<TieModel> {
         by: "more-votes".to_owned(),
         decided_in: None,
     });
-    let mut ties: Vec<TieModel> = by_votes.chain(outcome.ties.iter().map(tie)).collect();
-    ties.sort_by_key(|tie| tie.round);
-    ties
+    outcome.ties.iter().map(tie).chain(by_votes).collect()
 }
 
 fn tie(tie: &Tie) -> TieModel {

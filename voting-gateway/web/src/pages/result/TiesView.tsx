@@ -36,7 +36,7 @@ export function TiesView({ contest, definition, ties, nameOf }: TiesViewProps) {
   return (
     <More title={t('title', { count: ties.length })} open={ties.length <= TIES_OPEN}>
       <ul className="bulleted">
-        {ties.map((tie, index) => (
+        {[...ties].sort((one, other) => one.round - other.round).map((tie, index) => (
           <li key={index}>{words(tie)}</li>
         ))}
       </ul>
