@@ -5,7 +5,7 @@ import { Scale } from 'voting-sdk/api/scale';
 import type { VoterItem } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
-import { formatDecimal } from '../../ui/format';
+import { formatDecimal, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { ProblemNotice } from '../../ui/problems';
