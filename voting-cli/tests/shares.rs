@@ -41,7 +41,7 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     chair.line("meetings close-vote Owners").exits(0).says("432.75").says("4 ballots with 700 votes");
     chair.line("meetings ask Owners --title Heads --motion --by-name --by-head").exits(0);
     owners.run(&["vote", &links["1"], "--choice", "For"]).exits(0);
-    assert!(!chair.line("meetings close-vote Owners").exits(0).stdout.contains("0.01 "), "a head is a whole vote");
+    assert!(!chair.line("meetings close-vote Owners").exits(0).stdout.contains(" 0.01"), "a head is a whole vote");
     chair.line("meetings close Owners").exits(0);
 
     let bundle = chair.path("owners.bundle").display().to_string();
