@@ -164,7 +164,7 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
     let admin = network.person("admin@example.com", "adminpass");
     let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n18;Fay;fay@example.org\n");
     let extra = admin.path("extra").display().to_string();
-    admin.run(&["voters", "credentials", "--count", "1", "-o", &extra]).exits(0);
+    admin.run(&["voters", "credentials", "--labels", &admin.write("extra.txt", "office\n"), "-o", &extra]).exits(0);
     let announce = |title: &str, lists: &[&String], is_frozen: bool| {
         admin.line(&format!("elections create --title {title} --open --motion")).exits(0);
         for (at, keys) in lists.iter().enumerate() {
