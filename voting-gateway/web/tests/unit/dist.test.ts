@@ -18,9 +18,9 @@ const BALLOT_JS = 20.5 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */
-const VERIFIER_JS = 56 * KB;
+const VERIFIER_JS = 59 * KB;
 /** The trustee's worker, which verifies too, and also deals and decrypts. */
-const KEEPER_JS = 58 * KB;
+const KEEPER_JS = 60 * KB;
 /** The WebAssembly counter. */
 const COUNTER_WASM = 1_000 * KB;
 /** The WebAssembly mixer. */
