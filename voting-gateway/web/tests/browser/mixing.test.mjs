@@ -174,7 +174,7 @@ test.describe('three trustees who are never online together', () => {
     assert.deepEqual(await winnersOf(id), ['Grace']);
   });
 
-  test('are the only ones who fetch the mixer, and only when it is their turn', async () => {
+  test('are the only ones who fetch the mixer, for their turn and to check the result', async () => {
     const reader = await newDevice();
     for (const path of ['', '/result', '/minutes']) {
       await visit(reader, `/app/elections/${id}${path}`, (page) => page.locator('main').getByText('Board').first().waitFor());
@@ -187,9 +187,7 @@ test.describe('three trustees who are never online together', () => {
     await visit(reader, '/app/trustee', (page) => button(page, 'Make a key').waitFor());
     await visit(reader, `/app/trustee/${id}`, (page) => shows(page, 'Load your key file'));
     assert.equal(reader.mixerRequests, 0);
-    devices.Ann.mixerRequests = 0;
-    await visit(devices.Ann, links.Ann, (page) => shows(page, COUNTED));
-    assert.equal(devices.Ann.mixerRequests, 0);
+    await visit(devices.Ann, links.Ann, (page) => shows(page, 'This browser has checked that the result comes from'));
   });
 
   test('serve a later vote with the keys on their devices, but not from a bundle that was changed', async () => {
