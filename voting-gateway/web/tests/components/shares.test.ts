@@ -73,7 +73,7 @@ it('a corrected weight may have more decimals than the roll', async () => {
   await signIn('admin');
   await visit(`/app/admin/${id}/edit?step=voters`);
   await press(/Alice/);
-  await fill('Weight', '12.125', await find('dialog'));
+  await fill('Weight of the vote', '12.125', await find('dialog'));
   await answer('Save');
   await sees('12.125');
   expect(await stored(id)).toMatchObject({ roll_weight: 13_125, weight_decimals: 3 });
