@@ -188,7 +188,7 @@ test.describe('counting a file', () => {
     await answer('Answer in favour', 'Sell');
     await shows('The motion is rejected');
 
-    await choose(page, put('poll.csv', 'Ada,Bob\n5,3\n4,5\n5,2\n'));
+    await choose(page, put('poll.csv', `Ada,Bob,Cyd\n${'3,1,1\n'.repeat(5)}1,1,3\n`));
     await answer('Best number', 'highest');
     await pressCount(page);
     await shows('Elected: Ada');
