@@ -13,6 +13,7 @@ import { Dialog } from '../../../ui/Dialog';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
 import type { CastState, ChallengeOutcome } from 'voting-sdk/vote/cast';
+import { Operators } from '../../check/Operators';
 import type { ReviewProps } from '../Paper';
 import { Review } from '../Review';
 import { Held } from './Held';
@@ -76,6 +77,7 @@ export function ChallengeOffer({ ballot, certified, onTest }: ChallengeOfferProp
       </div>
       <Details>
         {certified && <p>{t('sealed.vote.checked', { signers: certified.signers, all: certified.all })}</p>}
+        {certified && <Operators />}
         <p>
           <button type="button" className="link-button" onClick={() => setAsks(true)}>
             {t('sealed.vote.test')}
