@@ -231,7 +231,7 @@ mod tests {
         let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
         result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
         assert!(
-            result_text(&result, &rules, &[])
+            result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE)
                 .contains("Ada, Bob were tied for the last seat; more votes come first; placed ahead: Bob")
         );
         result.result.contests[0].decision = Some(Decision::NoQuorum);

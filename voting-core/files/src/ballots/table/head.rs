@@ -167,7 +167,8 @@ impl<'a> Top<'a> {
                 || in_brackets(cell).is_some();
             // `No` and `N` are headings only above numbers.
             let is_answer = side(cell).is_some() && !below().any(|other| whole(other.cell(column)).is_some());
-            !cell.is_empty() && is_typical && !is_answer && !(are_ranks_votes && is_rank(cell)) && !self.recurs(row, column)
+            let is_vote = is_answer || (are_ranks_votes && is_rank(cell));
+            !cell.is_empty() && is_typical && !is_vote && !self.recurs(row, column)
         };
         let shares_numbers =
             |other: &Row| row.cells().zip(other.cells()).any(|(one, other)| whole(one).and(whole(other)).is_some());
