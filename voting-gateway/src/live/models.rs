@@ -4,7 +4,7 @@ use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::Type as _;
 pub(super) use voting_api::live::*;
 
-use crate::api::models::{NotedEvents, NotedResult};
+use crate::api::models::{NotedEvents, NotedResult, WithUnits};
 
 /// Returns the schemas of all frames and payloads. No HTTP operation refers to them, so the framework does not find them.
 pub(crate) fn schemas() -> Registry {
@@ -12,7 +12,7 @@ pub(crate) fn schemas() -> Registry {
     LiveSnapshot::register(&mut registry);
     LiveEvent::register(&mut registry);
     // These schemas replace those of the operations, so they need the notes too.
-    NotedResult::register(&mut registry);
+    WithUnits::<NotedResult>::register(&mut registry);
     NotedEvents::register(&mut registry);
     registry
 }

@@ -34,7 +34,7 @@ export function DecryptCard({ election, status, keeper }: DecryptCardProps) {
         {t(status.isMixed ? 'titleMixed' : 'title')}
       </h2>
       <Decryption election={election} status={status} keeper={keeper} onReview={setReview} />
-      {review && <Verified review={review} scale={Scale.of(election)} />}
+      {review && election && <Verified review={review} scale={Scale.of(election)} />}
     </section>
   );
 }
