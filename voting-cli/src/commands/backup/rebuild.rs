@@ -20,7 +20,7 @@ use crate::session::now;
 /// Options for bringing back a ledger.
 #[derive(Debug, Clone, Copy, clap::Args)]
 pub(super) struct RebuildArgs {
-    /// Keep running elections open at least until then, so that people can vote again: 2026-05-09T18:00:00Z, or +2d
+    /// Keep running elections open at least until then, so that people can vote again: 2040-05-09T18:00:00Z, or +2d
     #[arg(long, value_name = "TIME", value_parser = parse_future)]
     vote_until: Option<Timestamp>,
     #[command(flatten)]

@@ -25,7 +25,7 @@ const IN_FILE: [&str; 9] = ["opens", "closes", "timing", "revote", "results", "o
 /// Create a draft election (organisers).
 ///
 /// Define one question with the options below, or several with --file: a JSON file in the format of POST /elections. Times are
-/// absolute (2026-05-01T08:00:00Z) or relative (now, +90m, +2h, +7d). By default you open and close voting yourself, and need no
+/// absolute (2040-05-01T08:00:00Z) or relative (now, +90m, +2h, +7d). By default you open and close voting yourself, and need no
 /// times. With --timing fixed the election opens and closes by itself, and voters are told when.
 ///
 /// Ballots are secret. The server holds the key, so whoever operates it could decrypt them. To have trustees guard the key
@@ -53,7 +53,7 @@ Examples:
   voting elections create --file election.json
 
 election.json with two questions:
-  {\"title\": \"Assembly\", \"start_date\": \"2026-05-01T08:00:00Z\", \"end_date\": \"2026-05-08T18:00:00Z\",
+  {\"title\": \"Assembly\", \"start_date\": \"2040-05-01T08:00:00Z\", \"end_date\": \"2040-05-08T18:00:00Z\",
    \"contests\": [
      {\"title\": \"Chair\",  \"method\": \"plurality\", \"options\": [{\"name\": \"Ada\"}, {\"name\": \"Bob\"}]},
      {\"title\": \"Budget\", \"method\": \"plurality\", \"allow_blank\": true, \"options\": [{\"name\": \"Yes\"}, {\"name\": \"No\"}]}]}

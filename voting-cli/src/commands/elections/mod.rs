@@ -71,7 +71,7 @@ Examples:
     Close(CloseArgs),
     /// Extend the voting period (organisers)
     #[command(
-        after_long_help = "Examples:\n  voting elections prolong \"Board 2026\" --until 2026-05-09T18:00:00Z\n  voting elections prolong 3f9a --until +2h"
+        after_long_help = "Examples:\n  voting elections prolong \"Board 2040\" --until 2040-05-09T18:00:00Z\n  voting elections prolong 3f9a --until +2h"
     )]
     Prolong(ProlongArgs),
     /// Exclude a candidate from the count after the election was announced (organisers)

@@ -24,7 +24,7 @@ use crate::rules::{ProxyArgs, SealingArgs};
 #[command(after_long_help = "\
 Examples:
   voting meetings create --title \"Annual Meeting\"
-  voting meetings create --title \"Annual Meeting\" --starts 2026-05-01T17:00:00Z --quorum 1/4 --proxies 2
+  voting meetings create --title \"Annual Meeting\" --starts 2040-05-01T17:00:00Z --quorum 1/4 --proxies 2
   voting meetings create --title Owners --quorum-weight more-than-1/2 --proxies 3 --proxy-percent 10 --proxy-either")]
 pub(super) struct Args {
     /// Title
