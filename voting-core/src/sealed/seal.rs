@@ -7,8 +7,9 @@
 //! ```
 //!
 //! The voter sees the ballot's code before deciding to cast or to challenge it. A client that encrypts the wrong choice is
-//! therefore caught by every challenge that it did not predict. A challenged ballot is void, and its ciphertexts are refused from
-//! then on ([`SeenCiphertexts`](super::SeenCiphertexts)). A cast ballot cannot be opened, because its randomness is zeroized.
+//! therefore caught by every challenge that it did not predict. A challenged ballot is never signed: its opening shows the choices, so it stays on
+//! the voter's devices. Older ledgers contain challenges, and refuse their ciphertexts from then on
+//! ([`SeenCiphertexts`](super::SeenCiphertexts)). A cast ballot cannot be opened, because its randomness is zeroized.
 //! See Benaloh, *Simple Verifiable Elections* (2006).
 
 use std::fmt;
