@@ -4947,6 +4947,18 @@ export interface components {
             votes: components["schemas"]["VoteRecord"][];
             /** @description Pass this as `votes_after` to get the next votes. */
             votes_next?: string;
+            /**
+             * Format: uint8
+             * @description Decimal places of the roll's weights, from 1 to 4: with 2, a figure of 43275 means 432.75 votes. It applies to every weight
+             *     and sum of weights in the election, except in a contest that is counted by head. Omitted if weights are whole votes, and in
+             *     live frames.
+             */
+            weight_decimals?: number;
+            /**
+             * @description Present if the roll is weighted and the gateway cannot tell whether its weights had decimals, usually because an earlier
+             *     release has erased it. Say so beside the figures.
+             */
+            weight_decimals_unknown?: boolean;
             /** @description Options withdrawn after the election was published. Votes for them count for nobody. */
             withdrawals: components["schemas"]["WithdrawalModel"][];
         };
