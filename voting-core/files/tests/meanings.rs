@@ -251,3 +251,62 @@ fn a_control_character_and_missing_ballots_are_named() {
         assert!(refused(headings, Plurality).what.contains("no ballots"), "{headings}");
     }
 }
+
+#[test]
+fn a_majority_does_not_ignore_those_who_reject_everybody() {
+    let by_majority = |majority| Rules { thresholds: Thresholds { majority, quorum_percent: 0 }, ..Rules::of(Approval) };
+    for text in ["Ada,Bob\nYes,No\nYes,No\nNo,No\nNo,No\nNo,No\nNo,Yes\n", "Ada\nYes\nNo\nNo\n"] {
+        let count = read(text, Approval).count(&by_majority(Majority::Simple));
+        let is_safe = |count: &FileCount| !count.elected().contains(&"Ada");
+        assert!(count.as_ref().map_or_else(|error| *error == FileCountError::AgainstAll, is_safe), "{count:?}");
+        assert!(read(text, Approval).count(&by_majority(Majority::MostVotes)).is_ok());
+    }
+    assert_eq!(
+        read("Ada,Bob\nYes,No\nYes,No\nNo,Yes\n", Approval).count(&by_majority(Majority::Simple)).unwrap().elected(),
+        ["Ada"]
+    );
+}
+
+#[test]
+fn an_answer_that_its_comma_splits_is_refused() {
+    for (no, yes) in [("No, I do not approve", "Yes, I approve"), ("Nein, dagegen", "Ja, dafür"), ("No, thanks", "Yes")] {
+        let error = refused(&format!("Answer\n{no}\n{no}\n{no}\n{yes}\n"), Plurality);
+        assert!(error.what.contains(&format!("`{no}` looks like one answer, but its comma")), "{error}");
+    }
+}
+
+#[test]
+fn spoilt_and_blank_ballots_win_no_seats() {
+    for word in ["Spoilt", "Invalid", "Ungültig", "Nul", "Nulo", "En blanco", "Blanc", "Avstår", "Wstrzymuję się"] {
+        let source = read(&format!("list,votes\nRed,60\nBlue,30\n{word},90\n"), Dhondt);
+        assert!(notes(&source).contains(word), "{word}");
+        assert_eq!(source.count(&Rules { seats: Some(3), ..Rules::of(Dhondt) }).unwrap().candidates, ["Blue", "Red"]);
+        assert_eq!(figures(&read(&form("Motion", &["Yes", "No", word]), Plurality).count(&motion()).unwrap()), "Yes 1, No 1");
+    }
+}
+
+#[test]
+fn words_for_the_same_side_add_up_in_a_motion() {
+    for (yes, no) in [("A favor", "En contra"), ("Sí", "No")] {
+        let options = ReadOptions { candidates: names(&[yes, no]), ..by(Plurality) };
+        let source = read_with(&form("Voto", &[yes, "Si", "Si", no, no]), &options, None).unwrap();
+        assert!(notes(&source).contains(&format!("`Si` is read as `{yes}`")));
+        assert_eq!(figures(&source.count(&motion()).unwrap()), format!("{yes} 3, {no} 2"));
+    }
+    let source = read(&form("Motion", &["Yes", "Aye", "No"]), Plurality);
+    assert!(
+        notes(&source).contains("only a motion") && !notes(&source.settle_doubts(&motion()).unwrap()).contains("only a motion")
+    );
+}
+
+#[test]
+fn a_heading_can_cast_doubt_on_the_best_number() {
+    for headings in ["Ada (2 = best),Bob (2 = best)", "Points [Ada],Points [Bob]"] {
+        let text = format!("{headings}\n2,1\n2,1\n1,2\n");
+        assert_eq!(refused(&text, Schulze).reason, Reason::Ambiguous(Setting::Best));
+        assert!(read_with(&text, &by(Schulze), Some(Best::Highest)).is_ok());
+    }
+    for headings in ["Ada (1 = best),Bob (1 = best)", "Best film [Ada],Best film [Bob]", "Five Stars,Greens"] {
+        assert!(read_with(&format!("{headings}\n2,1\n2,1\n1,2\n"), &by(Schulze), None).is_ok(), "{headings}");
+    }
+}

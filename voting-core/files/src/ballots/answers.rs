@@ -78,6 +78,11 @@ const TWO_MEANINGS: [&str; 2] = ["na", "no vote"];
 /// No word above is longer, which spares most names the search.
 const MAX_WORD_BYTES: usize = 24;
 
+/// Starts the note on ballots that reject every candidate. Once read, nothing else tells them from empty ones.
+pub(crate) const AGAINST_ALL: &str = "ballots that say no and never yes are listed as blank";
+/// Ends the note on two words for the same side.
+pub(super) const NOT_ADDED_UP: &str = "seem to be the same answer, but only a motion adds them up";
+
 fn normalized(text: &str) -> String {
     text.trim().trim_end_matches(['.', '!', ' ']).replace('’', "'").to_lowercase()
 }
@@ -99,6 +104,17 @@ pub(crate) fn side_among<'a>(text: &str, answers: impl IntoIterator<Item = &'a s
 pub(crate) fn are_two_sides(options: &[String]) -> bool {
     let side = |name: &str| side_among(name, options.iter().map(String::as_str));
     matches!(options, [one, other] if side(one).zip(side(other)).is_some_and(|(one, other)| one != other))
+}
+
+/// Returns the listed answer that means the same as `text`, if the list has exactly one for each side.
+pub(super) fn listed_synonym<'a>(text: &str, listed: &'a [String]) -> Option<&'a str> {
+    let only = |wanted: Side| {
+        let mut found = listed.iter().filter(|name| side_among(name, listed.iter().map(String::as_str)) == Some(wanted));
+        found.next().filter(|_| found.next().is_none())
+    };
+    let wanted = side(text)?;
+    let (aye, no) = (only(Side::For)?, only(Side::Against)?);
+    Some(if wanted == Side::For { aye } else { no })
 }
 
 /// Whether two words form a pair, such as `No` and `Yes`.

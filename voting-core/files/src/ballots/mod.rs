@@ -44,7 +44,7 @@ pub use text_error::BallotFileError;
 pub use voting_count::Ballots;
 
 #[cfg(feature = "reports")]
-pub(crate) use answers::{Side, are_two_sides, side_among};
+pub(crate) use answers::{AGAINST_ALL, Side, are_two_sides, side_among};
 use input::Input;
 
 /// A text format's detector and reader.

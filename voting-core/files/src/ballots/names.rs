@@ -8,7 +8,7 @@ use unicode_normalization::UnicodeNormalization as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
-use super::answers::side;
+use super::answers::{NOT_ADDED_UP, side};
 use super::{Advice, Note, ReadError, Reason, Setting};
 
 /// Most spellings stored for one file.
@@ -193,7 +193,7 @@ impl Names {
             let [one, other] = [one, other]
                 .map(|DisplayName { name, line }| if *line == 0 { format!("`{name}`") } else { format!("`{name}` (line {line})") });
             Some(match says {
-                Some(_) => Note(format!("{one} and {other} seem to be the same answer, but only a motion adds them up")),
+                Some(_) => Note(format!("{one} and {other} {NOT_ADDED_UP}")),
                 None => Note::with_advice(format_args!("{one} and {other} are nearly the same name"), &Advice::MergeNames),
             })
         });

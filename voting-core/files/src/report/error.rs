@@ -35,6 +35,9 @@ pub enum FileCountError {
     /// The file does not show which of its answers are for and against a motion.
     #[error(transparent)]
     Motion(Box<ReadError>),
+    /// Some ballots reject every candidate, and the required majority would ignore them.
+    #[error("some ballots say no and never yes; this majority would leave them out as blank, although they are votes against")]
+    AgainstAll,
     /// RCTab's format cannot show this method's rounds.
     #[error("{0} has no rounds that transfer one candidate's votes at a time")]
     NoRounds(CountMethodId),
@@ -54,6 +57,10 @@ impl FileCountError {
             Self::Motion(error) => return error.advice.to_string(),
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
             Self::Doubt { .. } => "name the columns that have candidates, or list the candidates",
+            Self::AgainstAll => {
+                "delete the rows of those who abstained, and take the majority of all ballots, as with \
+                 `--majority more-than-1/2 --majority-of with-abstentions`"
+            }
             Self::NoRounds(_) => "choose another kind of report",
             Self::Json(_) => "report this",
         };

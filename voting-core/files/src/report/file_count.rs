@@ -3,10 +3,10 @@
 use std::ops::Deref;
 
 use serde::Serialize;
-use voting_count::{BallotBox, Count, CountMethodId, Digest, Round, Rules, RulesError, Ties};
+use voting_count::{BallotBox, Count, CountMethodId, Digest, MajorityBase, Round, Rules, RulesError, Ties};
 
 use super::{FileCountError, Result};
-use crate::ballots::{Format, Setting, are_two_sides};
+use crate::ballots::{AGAINST_ALL, Format, Setting, are_two_sides};
 use crate::source::Source;
 
 /// A [`Count`] together with the file that it comes from: everything needed to report it and to repeat it.
@@ -36,6 +36,11 @@ impl Source {
     /// [`FileCountError`] if the rules do not fit the file.
     pub fn count(self, rules: &Rules) -> Result<FileCount> {
         let source = self.settle_doubts(rules)?;
+        let has_blanks = |base| matches!(base, MajorityBase::WithAbstentions | MajorityBase::Entitled | MajorityBase::Present);
+        let ignores_blanks = rules.thresholds.required().is_some_and(|required| !has_blanks(required.base()));
+        if ignores_blanks && !rules.thresholds.is_motion() && source.file.notes.iter().any(|note| note.0.starts_with(AGAINST_ALL)) {
+            return Err(FileCountError::AgainstAll);
+        }
         let title = rules.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&source));
         let (format, read_options) = (source.file.format, source.file.said.clone());
         let file = File { name: source.name.clone(), sha256: source.digest, format, taken_for: source.file.describe_format() };

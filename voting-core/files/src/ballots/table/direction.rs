@@ -1,5 +1,6 @@
 //! Whether 1 is the best of the numbers beside the candidates. No file says so, but the ballots can cast doubt on it.
 
+use super::vocabulary::folded;
 use crate::ballots::{Advice, Note, ReadError, Reason, Setting};
 
 /// In fewer rows, a shared first place is a coincidence.
@@ -60,6 +61,24 @@ impl Direction {
     fn lumping(&self) -> String {
         let Self { rows, lumped_low, .. } = self;
         format!("in {lumped_low} of {rows} rows several candidates share the lowest number, while the highest stands alone")
+    }
+}
+
+/// Whether a heading suggests that 1 is not the best, as `Ada (3 = best)` and `Points [Ada]` do.
+pub(super) fn suggests_highest(heading: &str) -> bool {
+    const BEST: [&str; 9] = ["best", "highest", "top", "favourite", "favorite", "beste", "besten", "meilleur", "mejor"];
+    const WORST: [&str; 5] = ["worst", "lowest", "schlechteste", "pire", "peor"];
+    const POINTS: [&str; 9] = ["points", "score", "scores", "rating", "stars", "punkte", "sterne", "puntos", "punti"];
+    let heading = folded(heading);
+    let words: Vec<&str> = heading.split(' ').filter(|word| !["is", "the", "ist", "am"].contains(word)).collect();
+    let number_before = |meanings: &[&str]| {
+        let mut pairs = words.iter().zip(words.iter().skip(1));
+        pairs.find_map(|(number, word)| number.parse::<u64>().ok().filter(|_| meanings.contains(word)))
+    };
+    match (number_before(&BEST), number_before(&WORST)) {
+        (Some(best), _) => best > 1,
+        (None, Some(worst)) => worst <= 1,
+        (None, None) => words.iter().any(|word| POINTS.contains(word)),
     }
 }
 

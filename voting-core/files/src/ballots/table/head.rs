@@ -55,6 +55,7 @@ impl Head {
         if let Some(head) = dominion(rows).or_else(|| clear_ballot(rows)).or_else(|| qualtrics(rows)) {
             return Ok(head);
         }
+        check_answers_are_whole(rows)?;
         let widest = rows.iter().map(Row::filled).max().unwrap_or(0);
         let top = Top::new(rows, widest);
         if let Some(row) = rows.iter().find(|row| top.is_known_head(row)) {
@@ -179,6 +180,23 @@ impl<'a> Top<'a> {
             && !self.above(row).any(|other| self.has_votes(other))
             && !is_among_numbers()
     }
+}
+
+/// Refuses a single column of answers such as `No, thanks` without quotation marks. The first would pass for headings below a title.
+fn check_answers_are_whole(rows: &[Row]) -> Result<(), ReadError> {
+    let Some(split) = rows.iter().find(|row| row.filled() > 1) else { return Ok(()) };
+    let (word, rest) = (split.cell(0), split.cell(1));
+    let is_answer = |row: &&Row| side(row.cell(0)).is_some();
+    let is_split = rows.first().is_some_and(|first| first.line < split.line)
+        && side(word).is_some()
+        && rest.contains(char::is_alphabetic)
+        && !are_opposites(word, rest)
+        && rows.iter().filter(is_answer).count() > 1;
+    if !is_split {
+        return Ok(());
+    }
+    let what = format!("`{word}, {}` looks like one answer, but its comma splits it into two columns", clip(rest));
+    Err(ReadError::new(Reason::Wrong, what, "put quotation marks around answers that contain commas").at(split.line))
 }
 
 fn is_rank(cell: &str) -> bool {

@@ -6,11 +6,11 @@ use voting_count::ranking::RankingWriter;
 use voting_count::text::{is_same_name, tidied};
 use voting_count::{CountMethodId, MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES};
 
-use super::super::answers::side;
+use super::super::answers::{AGAINST_ALL, Side, side};
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::irregular::{REDACTED, is_redacted};
 use super::cells::{Mark, mark};
-use super::direction::{reverse, totals_in_rows};
+use super::direction::{reverse, suggests_highest, totals_in_rows};
 use super::head;
 use super::plan::Column;
 use super::survey::Cells;
@@ -65,6 +65,7 @@ pub(super) fn candidates(
     } else {
         let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
         let (mut ranks, mut has_no_opinions, mut has_gaps) = (Vec::new(), false, false);
+        let mut against_all = 0_u64;
         let compares = options.method.is_some_and(CountMethodId::takes_no_opinion);
         rows.each(&mut |row, count| {
             ranks.clear();
@@ -86,6 +87,9 @@ pub(super) fn candidates(
                     }
                 }
             }
+            if ranks.is_empty() && places.iter().any(|column| side(row.cell(*column)) == Some(Side::Against)) {
+                against_all = against_all.saturating_add(count);
+            }
             if cells == Cells::Reversed {
                 reverse(&mut ranks);
             }
@@ -96,6 +100,9 @@ pub(super) fn candidates(
         let lines = ballots.lines();
         let file = BallotFile::new(Format::CsvCandidates, standing.names, Ballots::Rankings(ballots.ballots()), lines);
         let mut file = BallotFile { has_no_opinions, ..file };
+        if against_all > 0 {
+            file.notes.push(Note(format!("{AGAINST_ALL}: {against_all}")));
+        }
         if compares && has_gaps && !has_no_opinions {
             file.notes.push(Note::with_advice("unranked candidates count as last on that ballot", &Advice::CountAsNoOpinion));
         }
@@ -130,6 +137,14 @@ fn reading(
         _ if is_approval => Ok(Some(Note("every number above 0 is read as an approval, however high it is".to_owned()))),
         (_, Some(best)) => Ok(Some(best_note(best))),
         (_, None) => {
+            let headings =
+                columns.iter().filter(|column| !column.is_doubtful).filter_map(|column| rows.plan.headings.get(column.at));
+            let hint =
+                headings.clone().next().filter(|_| options.method.is_some() && headings.clone().all(|text| suggests_highest(text)));
+            if let Some(heading) = hint {
+                let what = format!("which number is the best? Usually 1 is read as best, but a heading says `{}`", clip(heading));
+                return Err(ReadError::ambiguous(Setting::Best, what, Advice::SayWhichIsBest));
+            }
             survey.direction.check(survey.look_like_scores(options))?;
             Ok(Some(survey.direction.note()))
         }

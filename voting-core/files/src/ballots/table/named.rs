@@ -6,12 +6,12 @@ use voting_count::ranking::RankingWriter;
 use voting_count::text::tidied;
 use voting_count::{BallotForm, CountMethodId};
 
-use super::super::answers::{side, side_among};
+use super::super::answers::{listed_synonym, side, side_among};
 use super::super::collector::RankingCollector;
 use super::super::irregular::is_redacted;
 use super::super::names::Names;
 use super::marks::append_rank;
-use super::vocabulary::{Answer, answer, folded};
+use super::vocabulary::{Answer, answer, folded, says_invalid};
 use super::{Rows, Survey};
 use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
 use crate::blt::clip;
@@ -52,11 +52,14 @@ impl<'a> CellIndex<'a> {
         texts.sort_unstable_by_key(|(text, _, line)| (*line, *text));
         let alone: HashSet<&str> = texts.iter().map(|(text, ..)| *text).collect();
         let unbroken = unbroken_names(survey, options);
-        let (mut blanks, mut notes) = (Vec::new(), Vec::new());
+        let (mut blanks, mut invalid, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for (text, rows, line) in texts {
             let is_listed = !options.candidates.is_empty() && names.knows(text);
             let value = match answer(text).filter(|_| !is_listed && side_among(text, alone.iter().copied()).is_none()) {
-                Some(Answer::Overvote) => CellValue::Overvote,
+                Some(Answer::Overvote) => {
+                    invalid.extend(says_invalid(text).then(|| clip(text)));
+                    CellValue::Overvote
+                }
                 Some(_) => {
                     blanks.extend((!text.is_empty()).then(|| clip(text)));
                     CellValue::Skipped
@@ -64,7 +67,14 @@ impl<'a> CellIndex<'a> {
                 None if !is_listed && is_redacted(text) => CellValue::Overvote,
                 None => {
                     let is_whole = is_listed || is_wrapped(text, &unbroken);
-                    let parts = if is_whole { vec![text] } else { parts(text, separator, &alone, &names) };
+                    let parts = match listed_synonym(text, &options.candidates).filter(|_| !is_listed) {
+                        Some(name) => {
+                            notes.push(Note(format!("line {line}: `{text}` is read as `{name}`, which means the same")));
+                            vec![name]
+                        }
+                        None if is_whole => vec![text],
+                        None => parts(text, separator, &alone, &names),
+                    };
                     let is_new = |part: &&str| !unbroken.contains(&folded(part));
                     if text.contains('\n') && parts.len() > 1 && parts.iter().any(is_new) && notes.len() < MAX_LINE_BREAK_NOTES {
                         let parts: Vec<String> = parts.iter().map(|part| clip(&tidied(part))).collect();
@@ -86,6 +96,9 @@ impl<'a> CellIndex<'a> {
         }
         if !blanks.is_empty() {
             notes.push(Note(format!("read as a vote for nobody: {}", listed(&blanks))));
+        }
+        if !invalid.is_empty() {
+            notes.push(Note(format!("read as an invalid vote: {}", listed(&invalid))));
         }
         Ok(Self { cells, names, notes })
     }

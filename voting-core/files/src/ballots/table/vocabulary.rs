@@ -436,6 +436,29 @@ const SKIPPED: &[&str] = &[
     "no selection",
     "leer",
     "none selected",
+    "blanks",
+    "blank vote",
+    "blank votes",
+    "blank ballot",
+    "blank ballots",
+    "leere stimmzettel",
+    "blanc",
+    "blancs",
+    "vote blanc",
+    "votes blancs",
+    "bulletin blanc",
+    "bulletins blancs",
+    "en blanco",
+    "voto en blanco",
+    "votos en blanco",
+    "em branco",
+    "voto em branco",
+    "votos em branco",
+    "scheda bianca",
+    "schede bianche",
+    "blankt",
+    "blanka",
+    "blanke",
 ];
 const NO_OPINION: &[&str] = &[
     "no opinion",
@@ -474,8 +497,71 @@ const NO_OPINION: &[&str] = &[
     "astenuto",
     "onthouding",
     "geen mening",
+    "enthaltungen",
+    "stimmenthaltung",
+    "abstencion",
+    "abstenciones",
+    "abstenções",
+    "astenuti",
+    "mi astengo",
+    "onthoudingen",
+    "avstår",
+    "avstå",
+    "avholdende",
+    "undlader",
+    "wstrzymuję się",
+    "wstrzymuje się",
+    "wstrzymało się",
 ];
 const OVERVOTE: &[&str] = &["overvote", "overvoted", "over vote", "multiple marks", "multiple votes"];
+/// Words for a spoilt ballot. It counts as an overvote does.
+const INVALID: &[&str] = &[
+    "invalid",
+    "invalid vote",
+    "invalid votes",
+    "invalid ballot",
+    "invalid ballots",
+    "spoilt",
+    "spoilt votes",
+    "spoilt ballot",
+    "spoilt ballots",
+    "spoilt papers",
+    "spoiled",
+    "spoiled votes",
+    "spoiled ballot",
+    "spoiled ballots",
+    "rejected votes",
+    "rejected ballots",
+    "rejected papers",
+    "informal votes",
+    "void",
+    "ungültig",
+    "ungueltig",
+    "ungültige",
+    "ungültige stimmen",
+    "ungültige stimmzettel",
+    "nul",
+    "nuls",
+    "vote nul",
+    "votes nuls",
+    "bulletins nuls",
+    "blancs et nuls",
+    "nulo",
+    "nulos",
+    "voto nulo",
+    "votos nulos",
+    "nulle",
+    "scheda nulla",
+    "schede nulle",
+    "ongeldig",
+    "ogiltig",
+    "ogiltiga",
+    "ugyldig",
+    "ugyldige",
+    "nieważny",
+    "nieważne",
+    "głosy nieważne",
+];
 
 /// Normalizes text to lower-case letters and digits, with one space between words.
 pub(super) fn folded(text: &str) -> String {
@@ -609,8 +695,13 @@ pub(super) fn answer(cell: &str) -> Option<Answer> {
     } else if is(NO_OPINION) {
         Some(Answer::NoOpinion)
     } else {
-        is(OVERVOTE).then_some(Answer::Overvote)
+        (is(OVERVOTE) || is(INVALID)).then_some(Answer::Overvote)
     }
+}
+
+/// Whether a cell says that the ballot is spoilt.
+pub(super) fn says_invalid(cell: &str) -> bool {
+    INVALID.contains(&folded(cell).as_str())
 }
 
 /// Whether an option's name says that the voter chose nothing, as `Abstain` does.
