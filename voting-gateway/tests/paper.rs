@@ -286,7 +286,11 @@ async fn a_trustee_waits_for_the_paper() {
     assert_eq!(trustee.step().await.unwrap(), Step::Waiting(Awaited::Paper));
     refused(trustee.decrypt().await, "paper_unfinished");
     desk.ann.settle_paper(None).await.unwrap();
-    desk.agree(0, &figures(0, 1)).await;
+    let bundle = format!("/elections/{}/bundle", desk.ann.id());
+    desk.ann.count_paper(0, &figures(0, 1)).await.unwrap();
+    assert_eq!(desk.gateway.send(Method::GET, &bundle, None, None).await.status(), 403, "it has the first teller's figures");
+    desk.ann.client().audit(desk.ann.id()).await.unwrap();
+    desk.ben.count_paper(0, &figures(0, 1)).await.unwrap();
     trustee.attend().await.unwrap();
     desk.reaches(Phase::Tallied).await;
     desk.ann.publish_result().await.unwrap();
@@ -325,7 +329,10 @@ async fn a_meetings_secret_vote_wholly_on_paper_is_carried() {
     vote.close().await.unwrap();
     desk.ann.settle_paper(Some(12)).await.unwrap();
     meeting.close().await.unwrap();
-    desk.agree(0, &figures(9, 3)).await;
+    let bundle = format!("/elections/{}/bundle", meeting.id());
+    desk.ann.count_paper(0, &figures(9, 3)).await.unwrap();
+    assert_eq!(desk.gateway.send(Method::GET, &bundle, None, None).await.status(), 403, "it has the first teller's figures");
+    desk.ben.count_paper(0, &figures(9, 3)).await.unwrap();
     desk.reaches(Phase::Published).await;
     let winner = desk.ann.client().reported_result(vote.id()).await.unwrap().contests[0].options[0].clone();
     assert_eq!((winner.name.as_str(), winner.votes, winner.elected), ("For", 9, true));

@@ -27,7 +27,7 @@ use super::models::{
 };
 use crate::access::viewer::Viewer;
 use crate::codes::Code;
-use crate::elections::disclosure::Disclosure;
+use crate::elections::disclosure::{Disclosure, has_unexamined_figures};
 use crate::keyring::KnownSecrets;
 use crate::ledger::cursor;
 use crate::ledger::visibility::counted_voters;
@@ -131,6 +131,13 @@ impl ResultsApi {
     /// Returns the election or meeting whose bundle has this id, if the caller may read that bundle now.
     async fn exportable(&self, headers: &HeaderMap, id: &str, is_for_roll: bool) -> Result<Arc<ElectionState>, Problem> {
         let meeting = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
+        let votes = if meeting.is_meeting() { self.0.ledgers.votes_of(&meeting) } else { vec![Arc::clone(&meeting)] };
+        let is_unexamined = votes.iter().any(|vote| has_unexamined_figures(vote));
+        if is_unexamined && !self.0.access.shows_held_votes(headers, &meeting).await? {
+            let detail =
+                "the record has the tellers' figures of a secret vote, which could show how people voted: wait for its result";
+            return Err(Problem::new(Code::ResultsHidden, detail));
+        }
         if !meeting.is_meeting() {
             let is_unused = matches!(meeting.phase(), Phase::Scheduled | Phase::Open) && meeting.ballots() == 0;
             return if is_for_roll && is_unused { Ok(meeting) } else { self.visible(headers, id, Viewer::sees_ballots).await };

@@ -19,7 +19,7 @@ use voting_core::state::ElectionState;
 
 pub(crate) use forecast::{forecast, telling_difference};
 pub(crate) use memo::Memo;
-pub(crate) use result::Disclosure;
+pub(crate) use result::{Disclosure, has_unexamined_figures};
 
 /// With fewer people than this, each can subtract their own votes from the result, and read the other's.
 const MIN_PEOPLE: u64 = 3;

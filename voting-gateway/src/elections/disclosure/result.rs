@@ -63,6 +63,14 @@ impl Disclosure {
     }
 }
 
+/// Whether a teller's figures are on the ledger of a sealed election or vote that is not counted yet. Its result may still be held.
+pub(crate) fn has_unexamined_figures(election: &ElectionState) -> bool {
+    let mut contests = election.paper().into_iter().flat_map(|paper| paper.contests());
+    election.definition().secrecy.trustees().is_some()
+        && election.phase() == Phase::Closed
+        && contests.any(|contest| !contest.tellers().is_empty() || contest.agreed().is_some())
+}
+
 /// What one contest reveals, as far as that is a reason to hold it.
 struct Finding {
     few: Option<u64>,
