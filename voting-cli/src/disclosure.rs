@@ -46,7 +46,7 @@ pub(crate) fn revealed(election: &ParsedElection, notes: &ElectionNotes) -> Stri
     let Some(DisclosureModel { few, alike }) = &election.model.discloses else { return String::new() };
     let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
     let few_in = notes.discloses.as_ref().map_or(&[][..], |found| &found.few_in);
-    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(too_few);
+    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, notes.paper.is_some()));
     let few = few.chain(
         few_in
             .iter()
@@ -64,9 +64,27 @@ pub(crate) fn revealed(election: &ParsedElection, notes: &ElectionNotes) -> Stri
     few.chain(alike).chain(weights).collect()
 }
 
-fn too_few(people: u64) -> String {
+/// The ledger has the paper figures apart, so either kind of voter can be too few.
+fn too_few(people: u64, has_paper: bool) -> String {
     match people {
+        1 if has_paper => " Only 1 person voted online, or only 1 on paper: the separate figures show how.".to_owned(),
+        _ if has_paper => {
+            format!(
+                " Only {people} people voted online, or only {people} on paper: each can learn a lot about how the others voted."
+            )
+        }
         1 => " Only 1 person voted: the result shows how.".to_owned(),
         _ => format!(" Only {people} people voted: each can learn a lot about how the others voted."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn few_voters_beside_paper_are_not_called_the_only_ones() {
+        assert!(too_few(1, true).contains("Only 1 person voted online"));
+        assert!(too_few(1, false).contains("Only 1 person voted:"));
     }
 }

@@ -299,6 +299,22 @@ async fn a_trustee_waits_for_the_paper() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_single_paper_ballot_holds_the_result() {
+    let desk = Desk::open(shed(Precedence::PaperWins), 11).await;
+    try_join_all((0..10).map(|voter| desk.vote(voter, answer(if voter < 6 { "Yes" } else { "No" })))).await.unwrap();
+    desk.mark([10]).await;
+    desk.ann.close().await.unwrap();
+    desk.ann.settle_paper(None).await.unwrap();
+    desk.agree(0, &figures(0, 1)).await;
+    desk.reaches(Phase::Tallied).await;
+    let path = format!("/elections/{}", desk.ann.id());
+    let (_, shown) = desk.gateway.get(&path, Some(desk.token.as_str())).await;
+    assert_eq!(shown["discloses"]["few"], 1, "{shown}");
+    assert_eq!(desk.gateway.send(Method::GET, &format!("{path}/bundle"), None, None).await.status(), 403);
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_secret_election_wholly_on_paper_is_counted() {
     let desk = Desk::open(shed(Precedence::PaperWins), 12).await;
     desk.mark(0..12).await;

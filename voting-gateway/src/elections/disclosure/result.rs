@@ -1,7 +1,7 @@
 //! What a decrypted result reveals.
 //!
-//! Each question is examined with those who answered it online. The ledger has the tellers' figures apart, so paper ballots hide
-//! nobody. Only a question without an online answer is examined with those who answered it on paper.
+//! The ledger has the tellers' figures apart, so neither kind of ballot hides the other. Each question is examined once with those
+//! who answered it online, and once with those who answered it on paper.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -47,7 +47,7 @@ impl Disclosure {
     fn examine(election: &ElectionState, tallies: &[ContestTally]) -> Self {
         let has_figures = |at: usize| !election.has_unopened_ballots(at) || election.unopened_beside_paper(at).is_some();
         let contests = tallies.iter().zip(&election.definition().contests).enumerate().filter(|(at, _)| has_figures(*at));
-        let findings = findings(election, contests.map(|(at, (tally, rules))| Answers::of(election, at, rules, tally)));
+        let findings = findings(election, contests.flat_map(|(at, (tally, rules))| Answers::of(election, at, rules, tally)));
         let with = |wanted: &dyn Fn(&Finding) -> bool| -> Vec<u16> {
             findings.iter().filter(|(_, finding)| wanted(finding)).map(|(contest, _)| *contest as u16).collect()
         };
@@ -87,8 +87,8 @@ struct Answers<'a> {
 }
 
 impl<'a> Answers<'a> {
-    /// Takes the paper ballots out of a contest's tally, unless there are no others.
-    fn of(election: &ElectionState, contest: usize, rules: &'a Contest, all: &ContestTally) -> Self {
+    /// Splits a contest's tally into its online part and its paper part, as far as it has them.
+    fn of(election: &ElectionState, contest: usize, rules: &'a Contest, all: &ContestTally) -> Vec<Self> {
         let sums = |Headcount { voters, weight }, blank, options| ContestTally {
             ballots: voters,
             weight,
@@ -99,7 +99,7 @@ impl<'a> Answers<'a> {
         let paper = election.paper().and_then(|paper| paper.contests().get(contest));
         let Some((paper, (_, figures))) = paper.and_then(|paper| Some((paper.turnout(), paper.agreed()?))) else {
             let tally = sums(Headcount { voters: all.ballots, weight: all.weight }, all.blank, all.options.clone());
-            return Self { contest, rules, tally, is_on_paper: false };
+            return vec![Self { contest, rules, tally, is_on_paper: false }];
         };
         let mut ranked = ContestTally::new(rules);
         for (ranking, weight) in &figures.rankings {
@@ -107,13 +107,14 @@ impl<'a> Answers<'a> {
         }
         let on_paper = if figures.votes.is_empty() { &ranked.options } else { &figures.votes };
         let online = election.turnout_of(contest);
+        let paper_part = Self { contest, rules, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
         // Fewer online ballots than the minimum are never decrypted, so they are no part of the figures.
         if election.definition().secrecy.trustees().is_some_and(|trustees| online.voters < trustees.min_ballots) {
-            return Self { contest, rules, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
+            return vec![paper_part];
         }
         let mut tally = sums(online, all.blank.saturating_sub(figures.blank), all.options.clone());
         tally.options.iter_mut().zip(on_paper).for_each(|(votes, on_paper)| *votes = votes.saturating_sub(*on_paper));
-        Self { contest, rules, tally, is_on_paper: false }
+        vec![Self { contest, rules, tally, is_on_paper: false }, paper_part]
     }
 }
 
@@ -124,19 +125,21 @@ fn findings<'a>(election: &ElectionState, answers: impl Iterator<Item = Answers<
         let question = election.terms().question(answers.contest);
         by_voters.entry((question.audience, question.is_by_head, answers.is_on_paper)).or_default().push(answers);
     }
-    let mut findings = BTreeMap::new();
+    let mut findings: BTreeMap<usize, Finding> = BTreeMap::new();
     for ((.., is_on_paper), same) in by_voters {
         // Tellers have seen their figures already, so nobody needs a second look at a small or unanimous count.
         let threshold = if is_on_paper { Threshold::SinglesOut } else { Threshold::of(election) };
         let (people, exposures) = weigh(election, &same);
         for (answers, exposure) in same.iter().zip(exposures) {
             let is_alike = are_alike(answers.rules, &answers.tally);
-            let finding = Finding {
-                few: Some(people).filter(|people| (1..threshold.min_people()).contains(people)),
-                is_alike: is_alike && threshold == Threshold::TellsMuch,
-                exposure: if is_alike { Exposure::Hidden } else { exposure },
-            };
-            findings.insert(answers.contest, finding);
+            let few = Some(people).filter(|people| (1..threshold.min_people()).contains(people));
+            let finding =
+                findings.entry(answers.contest).or_insert(Finding { few: None, is_alike: false, exposure: Exposure::Hidden });
+            finding.few = finding.few.into_iter().chain(few).min();
+            finding.is_alike |= is_alike && threshold == Threshold::TellsMuch;
+            if !is_alike {
+                finding.exposure = finding.exposure.max(exposure);
+            }
         }
     }
     findings

@@ -66,7 +66,7 @@ export function HeldFigures({ meeting: { id }, vote }: VoteProps) {
         <HeldResult vote={vote} />
       ) : (
         <Notice tone="warning" title={t('title')}>
-          {election && <p>{few === undefined ? t('weights') : t('few', { count: few })}</p>}
+          {election && <p>{few === undefined ? t('weights') : t(election.paper ? 'fewBesidePaper' : 'few', { count: few })}</p>}
           <p>{t('body')}</p>
         </Notice>
       )}
