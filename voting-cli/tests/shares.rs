@@ -29,7 +29,9 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     let id = created["id"].as_str().unwrap();
     chair.with_stdin(&roll(&["312.5", "187.5", "120.25", "79.75", "200", "100"]), &["voters", "add", id, "-"]).exits(0);
     chair.line("meetings open Owners").exits(0).says("6 members with 1000 votes");
-    chair.line("meetings check-in Owners 1 2 3 4 5 6").exits(0);
+    chair.line("meetings check-in Owners 1 2").exits(0);
+    chair.line("meetings ask Owners --title Early --motion --by-name").exits(3).says("it needs 500.01 votes, and has 500");
+    chair.line("meetings check-in Owners 3 4 5 6").exits(0);
     let links = office.links(id);
 
     chair.line("meetings ask Owners --title Roof --motion --by-name").exits(0).says("1000 votes, 500.01 needed");

@@ -155,6 +155,12 @@ impl Problem {
         self
     }
 
+    /// Replaces the explanation.
+    pub(crate) fn reworded(mut self, detail: String) -> Self {
+        self.body_mut().detail = detail;
+        self
+    }
+
     /// Returns the stable code as text.
     pub(crate) fn code(&self) -> &str {
         &body_of!(self).code

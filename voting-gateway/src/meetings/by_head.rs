@@ -38,7 +38,8 @@ impl Meetings {
         // A new vote that is sure to be refused must not cost the old one.
         charter.check()?;
         if let Some(quorum) = meeting.quorum().filter(|quorum| !quorum.is_met()) {
-            return Err(Refusal::from(MeetingRefusal::NoQuorum(quorum)).into());
+            let inquorate = Problem::from(Refusal::from(MeetingRefusal::NoQuorum(quorum)));
+            return Err(self.in_votes(meeting, inquorate).await);
         }
         let id = charter.definition.id;
         self.cancel_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;

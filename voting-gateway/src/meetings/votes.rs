@@ -50,7 +50,7 @@ impl Meetings {
         let outcome = match vote.phase() {
             _ if is_done(vote) => Ok(()),
             Phase::Draft => self.open_with(meeting, fitted(meeting, vote.charter())?, is_ahead, &is_still(vote)).await,
-            Phase::Open => self.act_now(id, Act::CallVote, &|_| Ok(())).await,
+            Phase::Open => self.act_now(meeting, id, Act::CallVote, &|_| Ok(())).await,
             phase => Err(Refusal::Phase { phase, action: "opening the vote" }.into()),
         };
         if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
@@ -68,17 +68,32 @@ impl Meetings {
         if definition.secrecy != Secrecy::Open {
             self.elections.check_countable(meeting).await?;
         }
-        self.act_now(definition.id, Act::OpenVote { definition, terms, is_ahead }, check).await
+        self.act_now(meeting, definition.id, Act::OpenVote { definition, terms, is_ahead }, check).await
     }
 
     /// Carries out an act that opens or calls a vote, unless the authorities would hold it back in the hope of more members. The
     /// chair would wait for nothing, or be surprised by a vote that opens later.
-    async fn act_now(&self, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
+    async fn act_now(&self, meeting: &ElectionState, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
         match self.ledgers.rehearse(id, act.clone())? {
             Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
             Some(refusal) if !refusal.is_permanent() => Err(refusal.into()),
             // This replica may lag, so the authorities judge the rest.
-            _ => self.ledgers.act_if(id, act, check).await,
+            _ => match self.ledgers.act_if(id, act, check).await {
+                Err(problem) if problem.code() == "inquorate" => Err(self.in_votes(meeting, problem).await),
+                outcome => outcome,
+            },
+        }
+    }
+
+    /// Restates the refusal for a missed quorum in votes. The ledger knows only its whole units.
+    pub(super) async fn in_votes(&self, meeting: &ElectionState, inquorate: Problem) -> Problem {
+        let scale = self.rolls.units(meeting).await.scale();
+        match self.current(meeting.id()).ok().and_then(|now| now.quorum()) {
+            Some(quorum) if !quorum.is_met() && quorum.counted.voters >= quorum.needed.voters => {
+                let (needed, counted) = (scale.format(quorum.needed.weight), scale.format(quorum.counted.weight));
+                inquorate.reworded(format!("the meeting has no quorum: it needs {needed} votes, and has {counted}"))
+            }
+            _ => inquorate,
         }
     }
 
