@@ -218,6 +218,14 @@ fn votes_have_the_rolls_decimals_or_a_warning() {
 }
 
 #[test]
+fn a_withheld_question_with_paper_gives_its_own_reason() {
+    let paper = Some((7, vec!["Ann".to_owned(), "Ben".to_owned()]));
+    let withheld = Question { decision: Decision::Withheld, paper, ..question("Chair", &[("Ada", 4), ("Grace", 3)]) };
+    let text = read("withheld-paper", &election(vec![withheld]), "en").concat();
+    assert!(text.contains("The paper ballots alone") && !text.contains("So few voted"), "{text}");
+}
+
+#[test]
 fn a_withheld_question_has_no_figures() {
     let withheld = Question { decision: Decision::Withheld, ..question("Chair", &[("Ada", 2), ("Grace", 1)]) };
     let text = read("withheld", &election(vec![withheld]), "en").concat();

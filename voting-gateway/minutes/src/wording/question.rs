@@ -82,6 +82,7 @@ impl Words<'_> {
     pub(super) fn outcome(self, question: &Question) -> String {
         let is_carried = question.options.first().is_some_and(|in_favour| in_favour.seats > 0);
         let key = match (question.decision, question.kind) {
+            (Decision::Withheld, _) if question.paper.is_some() => "outcome.withheldBesidePaper",
             (Decision::Withheld, _) => "outcome.withheld",
             (Decision::NoQuorum, _) => "outcome.noQuorum",
             (_, Kind::Motion) if question.ballots.people == 0 => "outcome.noVotes",
