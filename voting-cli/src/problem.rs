@@ -120,6 +120,9 @@ pub(crate) fn explain_refusal(problem: &Problem) -> CliError {
 }
 
 fn next_step(problem: &Problem) -> String {
+    if problem.code == "no_run_off" && problem.detail.contains("held back") {
+        return "publish the figures first: voting meetings publish-vote MEETING".to_owned();
+    }
     if let Some((_, advice)) = ADVICE.iter().find(|(code, _)| *code == problem.code) {
         return (*advice).to_owned();
     }
@@ -152,6 +155,13 @@ mod tests {
         for (code, _) in ADVICE {
             assert!(voting_gateway::CODES.iter().any(|known| known.0 == *code), "{code}");
         }
+    }
+
+    #[test]
+    fn a_run_off_for_a_held_vote_needs_its_figures() {
+        let detail = "a run-off would give away the figures that are held back".to_owned();
+        let held = Problem::from(ProblemBody { status: 409, code: "no_run_off".to_owned(), detail, ..ProblemBody::default() });
+        assert!(explain_refusal(&held).next.contains("publish-vote"));
     }
 
     #[test]

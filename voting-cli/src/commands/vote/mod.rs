@@ -33,8 +33,8 @@ use crate::state;
 const NOTHING_CAST: &str = "no ballot was cast";
 
 /// The warning in a sealed election whose weights may reveal votes.
-const REVEALING_WEIGHTS: &str = "your vote may not stay secret. Your ballot is sealed, but votes have different weights in this \
-election, and those weights are public. From them and the totals, others may be able to work out how you voted";
+const REVEALING_WEIGHTS: &str = "your vote may not stay secret. Your ballot is sealed, but weights or proxies give some people \
+more votes than others, and those numbers are public. From them and the totals, others may be able to work out how you voted";
 
 /// Vote.
 ///
