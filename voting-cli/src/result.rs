@@ -72,7 +72,7 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
         text.push_str(&summary.lines());
         // Do not mention a lot that only ordered options which all failed.
         if !contest.decided_by_lot.is_empty() && matches!(contest.decision, None | Some(Decision::Elected)) {
-            text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(", ")));
+            text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(" and ")));
         }
         for tie in contest.ties.iter().filter(|tie| tie.by == "more-votes" && tie.purpose == "election") {
             let (tied, picked) = (names(contest, &tie.options).join(", "), names(contest, &tie.picked).join(", "));
@@ -227,7 +227,7 @@ mod tests {
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         result.result.is_final = true;
         let text = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
-        assert!(text.contains("elected") && text.contains("by lot between Ada, Bob"), "{text}");
+        assert!(text.contains("elected") && text.contains("by lot between Ada and Bob"), "{text}");
         let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
         result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
         assert!(

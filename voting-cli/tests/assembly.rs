@@ -63,6 +63,7 @@ fn a_server_and_a_bundle_say_alike_what_decided() {
             assert!(told.contains(&format!("\n{}", case.said)), "{}:\n{told}", case.title);
         }
         assert_eq!(result.contains("by lot between"), case.title == "Shed", "{result}");
+        assert_eq!(verified.contains("by lot between"), case.title == "Shed", "{verified}");
     }
 }
 

@@ -41,7 +41,9 @@ fn each_vote_has_its_withdrawals_restores_lots_and_fingerprint() {
     let (motion, chair) = (&shown["votes"][0], &shown["votes"][1]);
     assert_eq!((&motion["withdrawals"][0]["reason"], &chair["restores"][0]["waited"]), (&json!("A mistake"), &json!(false)));
     let fingerprint = format!("Result fingerprint: {}", chair["report_digest"].as_str().unwrap());
-    for said in ["Against was left out of the count", "The server was restored", "A tie was decided by lot between", &fingerprint] {
+    for said in
+        ["Against was left out of the count", "The server was restored", "decided by lot between Bob and Ada.", &fingerprint]
+    {
         assert!(text.contains(said), "{said}: {text}");
     }
 }

@@ -247,10 +247,11 @@ fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> St
     });
     let options = table(["option", "votes", "decided by", ""], rows);
     let mut text = format!("\n{}, recounted here by {}\n{options}\n{}", contest.title, contest.method, summary.lines());
-    if !contest.decided_by_lot.is_empty() {
-        let tied = contest.options.iter().filter(|option| contest.decided_by_lot.contains(&option.option));
-        let names: Vec<_> = tied.map(|option| sanitize(&option.name)).collect();
-        text.push_str(&format!("A tie was decided by lot between {}.\n", names.join(", ")));
+    let tied: Vec<_> = contest.options.iter().filter(|option| contest.decided_by_lot.contains(&option.option)).collect();
+    // In a ranked count, a lot among losers can change who wins. With sums, it decides nothing unless one of them is elected.
+    if tied.iter().any(|option| option.elected() || contest.method.form() == BallotForm::Ranking) {
+        let names: Vec<_> = tied.iter().map(|option| sanitize(&option.name)).collect();
+        text.push_str(&format!("A tie was decided by lot between {}.\n", names.join(" and ")));
     }
     if summary.rules.thresholds.quorum_percent == 0 && contest.verdict.is_some_and(|verdict| !verdict.is_quorate()) {
         text.push_str(

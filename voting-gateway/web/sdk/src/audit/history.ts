@@ -1,6 +1,9 @@
 /** What a verification says about the things that fail no check (docs/SPEC.md, 25.2). */
+import { formOf } from '../ballot/form.js';
+import type { Decision } from './decide.js';
 import type { ElectionReplay } from './election.js';
 import type { MeetingReplay } from './meeting.js';
+import type { ContestReport } from './report.js';
 import { VoteReplay } from './vote.js';
 import type { Breach, Incident } from './watch.js';
 
@@ -12,7 +15,7 @@ export interface History {
 }
 
 interface Counted {
-  contests: readonly { decidedByLot: readonly number[] }[];
+  contests: readonly (ContestReport | Decision)[];
 }
 
 export function historyOf(replay: MeetingReplay | VoteReplay, report: Counted | null): History {
@@ -28,8 +31,16 @@ export function incidentsOf(replay: MeetingReplay | VoteReplay, report: Counted 
 }
 
 function lotsOf({ defined }: ElectionReplay, report: Counted | null): Incident[] {
-  return defined.contests.flatMap(({ title, options }, at): Incident[] => {
-    const tied = report?.contests[at]?.decidedByLot ?? [];
-    return tied.length > 0 ? [{ kind: 'lot', title, names: tied.map((option) => options[option]?.name).join(', ') }] : [];
+  return defined.contests.flatMap(({ title, method, options }, at): Incident[] => {
+    const counted = report?.contests[at];
+    if (!counted || !hasDecidingLot(method, counted)) return [];
+    return [{ kind: 'lot', title, names: counted.decidedByLot.map((option) => options[option]?.name ?? '') }];
   });
+}
+
+/** In a ranked count, a lot among losers can change who wins. With sums, it decides nothing unless one of them is elected. */
+export function hasDecidingLot(method: string, counted: ContestReport | Decision): boolean {
+  const isElected = (option: number): boolean =>
+    'elected' in counted ? counted.elected.has(option) : counted.options.some((line) => line.option === option && line.seats > 0);
+  return counted.decidedByLot.some((option) => formOf(method) === 'ranking' || isElected(option));
 }

@@ -18,7 +18,7 @@ import { decodeEntry } from './entries.js';
 import { counted, verifyEverything, verifyResult } from './everything.js';
 import { Fault } from './fault.js';
 import { digestOf, digestOfParts } from './hashing.js';
-import { historyOf } from './history.js';
+import { hasDecidingLot, historyOf } from './history.js';
 import { ballotsIn, checkVotesAreHome, replayLedger } from './ledger.js';
 import { MeetingReplay } from './meeting.js';
 import { definitionOf, pseudonymOf, voterSeed, World } from './testing.js';
@@ -122,9 +122,16 @@ describe('breaches.bundle', () => {
     expect(motion?.incidents).toEqual([{ kind: 'withdrawal', name: 'Against', reason: 'A mistake' }]);
     expect(chair?.incidents).toEqual([
       { kind: 'restore', mayHaveLostBallots: true },
-      { kind: 'lot', title: 'Chair', names: 'Ada, Bob' },
+      { kind: 'lot', title: 'Chair', names: ['Ada', 'Bob'] },
     ]);
   });
+});
+
+it('leaves out a lot that decided no seat', () => {
+  const nobody = { elected: new Set<number>(), decidedByLot: [0, 1], verdict: null };
+  expect(hasDecidingLot('plurality', nobody)).toBe(false);
+  expect(hasDecidingLot('plurality', { ...nobody, elected: new Set([1]) })).toBe(true);
+  expect(hasDecidingLot('meek-stv', nobody)).toBe(true);
 });
 
 it('takes the published names for answers, and no others', () => {

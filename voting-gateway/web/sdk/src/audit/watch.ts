@@ -33,7 +33,7 @@ export type Incident =
   | { kind: 'withdrawal'; name: string; reason: string }
   | { kind: 'extension'; voters: number; reason: string }
   | { kind: 'restore'; mayHaveLostBallots: boolean }
-  | { kind: 'lot'; title: string; names: string };
+  | { kind: 'lot'; title: string; names: string[] };
 
 /** What a watch needs of a meeting, or of an election that is its own. */
 interface Meeting extends ElectionReplay {

@@ -1,6 +1,7 @@
 /** Shows what fails no check, but what a reader of the result should know. */
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import type { Breach, Incident } from 'voting-sdk/audit/watch';
+import { formatList } from '../../ui/format';
 import { Notice } from '../../ui/Notice';
 
 export function Breaches({ breaches }: { breaches: Breach[] }) {
@@ -19,7 +20,10 @@ export function Breaches({ breaches }: { breaches: Breach[] }) {
 
 export function Incidents({ incidents = [] }: { incidents?: Incident[] | undefined }) {
   const t = useTranslations('verify.incidents');
-  const describe = (incident: Incident): string =>
-    incident.kind === 'restore' ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore') : t(incident.kind, incident);
+  const locale = useLocale();
+  const describe = (incident: Incident): string => {
+    if (incident.kind === 'lot') return t('lot', { title: incident.title, names: formatList(incident.names, locale) });
+    return incident.kind === 'restore' ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore') : t(incident.kind, incident);
+  };
   return [...incidents.entries()].map(([place, incident]) => <p key={place}>{describe(incident)}</p>);
 }
