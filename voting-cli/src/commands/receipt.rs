@@ -60,6 +60,8 @@ struct ShowArgs {
 /// can also give a file: the bytes of a receipt, the JSON from GET /ballots/{hash}/receipt, or a proof from `voting receipt
 /// proof`. The exit code is 3 if a restore has lost the ballot and you have not voted again, and 5 if the ballot is missing
 /// without a restore.
+///
+/// On a single server, all the signatures are one operator's.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

@@ -40,7 +40,7 @@ export default function CheckSeal() {
     void text.then(setLink, () => setLink(''));
   };
   return (
-    <Page title={t('title')} lead={t('lead')} narrow>
+    <Page title={t('title')} lead={`${t('lead')} ${t('sameServer')}`} narrow>
       <div className="stack-wide">
         {link !== null && <Outcome key={link} link={link} />}
         <FileField label={t('file')} hint={t('fileHint')} onFile={read} />
