@@ -48,6 +48,7 @@ fn two_tellers_count_the_paper_across_restarts() {
     );
     assert!(ben.run(&[&count[..], &["Ada=4"]].concat()).exits(3).stderr.contains("paper_exceeds"));
     assert!(ben.run(&[&count[..], &["Eve=1"]].concat()).exits(2).stderr.contains("1 Ada, 2 Bob"));
+    ben.run(&[&count[..], &["Abstain=1"]].concat()).exits(2).says("with --blank");
     assert!(ben.run(&[&count[..], &["Ada=3"]].concat()).exits(0).stdout.contains("differ"));
 
     let _server = server.kill_and_restart();

@@ -233,6 +233,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     shed.run(5, "decrypt", &["--yes"]).exits(0);
     let late = shed.run(4, "decrypt", &["--yes", "--output", "json"]).exits(0).json();
     assert_eq!(late["needed"], false);
+    shed.run(5, "decrypt", &["--yes"]).exits(0).says("nothing more is needed from you");
 
     // A result with three voters reveals much about each, so the organiser is warned before publishing it.
     let seen = typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).stdout;

@@ -366,7 +366,7 @@ async fn audit(client: &Client, id: ElectionId, saved: Option<&Path>, context: &
 
 async fn not_needed(client: &Client, id: ElectionId, out: &Output) -> Result<()> {
     conclude(client, id, "nothing to do\n", out).await?;
-    out.note("enough trustees have decrypted already; your part is not needed");
+    out.note("enough trustees have decrypted already; nothing more is needed from you");
     Ok(())
 }
 

@@ -68,12 +68,12 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     fay.line("vote LINK --choice Against").exits(0).says("vote by name");
     dan.line("meetings proxy LINK --holder Nobody").exits(2).says("no other member");
     dan.line("meetings proxy LINK --holder ben").exits(0).says("held by Ben");
-    dan.line("meetings proxy LINK --revoke").exits(0).says("none");
+    dan.line("meetings proxy LINK --revoke").exits(0).says("none").says("still counts");
     dan.line("meetings proxy LINK --holder Ann").exits(0);
     admin.line("meetings proxy Spring 5 --holder 1").exits(0).says("held by 1 Ann");
     admin.line("meetings proxy Spring 6 --holder 1").exits(3).says("proxy_cap");
     admin.line("meetings proxy Spring 6 --holder 2").exits(0);
-    admin.line("meetings proxy Spring 6 --revoke").exits(0).says("no proxy");
+    admin.line("meetings proxy Spring 6 --revoke").exits(0).says("The proxy of 6 is revoked");
     assert_eq!(admin.json(&["meetings", "proxy", "Spring"]).as_array().unwrap().len(), 2);
 
     admin.line("meetings open Spring").exits(0).says("NOT met: 0 members, 3 needed");

@@ -42,7 +42,10 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         let member = &warned.member;
         context.out.result(&warned, || match &member.holder {
             Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(member)),
-            None => format!("{} has granted no proxy.", member.label),
+            None => format!(
+                "The proxy of {} is revoked. A ballot already cast for them still counts, unless they vote themselves.",
+                member.label
+            ),
         })?;
         warn_of_proxies(&warned.warnings, context);
         return Ok(());
@@ -68,6 +71,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         None => member.standing().await?,
     };
     context.out.result(&standing, || describe_standing(&standing, false))?;
+    if args.revoke {
+        context.out.note("your proxy is revoked; a ballot already cast for you still counts, unless you vote yourself");
+    }
     warn_of_proxies(&member.proxy_warnings().await?, context);
     Ok(())
 }

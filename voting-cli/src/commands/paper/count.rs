@@ -129,7 +129,10 @@ impl CountArgs {
         }
         let mut votes = vec![None; contest.options.len()];
         for (name, number) in &self.votes {
-            let (option, number) = (usize::from(find_listed_option(contest, name)?), figure(number, scale)?);
+            let option = find_listed_option(contest, name).map_err(|error| {
+                CliError::usage(error.what, format!("{}; enter abstentions and blank ballots with --blank", error.next))
+            })?;
+            let (option, number) = (usize::from(option), figure(number, scale)?);
             if votes.get_mut(option).and_then(|given| given.replace(number)).is_some() {
                 return Err(CliError::usage(format!("`{name}` is given twice"), "give each option once"));
             }

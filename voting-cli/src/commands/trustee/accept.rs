@@ -6,9 +6,11 @@ use serde_json::json;
 use voting_client::api::TrusteeInvitation;
 use voting_client::trustee::Invitation;
 use voting_cluster::deploy::{generate_key, read_key, write_key};
+use voting_core::election::{Secrecy, Trustee, Trustees};
 
 use crate::client::Client;
 use crate::context::Context;
+use crate::election::WEAK_THRESHOLD;
 use crate::exit::Result;
 use crate::keys::key_file_error;
 
@@ -40,13 +42,18 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let public = read_key(&file).map_err(key_file_error)?.public();
     let client = Client::new(&link.server, context.out)?;
     let TrusteeInvitation { name, title, trustees, threshold, .. } = client.accept_invitation(&link, public).await?;
+    // Only the names and the threshold matter here, so one key stands in for all.
+    let named = trustees.iter().map(|name| Trustee { name: name.clone(), key: public }).collect();
+    if Secrecy::Sealed(Trustees::of(named, Some(threshold), None)).has_weak_threshold() {
+        context.out.warn(WEAK_THRESHOLD);
+    }
     let summary = json!({
         "election": link.election, "title": title, "name": name, "trustees": trustees, "threshold": threshold,
         "public_key": public, "fingerprint": public.fingerprint(), "file": file,
     });
     context.out.result(&summary, || {
         format!(
-            "{name} is a trustee of `{title}`, with {}: {threshold} of {} decrypt.\n\
+            "{name} is a trustee of `{title}`. Trustees: {}. It takes {threshold} of {} to decrypt.\n\
              Your fingerprint, for the others: {}\n\
              Once the key ceremony has begun: voting trustee ceremony {} --key {}\n",
             trustees.join(", "),
