@@ -278,6 +278,12 @@ pub(crate) trait Rules: Debug + Sync {
         announced > head.height
     }
 
+    /// A Skip vote for a view that has ended shows that its author has missed the certificate. An idle authority resends nothing by
+    /// itself, so it answers with that certificate. Otherwise an author who alone has work would wait in that view for ever.
+    fn voter_is_stranded(&self, statement: Statement, current: View, needs_block: bool) -> bool {
+        matches!(statement, Statement::Skip { view } if view < current) && !needs_block
+    }
+
     /// Catch-up trusts a block, and its ancestors, only with a valid Finalize certificate for the block or its tail.
     fn proves_finality(&self, config: &EngineConfig, finalized: &FinalizedBlock) -> bool {
         finalized.proof().is_some_and(|certificate| self.certificate_is_valid(config, certificate))
@@ -332,12 +338,6 @@ pub(crate) trait Rules: Debug + Sync {
     /// The first timeouts release the votes that make the parent final. The slower authorities would then wait a second time.
     fn commit_restarts_timers(&self, routing: Routing, view_has_skip: bool) -> bool {
         routing == Routing::AllToAll || !view_has_skip
-    }
-
-    /// A Skip vote for a view that has ended shows that its author has missed the certificate. An idle authority resends nothing by
-    /// itself, so it answers with that certificate. Otherwise an author who alone has work would wait in that view for ever.
-    fn voter_is_stranded(&self, statement: Statement, current: View, needs_block: bool) -> bool {
-        matches!(statement, Statement::Skip { view } if view < current) && !needs_block
     }
 
     /// A vote at or below the head shows that its author is behind, and is answered with the head's certificate.
