@@ -87,7 +87,7 @@ export default defineConfig({
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
             { name: APPLICATION, test: /\/src\/(app\/start|api\/(dates|elections)|ui\/(?!Bars|Steps|Table)|services\/(elections|live|network|receipts)|pages\/elections\/(Grouped|PhaseChip|Turnout))|\/useQuery\.js/, priority: 2 },
-            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions)|ballot\/(key|chains|code|hash|pending)|pages\/vote\/(ContestField|Paper|Review|words)|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
+            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions)|ballot\/(key(?!Proof)|chains|code|hash|pending)|pages\/vote\/(ContestField|Paper|Review|words)|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
             // A meeting's pages sign in too. That must not cost a voting link another request.
             { name: 'Enter', test: /\/src\/(pages\/Enter|vote\/enter)\./ },
             // Each chunk costs every visitor a line in the table of routes, and these are tiny and mostly needed together.

@@ -10,11 +10,11 @@ import { sourceHash } from '../../scripts/source-hash.mjs';
 const committed = join(dirname(fileURLToPath(import.meta.url)), '../../dist');
 const dist = process.env.WEB_DIST || committed;
 const KB = 1_000;
-const FIRST_LOAD_JS = 130 * KB;
+const FIRST_LOAD_JS = 131 * KB;
 /** The styles of all pages together. */
 const ALL_CSS = 14 * KB;
 /** The ballot route, beyond the election list. */
-const BALLOT_JS = 20.5 * KB;
+const BALLOT_JS = 21 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */

@@ -13,7 +13,7 @@ export interface Handled {
 }
 
 const PAGES = /^(?!(counter|keeper|mixer|verifier|worker)-)/;
-const CURVE = /^(keeper|sha2|strict|verifier|worker)-/;
+const CURVE = /^(ed25519|keeper|sha2|strict|verifier|worker)-/;
 
 export const HANDLED: readonly Handled[] = [
   { feature: /Array\.(at|findLastIndex)|Object\.hasOwn|setBigUint64/, where: /^(?!(counter|mixer)-)/, why: 'polyfills.ts' },
