@@ -99,7 +99,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAME")]
     reopen: Option<String>,
     /// Count a motion, and say whether it is carried. Words such as Yes and No are recognised; blank ballots abstain
-    #[arg(long, conflicts_with_all = ["reopen", "ties"])]
+    #[arg(long, conflicts_with = "reopen")]
     motion: bool,
     /// The answer that supports the motion, if the file has other words than those like Yes and No
     #[arg(long = "for", value_name = "ANSWER", requires = "motion", allow_hyphen_values = true)]
@@ -152,6 +152,9 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
             "a file does not say who was present",
             "say --majority-of entitled, and give their number with --roll",
         ));
+    }
+    if args.motion && args.ties.map(Ties::from).is_some_and(|ties| ties != Ties::Fail) {
+        return Err(CliError::usage("a tied motion is rejected, so no lot is drawn", "leave out --ties"));
     }
     let mut source = ballots::read(&args.file, &args.columns.reading(method), &args.columns.meanings(), &context.out)?;
     source.file = args.marks.apply_to(source.file);
