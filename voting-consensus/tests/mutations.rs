@@ -6,25 +6,25 @@
 //! |---|---|---|
 //! | `FsyncDropped` | 1 | an acknowledged entry is never lost |
 //! | `SkipAfterFinalize` | 2 | honest authorities never contradict themselves |
-//! | `GapsIgnored` | 5 | parents skip only views with Skip certificates |
-//! | `QuorumTooSmall` | 1 | no view has both a Skip and a Finalize certificate |
+//! | `GapsIgnored` | 8 | parents skip only views with Skip certificates |
+//! | `QuorumTooSmall` | 3 | no view has both a Skip and a Finalize certificate |
 //! | `AncestorsForgotten` | 1 | honest authorities vote for valid blocks only |
 //! | `FinalizeAfterSkip` | 2 | honest authorities never contradict themselves |
 //! | `QuorumOffByOne` | 1 | honest authorities hold true certificates only |
 //! | `VotesCountedTwice` | 11 | honest authorities hold true certificates only |
 //! | `SignatureUnchecked` | 1 | evidence names only the guilty |
-//! | `CertificateUnchecked` | 1 | honest authorities hold true certificates only |
+//! | `CertificateUnchecked` | 11 | honest authorities hold true certificates only |
 //! | `EpochIgnored` | 17 | honest authorities hold true certificates only |
-//! | `ParentUnchecked` | 3 | parents are notarized |
+//! | `ParentUnchecked` | 37 | parents are notarized |
 //! | `LeaderUnchecked` | 3 | only the leader's blocks are voted for |
-//! | `InvalidNotarized` | 8 | honest authorities vote for valid blocks only |
-//! | `TimeUnchecked` | 6 | no final block is of the future |
+//! | `InvalidNotarized` | 26 | honest authorities vote for valid blocks only |
+//! | `TimeUnchecked` | 2 | no final block is of the future |
 //! | `CatchUpUnverified` | 13 | honest authorities hold true certificates only |
-//! | `TimerNeverRearmed` | 6 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `TimerNeverRearmed` | 5 | after the trouble, a healthy quorum agrees and makes new entries final |
 //! | `StandstillSilent` | 1 | after the trouble, a healthy quorum agrees and makes new entries final |
-//! | `ReplayForgetsNotarize` | 2 | honest authorities never contradict themselves |
+//! | `ReplayForgetsNotarize` | 1 | honest authorities never contradict themselves |
 //! | `ReplayForgetsSkip` | 1 | who skipped a view votes for no block in it |
-//! | `ReplayForgetsFinalize` | 32 | honest authorities never contradict themselves |
+//! | `ReplayForgetsFinalize` | 43 | no view has both a Skip and a Finalize certificate |
 //! | `FinalizeUnwritten` | 1 | nothing is sent before it is durable |
 //! | `PayloadUnwritten` | 1 | nothing is sent before it is durable |
 //! | `PrunedTooFar` | 1 | nothing is sent before it is durable |
@@ -34,9 +34,9 @@
 //! | `EpochGoesOn` | 1 | a node recovers from its disk |
 //! | `TailFinal` | 33 | honest authorities vote for valid blocks only |
 //! | `ReplayMixesEpochs` | 1 | a node recovers from its disk |
-//! | `PreferenceOutlivesEpoch` | 20 | only the leader proposes |
-//! | `FurtherUnasked` | 1 | after the trouble, a healthy quorum agrees and makes new entries final |
-//! | `EarlyActsWait` | 1 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `PreferenceOutlivesEpoch` | 21 | only the leader proposes |
+//! | `FurtherUnasked` | 8 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `EarlyActsWait` | 5 | after the trouble, a healthy quorum agrees and makes new entries final |
 //! | `EntriesUnchecked` | 30 | a committed block has the entries of its header |
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
