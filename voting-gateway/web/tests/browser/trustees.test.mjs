@@ -216,7 +216,8 @@ test.describe('an election with trustees in the browser', () => {
     await verify(reader.page);
     await reader.page.getByText('All checks passed so far').waitFor();
     await reader.page.getByText('Every sealed ballot comes with proof that it is filled in according to the rules').waitFor();
-    await reader.page.getByText('1 seal was tested').waitFor();
+    assert.equal(await reader.page.getByText(/seals? (was|were) tested/).count(), 0, 'a test leaves no trace');
+    await reader.page.getByText('All the authorities run on this one server').waitFor();
     await inOrder(reader.page, 'verified while it is open');
     assert.equal(await reader.page.locator('.verify-sums').count(), 0);
     assert.doesNotMatch(await reader.page.locator('main').innerText(), /Ada|Grace/);
@@ -286,7 +287,7 @@ test.describe('an election with trustees in the browser', () => {
     await page.unroute('**/tile/entries/**');
     assert.equal(sent, 0, 'nothing is sent unless everything holds');
     await button(card, 'Try again').click();
-    await card.getByText('3 ballots count, with 3 votes in total; 1 seal was tested.').waitFor({ timeout: 60_000 });
+    await card.getByText('3 ballots count, with 3 votes in total.').waitFor({ timeout: 60_000 });
     await card.getByText('Few people have voted').waitFor();
     await keepsNoKey(page, 'ben');
     await card.getByText('One more trustee must decrypt. So far: ben.').waitFor({ timeout: 60_000 });
