@@ -1,1 +1,0 @@
-import{Wt as e,_n as t,ct as n}from"./application-4BRO0lal.js";import r from"./ShortcutTable-DAoTI82j.js";var i=t();function a(){let t=e(`keyboard`);return(0,i.jsx)(n,{title:t(`title`),lead:t(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Wt as e,_n as t,bt as n,ct as r}from"./application-4BRO0lal.js";import i from"./MissingNotice-BYglheW1.js";var a=t();function o({ballot:t,onAgain:o}){let s=e();return(0,a.jsxs)(r,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:t}),(0,a.jsx)(`div`,{children:(0,a.jsx)(n,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

@@ -1,1 +1,0 @@
-import{Wt as e,_n as t,ct as n}from"./application-4BRO0lal.js";import{t as r}from"./OrganisationForm-ALWeTGWq.js";var i=t();function a(){let t=e();return(0,i.jsx)(n,{title:t(`organisation.title`),lead:t(`organisation.lead`),back:{to:`/app/admin`,label:t(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

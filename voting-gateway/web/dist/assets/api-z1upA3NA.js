@@ -1,1 +1,0 @@
-import{J as e,R as t,w as n}from"./index-DEGbIRYh.js";var r=r=>e({queryKey:[`meeting`,r],queryFn:()=>t(n.GET(`/meetings/{id}`,{params:{path:{id:r}}}))}),i=({id:e},r,i)=>t(n.GET(`/meetings/{id}`,{params:{path:{id:e},query:r},signal:i})),a=({current:e,votes:t})=>t.find(({id:t})=>t===e);export{r as n,i as r,a as t};

@@ -1,1 +1,0 @@
-export{default}from"./chair.en-d24fef09.js"

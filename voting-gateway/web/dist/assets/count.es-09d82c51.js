@@ -1,0 +1,1 @@
+export{default}from"./count.en-09d82c51.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-d24fef09.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-09d82c51.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-d24fef09.js"

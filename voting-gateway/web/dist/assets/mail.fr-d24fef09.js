@@ -1,1 +1,0 @@
-export{default}from"./mail.en-d24fef09.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-d24fef09.js"

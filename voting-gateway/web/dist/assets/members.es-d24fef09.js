@@ -1,1 +1,0 @@
-export{default}from"./members.en-d24fef09.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-09d82c51.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-d24fef09.js"

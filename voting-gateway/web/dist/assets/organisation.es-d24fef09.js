@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-d24fef09.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-d24fef09.js"

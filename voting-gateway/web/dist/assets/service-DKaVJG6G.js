@@ -1,1 +1,0 @@
-import{J as e,R as t,w as n}from"./index-DEGbIRYh.js";var r=e({queryKey:[`mail-setup`],queryFn:()=>t(n.GET(`/mail/setup`))}),i=e=>t(n.PUT(`/mail/setup`,{body:e})),a=()=>t(n.DELETE(`/mail/setup`)),o=()=>t(n.POST(`/mail/setup/consent`)),s=e=>t(n.PUT(`/mail/setup/consent`,{body:e})),c=()=>t(n.POST(`/mail/test`,{body:{}}));export{c as a,i,s as n,r as o,a as r,o as t};

@@ -1,0 +1,1 @@
+export{default}from"./start.en-09d82c51.js"

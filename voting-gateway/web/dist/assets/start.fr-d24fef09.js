@@ -1,1 +1,0 @@
-export{default}from"./start.en-d24fef09.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-d24fef09.js"

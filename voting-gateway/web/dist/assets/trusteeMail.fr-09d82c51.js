@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-09d82c51.js"
