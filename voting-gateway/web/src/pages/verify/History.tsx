@@ -23,7 +23,9 @@ export function Incidents({ incidents = [] }: { incidents?: Incident[] | undefin
   const locale = useLocale();
   const describe = (incident: Incident): string => {
     if (incident.kind === 'lot') return t('lot', { title: incident.title, names: formatList(incident.names, locale) });
-    return incident.kind === 'restore' ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore') : t(incident.kind, incident);
+    return incident.kind === 'restore'
+      ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore')
+      : t(incident.kind, incident);
   };
   return [...incidents.entries()].map(([place, incident]) => <p key={place}>{describe(incident)}</p>);
 }
