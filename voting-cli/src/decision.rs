@@ -5,7 +5,7 @@ use voting_core::count::{MajorityBase, QuorumOf, RequiredMajority, Roll, Setting
 use voting_core::election::{BallotForm, Contest, Majority};
 use voting_core::tally::Decision;
 
-use crate::output::{pluralize, sanitize};
+use crate::output::{join_with_and, pluralize, sanitize};
 use crate::units::count_votes;
 
 /// The rule of a contest in which weights do not apply.
@@ -118,7 +118,7 @@ impl ContestSummary<'_> {
 
     fn paper(&self) -> Option<String> {
         let (ballots, tellers) = self.electorate.paper.as_ref().filter(|(ballots, _)| *ballots > 0)?;
-        Some(format!("{ballots} of them on paper, counted by {}", sanitize(&tellers.join(" and "))))
+        Some(format!("{ballots} of them on paper, counted by {}", sanitize(&join_with_and(&tellers[..]))))
     }
 
     fn invalid(&self) -> Option<String> {
@@ -204,7 +204,7 @@ impl ContestSummary<'_> {
             Decision::NoVotes => format!("No option received any votes: {undecided}."),
             Decision::NoMajority => format!("No option has the required majority: {failed}."),
             Decision::Tied if self.tied.is_empty() => format!("The count ended in a tie: {failed}."),
-            Decision::Tied => format!("A tie between {}: {failed}.", self.tied.join(" and ")),
+            Decision::Tied => format!("A tie between {}: {failed}.", join_with_and(&self.tied)),
         })
     }
 

@@ -18,6 +18,7 @@ use crate::local_time::localize_times;
 
 pub(crate) use voting_core::report::fields;
 pub(crate) use voting_core::text::{pluralize, sanitize};
+pub(crate) use voting_count::text::join_with_and;
 
 /// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
 const MIN_TABLE_WIDTH: u16 = 40;

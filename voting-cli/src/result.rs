@@ -13,7 +13,7 @@ use crate::client::Client;
 use crate::decision::{ABSTAIN, ContestSummary, Electorate};
 use crate::election::Noted;
 use crate::exit::Result;
-use crate::output::{sanitize, table};
+use crate::output::{join_with_and, sanitize, table};
 use crate::{restores, units};
 
 /// A result with its units and the online ballots that it leaves sealed, as one JSON object. It dereferences to the result.
@@ -70,12 +70,16 @@ fn result_text(result: &ShownResult, rules: &[Contest], mixes: &[MixModel], unop
             text.push_str(&format!("{}\n", rounds_table(contest, summary.electorate.scale)));
         }
         text.push_str(&summary.lines());
-        // Do not mention a lot that only ordered options which all failed.
-        if !contest.decided_by_lot.is_empty() && matches!(contest.decision, None | Some(Decision::Elected)) {
-            text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(" and ")));
+        let drawn = contest.options.iter().filter(|option| option.index().is_some_and(|at| contest.decided_by_lot.contains(&at)));
+        let drawn = drawn.map(|option| (u128::from(option.votes), option.seats.max(u16::from(option.elected))));
+        if rules.method.lot_mattered(drawn) && matches!(contest.decision, None | Some(Decision::Elected)) {
+            text.push_str(&format!(
+                "a tie was decided by lot between {}\n",
+                join_with_and(&names(contest, &contest.decided_by_lot))
+            ));
         }
         for tie in contest.ties.iter().filter(|tie| tie.by == "more-votes" && tie.purpose == "election") {
-            let (tied, picked) = (names(contest, &tie.options).join(", "), names(contest, &tie.picked).join(", "));
+            let (tied, picked) = (join_with_and(&names(contest, &tie.options)), join_with_and(&names(contest, &tie.picked)));
             text.push_str(&format!("{tied} were tied for the last seat; more votes come first; placed ahead: {picked}\n"));
         }
         text.push('\n');
@@ -225,14 +229,16 @@ mod tests {
         let text = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
+        assert!(!text.contains("by lot"), "no seat depends on it: {text}");
         result.result.is_final = true;
+        result.result.contests[0].options[1].votes = 2;
         let text = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);
         assert!(text.contains("elected") && text.contains("by lot between Ada and Bob"), "{text}");
         let tie = json!({ "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes" });
         result.result.contests[0].ties = vec![serde_json::from_value(tie).unwrap()];
         assert!(
             result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE)
-                .contains("Ada, Bob were tied for the last seat; more votes come first; placed ahead: Bob")
+                .contains("Ada and Bob were tied for the last seat; more votes come first; placed ahead: Bob")
         );
         result.result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = result_text(&result, &rules, &[], &UnopenedNotes::default(), Scale::WHOLE);

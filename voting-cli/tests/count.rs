@@ -409,7 +409,7 @@ fn any_majority_is_applied_at_its_boundary_and_named() {
 fn an_unclear_word_or_number_is_refused_with_the_option_that_settles_it() {
     let person = person();
     let hall = write(&person, "hall.csv", "Motion\nSell\nKeep\nKeep\n");
-    let motion = format!("count {hall} --method plurality --motion");
+    let motion = format!("count {hall} --motion");
     person.line(&motion).exits(2).says("`Keep` or `Sell`").says("--for");
     person
         .line(&format!("{motion} --for Sell"))

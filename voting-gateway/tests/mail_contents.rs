@@ -2,13 +2,21 @@
 
 use std::time::Duration;
 
+use futures_util::future::try_join_all;
 use mail_parser::{Message, MessageParser, MimeHeaders as _};
 use reqwest::Method;
 use serde_json::{Value, json};
+use voting_api::{FiguresModel, NewElection, NewMeeting, NewSealing, PaperVoters};
+use voting_client::office::{Election, Office};
+use voting_client::{Choice, Client, Draft, Question, Voter};
+use voting_core::count::RequiredMajority;
+use voting_core::election::{Precedence, Timing};
+use voting_gateway::Role;
 use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
 
-use crate::support::mailing::{Club, post};
+use crate::organisers::someone;
+use crate::support::mailing::{Club, members, post, until};
 use crate::support::{Gateway, key_of, marks, roomy};
 
 const FAMILIES: &str = "Member number,Name,Email,Language
@@ -142,6 +150,94 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
         "{text}"
     );
     assert!(html.contains("&lt;u&gt;Ada") && !html.contains("<u>"), "{html}");
+    club.gateway.stop().await;
+}
+
+fn office_at(gateway: &Gateway, token: String) -> Office {
+    Client::new(gateway.url("")).unwrap().with_token(token).office()
+}
+
+/// Returns the first voters of an open election or meeting, in the order of their addresses.
+async fn voters_of(gateway: &Gateway, roll: &Election, count: usize) -> Vec<Voter> {
+    let (phones, mut links) = (Client::new(gateway.url("")).unwrap(), roll.invitations().await.unwrap());
+    links.sort_by(|one, other| one.label.cmp(&other.label));
+    try_join_all(links.iter().take(count).map(|link| phones.with_link(link))).await.unwrap()
+}
+
+/// Sends the result, and returns the text of one mail.
+async fn result_mail(club: &Club, server: &MailServer) -> String {
+    mailed(club, server, json!({"kind": "result"})).await[0].body_text(0).unwrap().replace("\r\n", "\n")
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_nothing() {
+    let server = MailServer::start();
+    let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
+    let admin = gateway.login("admin").await;
+    let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
+    let meeting = office_at(&gateway, admin.clone()).create_meeting(&new).await.unwrap();
+    meeting.roll().enrol(members(4)).await.unwrap();
+    meeting.open().await.unwrap();
+    let voters = voters_of(&gateway, &meeting.roll(), 4).await;
+    try_join_all(voters.iter().map(Voter::check_in)).await.unwrap();
+    let hold = async |question: Question, choices: &[&str]| {
+        let vote = meeting.ask(question).await.unwrap();
+        for (voter, choice) in voters.iter().zip(choices) {
+            voter.in_vote(vote.id()).cast_for_all([Choice::one(*choice)]).await.unwrap();
+        }
+        (vote.close().await.unwrap().phase, vote)
+    };
+    let chair = Question::choose_one("Chair", ["Ada", "Bob"]).required(RequiredMajority::SIMPLE);
+    assert_eq!(hold(chair, &["Ada", "Bob", "Ada", "Bob"]).await.0, "published");
+    let (phase, held) = hold(Question::motion("Expel the treasurer"), &["For"]).await;
+    assert_eq!(phase, "tallied");
+    assert_eq!(meeting.close().await.unwrap().phase, "closed");
+
+    let club = Club { gateway, admin, election: format!("/elections/{}", meeting.id()) };
+    let text = result_mail(&club, &server).await;
+    assert!(text.contains("Chair\nNo option reached the required majority.") && !text.contains("by lot"), "{text}");
+    assert!(!["Expel", "carried", "For: "].iter().any(|telling| text.contains(telling)), "{text}");
+    held.publish().await.unwrap();
+    let preview = club.post(&format!("{}/mailings/preview", club.election), json!({"kind": "result"})).await;
+    assert!(preview["text"].as_str().unwrap().contains("The motion is carried."), "{preview}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_result_mail_says_that_paper_was_counted_alone() {
+    let server = MailServer::start();
+    let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
+    let admin = gateway.login("admin").await;
+    let question = |title: &str| Question::choose_one(title, ["Yes", "No"]);
+    let sealing = Some(NewSealing { min_ballots: Some(3), ..NewSealing::server_alone() });
+    let timing = Some(Timing::Officer.into());
+    let draft = Draft::from(NewElection { title: "Shed".into(), sealing, timing, ..NewElection::default() });
+    let draft = draft.question(question("Build it?")).question(question("Paint it?")).paper(Precedence::PaperWins);
+    let ann = office_at(&gateway, admin.clone()).create(draft).await.unwrap();
+    let ben = office_at(&gateway, someone(&gateway, "ben", Role::Admin).await).election(ann.id());
+    let mut addresses = members(13);
+    addresses.sort();
+    ann.enrol(addresses.clone()).await.unwrap();
+    ann.open().await.unwrap();
+    for voter in voters_of(&gateway, &ann, 2).await {
+        voter.cast(vec![Choice::one("No"), Choice::one("No")]).await.unwrap();
+    }
+    ann.mark_paper(&PaperVoters::with_labels(addresses.into_iter().skip(2))).await.unwrap();
+    ann.close().await.unwrap();
+    ann.settle_paper(None).await.unwrap();
+    for (contest, votes) in [(0, [8, 3]), (1, [6, 5])] {
+        let figures = FiguresModel { valid: 11, votes: Some(votes.to_vec()), ..FiguresModel::default() };
+        ann.count_paper(contest, &figures).await.unwrap();
+        ben.count_paper(contest, &figures).await.unwrap();
+    }
+    let club = Club { gateway, admin, election: format!("/elections/{}", ann.id()) };
+    until("the result is published", async || (club.get(&club.election).await["phase"] == "published").then_some(())).await;
+
+    let text = result_mail(&club, &server).await;
+    let (counted, withheld) = text.split_once("Paint it?").unwrap();
+    let sealed = "Online ballots left sealed, because they were too few to stay secret: 2.";
+    assert!(counted.contains("- Yes: 8 ") && counted.contains(&format!("{sealed} They could not have changed")), "{text}");
+    assert!(withheld.contains("The result is withheld") && withheld.contains(sealed) && !withheld.contains("- Yes"), "{text}");
     club.gateway.stop().await;
 }
 

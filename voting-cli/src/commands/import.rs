@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use indicatif::ProgressBar;
 use parking_lot::Mutex;
-use voting_ballot_files::{ReadOptions, Source};
+use voting_ballot_files::ballots::listed;
+use voting_ballot_files::{BallotFile, ReadOptions, Source};
 use voting_client::api::NewSealing;
 use voting_client::error::CastError;
 use voting_core::election::CountMethodId;
@@ -85,6 +86,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let mut source = ballots::read(&args.file, &reading, &args.columns.meanings(), &out)?;
     source.file = args.marks.apply_to(source.file);
     source.file.notes_for_count().iter().for_each(|note| out.note(ballots::note_text(note)));
+    if let Some(warning) = not_a_motion(&source.file) {
+        out.warn(warning);
+    }
     let ballots = to_cast(source, &args.file, args.limit, &rules)?;
     let client = context.client()?;
     client.signed_in().await?;
@@ -132,6 +136,17 @@ fn to_cast(source: Source, path: &Path, limit: Option<u64>, rules: &Rules) -> Re
             _ => CliError::usage(error, "choose another --method"),
         };
         CliError { what: format!("{}: {}", path.display(), error.what), ..error }
+    })
+}
+
+/// Returns a warning if the options are answers. An import gives them no meaning, so it cannot say whether a motion is carried.
+fn not_a_motion(file: &BallotFile) -> Option<String> {
+    file.looks_like_a_motion().then(|| {
+        format!(
+            "the answers ({}) are imported as ordinary options, so the result names the one with the most votes; \
+             to learn whether a motion is carried, use `voting count --motion`",
+            listed(&file.candidates)
+        )
     })
 }
 
@@ -245,6 +260,14 @@ mod tests {
         let (columns, out) = (Columns::default(), Output::new(Format::Table, true, 0));
         let source = ballots::read(file.path(), &columns.reading(rules.method), &columns.meanings(), &out);
         source.and_then(|source| to_cast(source, file.path(), None, rules)).unwrap_err().what
+    }
+
+    #[test]
+    fn answers_are_not_taken_for_a_motion_in_silence() {
+        let warning =
+            |text: &str| not_a_motion(&Source::from_reader("ballots", text.as_bytes(), &ReadOptions::default()).unwrap().file);
+        assert!(warning("1: Support\n2: Oppose\n").unwrap().contains("(`Oppose`, `Support`) are imported as ordinary options"));
+        assert_eq!(warning("1: Ada\n2: Bob\n"), None);
     }
 
     #[test]

@@ -29,7 +29,7 @@ use crate::context::Context;
 use crate::decision::{ContestSummary, Electorate};
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, sanitize, table};
+use crate::output::{fields, join_with_and, sanitize, table};
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -248,10 +248,9 @@ fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> St
     let options = table(["option", "votes", "decided by", ""], rows);
     let mut text = format!("\n{}, recounted here by {}\n{options}\n{}", contest.title, contest.method, summary.lines());
     let tied: Vec<_> = contest.options.iter().filter(|option| contest.decided_by_lot.contains(&option.option)).collect();
-    // In a ranked count, a lot among losers can change who wins. With sums, it decides nothing unless one of them is elected.
-    if tied.iter().any(|option| option.elected() || contest.method.form() == BallotForm::Ranking) {
+    if contest.method.lot_mattered(tied.iter().map(|option| (u128::from(option.votes), option.seats))) {
         let names: Vec<_> = tied.iter().map(|option| sanitize(&option.name)).collect();
-        text.push_str(&format!("A tie was decided by lot between {}.\n", names.join(" and ")));
+        text.push_str(&format!("A tie was decided by lot between {}.\n", join_with_and(&names)));
     }
     if summary.rules.thresholds.quorum_percent == 0 && contest.verdict.is_some_and(|verdict| !verdict.is_quorate()) {
         text.push_str(

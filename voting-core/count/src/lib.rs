@@ -34,6 +34,7 @@ mod ballot_box;
 mod ballots;
 mod compatibility;
 mod contest;
+mod deciding_lot;
 mod decision;
 mod deprecated;
 mod digest;

@@ -1,11 +1,11 @@
-//! Ties between lists that the number of votes breaks.
+//! Ties between lists, above all those that the number of votes breaks.
 //!
 //! [`Outcome::ties`] is part of every certified report, and has only the ties that needed a draw. These are derived from the rounds
 //! instead, so they can be shown for any election without changing its digest.
 
 use crate::{CountMethodId, Outcome, Step};
 
-/// Lists with the same average but different numbers of votes. Those with more votes get their seats first.
+/// Lists with the same average.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ListTie {
@@ -29,6 +29,14 @@ impl Outcome {
     /// Returns the ties that more votes broke, which [`Outcome::ties`] omits. `method` is that of the count.
     #[must_use]
     pub fn list_ties(&self, method: CountMethodId) -> Vec<ListTie> {
+        let mut ties = self.equal_averages(method);
+        ties.retain(|tie| !self.ties.iter().any(|drawn| drawn.round == tie.round && drawn.options == tie.options));
+        ties
+    }
+
+    /// Returns one tie for each average that several lists shared and that won a seat, however it was broken.
+    #[must_use]
+    pub fn equal_averages(&self, method: CountMethodId) -> Vec<ListTie> {
         let divisor_step: u128 = match method {
             CountMethodId::Dhondt => 1,
             CountMethodId::SainteLague => 2,
@@ -51,7 +59,7 @@ impl Outcome {
             };
             let mut options: Vec<u16> = self.order.iter().copied().filter(has_average).collect();
             options.sort_unstable();
-            if options.iter().any(|list| votes_of(*list) != votes) {
+            if options.len() > 1 {
                 ties.push(ListTie { round, options, picked: equal.iter().map(|(list, ..)| *list).collect() });
             }
             round += equal.len() as u32; // there are at most u16::MAX seats

@@ -26,6 +26,8 @@ pub struct Count {
     pub max_score: Option<u16>,
     /// The required majority and quorum, and the rule for ties.
     pub thresholds: Thresholds,
+    /// Whether the lot or the tie order settles every tie between lists. Otherwise more votes come first.
+    pub draws_list_ties: bool,
     /// Number of eligible voters, if given.
     pub roll: Option<u64>,
     /// Their total weight, if given.

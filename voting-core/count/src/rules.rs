@@ -19,7 +19,8 @@ pub struct Rules {
     pub withdrawn: Vec<String>,
     /// The required majority and turnout quorum.
     pub thresholds: Thresholds,
-    /// The rule for ties; defaults to [`CountMethodId::default_ties`].
+    /// The rule for ties; defaults to [`CountMethodId::default_ties`]. Between lists with equal averages, more votes come first,
+    /// unless [`Ties::Lot`] is given here.
     pub ties: Option<Ties>,
     /// Number of eligible voters.
     pub roll: Option<u64>,

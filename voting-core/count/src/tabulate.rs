@@ -1,12 +1,13 @@
 //! Counts a ballot box. The outcome depends only on the ballots, the rules and the seed.
 
 use crate::majority::Turnout;
+use crate::methods::DrawnAverages;
 use crate::names::{Ineligible, ineligible};
 use crate::precedence::effective_settings;
 use crate::reopen::Procedure;
 use crate::{
     BallotBox, BallotForm, Ballots, Count, CountMethodId, Digest, Equals, Gaps, Lot, MAX_OPTIONS, MAX_RANKED_OPTIONS, MajorityBase,
-    Method, Participation, Profile, RankedBallot, Rules, RulesError, ScoreBallot, Seed, Sums, Thresholds, Totals,
+    Method, Participation, Profile, RankedBallot, Rules, RulesError, ScoreBallot, Seed, Sums, Thresholds, Ties, Totals,
 };
 
 type Result<T> = std::result::Result<T, RulesError>;
@@ -42,6 +43,7 @@ impl BallotBox {
         let thresholds = rules.thresholds.with_ties(ties);
         check_clauses(thresholds, method, (options, seats))?;
         let procedure = Procedure { method, settings: &settings, thresholds, seats, lot };
+        let draws_list_ties = method.is_list_method() && rules.ties == Some(Ties::Lot);
         let heads = rules.is_weighted.then_some(self.lines);
         let (mut max_score, mut share_base) = (None, None);
         let (numbers, outcome, verdict) = match (method.implementation(), &self.ballots) {
@@ -65,7 +67,11 @@ impl BallotBox {
                     }
                 };
                 let numbers = Totals { heads, ..numbers };
-                let mut outcome = procedure.count_sums(counting, &sums);
+                let mut outcome = if draws_list_ties {
+                    procedure.count_sums(&DrawnAverages(method), &sums)
+                } else {
+                    procedure.count_sums(counting, &sums)
+                };
                 let participation = turnout(thresholds, roll, roll_weight, numbers)?;
                 let turnout = Turnout { participation, roll_weight, invalid: numbers.invalid };
                 let highest = max_score.unwrap_or(0);
@@ -85,6 +91,7 @@ impl BallotBox {
             ballots: numbers,
             max_score,
             thresholds,
+            draws_list_ties,
             roll,
             roll_weight,
             share_base,

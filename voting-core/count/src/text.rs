@@ -92,6 +92,16 @@ pub fn pluralize(number: impl Into<u64>, one: &str, many: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { many })
 }
 
+/// Lists names as a sentence does: `Ada`, `Ada and Bob`, `Ada, Bob and Cyd`.
+#[must_use]
+pub fn join_with_and(names: &[impl AsRef<str>]) -> String {
+    let names: Vec<&str> = names.iter().map(|name| name.as_ref()).collect();
+    match names.split_last() {
+        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
 /// Normalizes an imported line for use in an election: converts to NFC, collapses white space and removes invisible characters.
 #[must_use]
 pub fn tidied(text: &str) -> Cow<'_, str> {
@@ -268,5 +278,11 @@ mod tests {
         assert_eq!(check_line("e\u{0301}", 200), Err(TextError::NotNormalized));
         assert_eq!(check_line("abc", 2), Err(TextError::TooLong { actual: 3, max: 2 }));
         assert_eq!(check_paragraph("one\ntwo", 200), Ok(()));
+    }
+
+    #[test]
+    fn only_the_last_name_follows_an_and() {
+        let names = ["Ada", "Bob", "Cyd"];
+        assert_eq!([0, 1, 2, 3].map(|count| join_with_and(&names[..count])), ["", "Ada", "Ada and Bob", "Ada, Bob and Cyd"]);
     }
 }

@@ -3,7 +3,7 @@
 use voting_ballot_files::ballots::{Advice, Best, Meanings, Reason, Repeated, Setting};
 use voting_ballot_files::report::command_for;
 use voting_ballot_files::{FileCount, FileCountError, OpenError, ReadError, ReadOptions, Source};
-use voting_count::CountMethodId::{self, Approval, Dhondt, InstantRunoff, Plurality, Schulze, Score};
+use voting_count::CountMethodId::{self, Approval, Dhondt, InstantRunoff, Plurality, SainteLague, Schulze, Score};
 use voting_count::{Contest, Majority, Roll, Rules, Thresholds, Ties};
 
 fn by(method: CountMethodId) -> ReadOptions {
@@ -212,11 +212,86 @@ fn a_tie_between_lists_is_in_every_report() {
     let count = |seats| read("list,votes\nA,60\nB,30\n", Dhondt).count(&Rules { seats: Some(seats), ..Rules::of(Dhondt) }).unwrap();
     for report in [count(2).text(), count(2).page()] {
         assert!(
-            report.contains("Seat 2: A, B were tied with the same average; more votes come first, so the last seat went to A.")
+            report.contains("Seat 2: A and B were tied with the same average; more votes come first, so the last seat went to A.")
         );
     }
     assert!(count(2).to_json().unwrap().contains("\"decides_a_seat\": true"));
     assert!(count(3).text().contains("each got a seat") && !count(1).text().contains("tied"));
+}
+
+#[test]
+fn a_lot_or_an_order_settles_a_tie_between_lists_on_request() {
+    let count = |ties, order: &[&str]| {
+        let rules = Rules { seats: Some(2), ties, tie_order: names(order), ..Rules::of(Dhondt) };
+        read("list,votes\nA,60\nB,30\n", Dhondt).count(&rules).unwrap()
+    };
+    assert_eq!(count(None, &["B,A"]).outcome.seats, [2, 0]);
+    assert!(count(None, &[]).text().contains("count again with `--ties lot`"));
+    for (order, seats) in [("B,A", [1, 1]), ("A,B", [2, 0])] {
+        assert_eq!(count(Some(Ties::Lot), &[order]).outcome.seats, seats);
+    }
+    let drawn = count(Some(Ties::Lot), &[]);
+    let text = drawn.text();
+    assert!(text.contains("a lot decided that the last seat went to") && text.contains("--seats 2 --ties lot"), "{text}");
+    assert!(drawn.outcome.list_ties(Dhondt).is_empty() && !text.contains("more votes"), "{text}");
+}
+
+#[test]
+fn a_tie_between_lists_is_explained_once() {
+    for (lists, seats, said) in [
+        ("A,90\nB,30\nC,30", 3, "more votes come first, and a lot decided between B and C, so the last seats went to A and "),
+        ("A,90\nB,30\nC,30", 4, "Seat 2: A, B and C were tied with the same average; each got a seat for it."),
+        ("A,30\nB,30\nC,30", 2, "a lot decided that the last seats went to "),
+    ] {
+        let rules = Rules { seats: Some(seats), ..Rules::of(SainteLague) };
+        let text = read(&format!("list,votes\n{lists}\n"), SainteLague).count(&rules).unwrap().text();
+        assert!(text.contains(said) && text.matches("were tied").count() == 1, "{text}");
+    }
+}
+
+#[test]
+fn a_lot_that_decided_nothing_is_not_mentioned() {
+    let text = |majority| {
+        let rules = Rules { thresholds: Thresholds { majority, quorum_percent: 0 }, ..Rules::of(Plurality) };
+        read("3: Ada\n3: Bob\n", Plurality).count(&rules).unwrap().text()
+    };
+    assert!(text(Majority::MostVotes).contains("by lot"));
+    let missed = text(Majority::Simple);
+    assert!(missed.contains("were tied, but no seat depends on it") && !missed.contains("by lot"), "{missed}");
+}
+
+#[test]
+fn blank_and_spoilt_ballots_mean_the_same_in_every_layout() {
+    for (word, blank, invalid) in [("Blank", 3, 0), ("En blanco", 3, 0), ("Spoilt", 0, 3), ("Ungültig", 0, 3)] {
+        for text in [
+            format!("rank1,count\nAda,2\nBob,1\n{word},3\n"),
+            format!("Ada,Bob,{word},count\n1,2,,2\n2,1,,1\n,,1,3\n"),
+            format!("voter,rank,candidate\n1,1,Ada\n1,2,Bob\n2,1,Ada\n3,1,Bob\n4,1,{word}\n5,1,{word}\n6,1,{word}\n"),
+            format!("2: Ada > Bob\n1: Bob\n3: {word}\n"),
+            format!("3 1\n3 1 0\n2 2 0\n1 3 0\n0\n\"{word}\"\n\"Ada\"\n\"Bob\"\n\"Chair\"\n"),
+        ] {
+            let count = |listed: &[&str]| {
+                let source = read_with(&text, &ReadOptions { candidates: names(listed), ..by(Plurality) }, None).unwrap();
+                (notes(&source), source.count(&Rules::of(Plurality)).unwrap())
+            };
+            let (notes, counted) = count(&[]);
+            assert!(notes.contains(&format!("`{word}`")), "{text}{notes}");
+            assert_eq!(figures(&counted), "Ada 2, Bob 1", "{text}");
+            assert_eq!((counted.ballots.blank, counted.ballots.invalid), (blank, invalid), "{text}");
+            assert_eq!(count(&["Ada", "Bob", word]).1.elected(), [word], "{text}");
+            // A list of candidates leaves out the other columns of a table.
+            if !text.starts_with("Ada") {
+                assert_eq!(count(&["Ada", "Bob"]).1.ballots, counted.ballots, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_elections_option_stays_one_in_its_exported_ballots() {
+    let contest = Contest::new("Chair", Plurality, ["Ada", "Blanco"]);
+    let command = command_for("chair.blt", &contest, Roll { voters: 3, weight: Some(3) }, false);
+    assert!(command.ends_with("--candidates Ada --candidates Blanco"), "{command}");
 }
 
 #[test]

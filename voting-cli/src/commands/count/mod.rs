@@ -29,8 +29,8 @@ Examples:
   voting count answers.xlsx --method instant-runoff --rank-columns 'Favourite,Runner-up'
   voting count mayor.csv --rules maine
   voting count motion.csv --method plurality --majority two-thirds --quorum 50 --roll 240
-  voting count statutes.csv --method plurality --motion --majority 3/4
-  voting count hall.csv --method plurality --motion --for Sell
+  voting count statutes.csv --motion --majority 3/4
+  voting count hall.csv --motion --for Sell
   voting count poll.csv --method schulze --best highest
   voting count board.blt --method meek-stv --reopen 'Re-open nominations'
   voting count shares.csv --method plurality --majority absolute --weighted --roll-weight 10000
@@ -42,6 +42,9 @@ Ties:
   the file's author could vary it until the lot suits them. Where that matters, agree on a --seed
   that nobody can know or choose before the file is fixed, such as a future lottery draw, or draw an
   order with --tie-order.
+
+  Of lists with equal averages, the one with more votes comes first. With --ties lot, the lot or the
+  tie order settles that too.
 
 Fields of --output json:
   Votes and ballots are decimal strings, to preserve precision. Indices start at 0. The parameters
@@ -80,8 +83,8 @@ Fields of --output json:
 pub(crate) struct Args {
     /// The file of ballots
     file: PathBuf,
-    /// The count method
-    #[arg(long, value_name = "METHOD", required_unless_present = "rules", value_parser = methods())]
+    /// The count method. A motion needs none
+    #[arg(long, value_name = "METHOD", required_unless_present_any = ["rules", "motion"], value_parser = methods())]
     method: Option<CountMethodId>,
     #[command(flatten)]
     paper: PaperArgs,
@@ -121,7 +124,7 @@ pub(crate) struct Args {
     /// Total weight of the roll
     #[arg(long, value_name = "N", requires = "weighted")]
     roll_weight: Option<u64>,
-    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot]
+    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot; between lists, more votes and then lot]
     #[arg(long, value_enum, value_name = "WHAT")]
     ties: Option<TiesChoice>,
     /// Highest score of the scale [default: the highest in the file]
@@ -144,8 +147,8 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
-    let method =
-        args.settings.method(args.method).ok_or_else(|| CliError::usage("no count method is given", "say --method or --rules"))?;
+    let method = args.settings.method(args.method).or(args.motion.then_some(CountMethodId::Plurality));
+    let method = method.ok_or_else(|| CliError::usage("no count method is given", "say --method or --rules"))?;
     let required = args.majority.required()?;
     if required.is_some_and(|required| required.base() == voting_core::count::MajorityBase::Present) {
         return Err(CliError::usage(

@@ -12,7 +12,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::{find_listed_option, find_question};
-use crate::output::{fields, pluralize, sanitize};
+use crate::output::{fields, join_with_and, pluralize, sanitize};
 use crate::units::WithUnits;
 
 /// With fewer paper ballots than this, their figures say much about each voter.
@@ -90,14 +90,14 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     args.consent.confirm(out, &question, "nothing was entered")?;
     let status = election.count_paper(at, &figures).await?;
     out.result(&WithUnits { shown: &status, units }, || {
-        let outcome = match status.contests.get(usize::from(at)).map(|count| (count.state, sanitize(&count.tellers.join(" and "))))
-        {
-            Some((PaperCountState::Agreed, tellers)) => format!("{tellers} agree.\n{}", next_step(status.stage, election.id())),
-            Some((PaperCountState::Differs, _)) => {
-                "Your figures differ from another teller's. Count again, both of you.\n".to_owned()
-            }
-            _ => "Your figures are recorded. A second teller must enter the same.\n".to_owned(),
-        };
+        let outcome =
+            match status.contests.get(usize::from(at)).map(|count| (count.state, sanitize(&join_with_and(&count.tellers)))) {
+                Some((PaperCountState::Agreed, tellers)) => format!("{tellers} agree.\n{}", next_step(status.stage, election.id())),
+                Some((PaperCountState::Differs, _)) => {
+                    "Your figures differ from another teller's. Count again, both of you.\n".to_owned()
+                }
+                _ => "Your figures are recorded. A second teller must enter the same.\n".to_owned(),
+            };
         describe(contest, &figures, scale) + &outcome
     })
 }

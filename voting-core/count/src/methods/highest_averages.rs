@@ -2,12 +2,12 @@
 //!
 //! A list's average is its votes divided by a divisor that grows with the seats it has: 1, 2, 3, … (D'Hondt) or
 //! 1, 3, 5, … (Sainte-Laguë). A list without votes gets no seat. Of equal averages the one of the list with more votes
-//! comes first; equal votes are decided by lot, once for the whole contest.
+//! comes first; equal votes are decided by lot, once for the whole contest. A count of a file can leave every tie to the lot.
 
 use std::cmp::Ordering;
 
 use crate::ties::Draw;
-use crate::{Amount, Lot, Outcome, Round, Settings, Step, SumMethod, Sums, Tie, TiePurpose};
+use crate::{Amount, CountMethodId, Lot, Outcome, Round, Settings, Step, SumMethod, Sums, Tie, TiePurpose};
 
 /// D'Hondt's method: divisors 1, 2, 3, …
 #[derive(Debug, Clone, Copy)]
@@ -17,19 +17,39 @@ pub struct DHondt;
 #[derive(Debug, Clone, Copy)]
 pub struct SainteLague;
 
+/// A list method in which the draw settles every tie of averages, whatever the lists' votes.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct DrawnAverages(pub(crate) CountMethodId);
+
 impl SumMethod for DHondt {
     fn count_with(&self, settings: &Settings, sums: &Sums, seats: u16, lot: Lot) -> Outcome {
-        allocate(sums, seats, Draw::new(settings, lot), |won| u64::from(won) + 1)
+        allocate(sums, seats, Draw::new(settings, lot), 1, EqualAverages::MoreVotesFirst)
     }
 }
 
 impl SumMethod for SainteLague {
     fn count_with(&self, settings: &Settings, sums: &Sums, seats: u16, lot: Lot) -> Outcome {
-        allocate(sums, seats, Draw::new(settings, lot), |won| 2 * u64::from(won) + 1)
+        allocate(sums, seats, Draw::new(settings, lot), 2, EqualAverages::MoreVotesFirst)
     }
 }
 
-fn allocate(sums: &Sums, seats: u16, draw: Draw<'_>, divisor: impl Fn(u16) -> u64) -> Outcome {
+impl SumMethod for DrawnAverages {
+    fn count_with(&self, settings: &Settings, sums: &Sums, seats: u16, lot: Lot) -> Outcome {
+        let step = if self.0 == CountMethodId::SainteLague { 2 } else { 1 };
+        allocate(sums, seats, Draw::new(settings, lot), step, EqualAverages::Drawn)
+    }
+}
+
+/// What decides between lists with equal averages.
+#[derive(Debug, Clone, Copy)]
+enum EqualAverages {
+    MoreVotesFirst,
+    Drawn,
+}
+
+/// A list's divisor starts at 1, and grows by `step` with each seat.
+fn allocate(sums: &Sums, seats: u16, draw: Draw<'_>, step: u64, equal: EqualAverages) -> Outcome {
+    let divisor = |won: u16| step * u64::from(won) + 1;
     let votes = |option: u16| sums.options.get(usize::from(option)).copied().unwrap_or(0);
     let candidates: Vec<u16> = draw.order(sums.standing.iter().copied().filter(|option| votes(*option) > 0));
     let mut won = vec![0u16; sums.options.len()];
@@ -39,7 +59,10 @@ fn allocate(sums: &Sums, seats: u16, draw: Draw<'_>, divisor: impl Fn(u16) -> u6
         // Votes and divisors are u64, so products of them fit.
         let compare =
             |(a, d): (u64, u64), (b, e): (u64, u64)| (u128::from(a) * u128::from(e)).cmp(&(u128::from(b) * u128::from(d)));
-        let rank = |a: u16, b: u16| compare(average(a), average(b)).then(votes(a).cmp(&votes(b)));
+        let rank = |a: u16, b: u16| match equal {
+            EqualAverages::MoreVotesFirst => compare(average(a), average(b)).then(votes(a).cmp(&votes(b))),
+            EqualAverages::Drawn => compare(average(a), average(b)),
+        };
         let Some(best) =
             candidates.iter().copied().reduce(|best, next| if rank(next, best) == Ordering::Greater { next } else { best })
         else {

@@ -93,10 +93,18 @@ pub(crate) fn side(text: &str) -> Option<Side> {
     PAIRS.iter().find_map(|(yes, no)| if *yes == word { Some(Side::For) } else { (*no == word).then_some(Side::Against) })
 }
 
+/// Whether a word can mean "against" as well as a missing answer.
+pub(super) fn has_two_meanings(text: &str) -> bool {
+    TWO_MEANINGS.contains(&normalized(text).as_str())
+}
+
 /// Like [`side`], for one of the answers that a question received.
 pub(crate) fn side_among<'a>(text: &str, answers: impl IntoIterator<Item = &'a str>) -> Option<Side> {
-    let has_two_meanings = TWO_MEANINGS.contains(&normalized(text).as_str());
-    if has_two_meanings { answers.into_iter().any(|other| are_opposites(text, other)).then_some(Side::Against) } else { side(text) }
+    if has_two_meanings(text) {
+        answers.into_iter().any(|other| are_opposites(text, other)).then_some(Side::Against)
+    } else {
+        side(text)
+    }
 }
 
 /// Whether the options are two answers, one for and one against.

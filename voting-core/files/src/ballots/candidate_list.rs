@@ -3,7 +3,9 @@
 use voting_count::MAX_OPTIONS;
 use voting_count::text::tidied;
 
+use super::answers::has_two_meanings;
 use super::names::Names;
+use super::words::non_vote;
 use super::{BallotFile, Ballots, Note, ReadError, Reason, Setting};
 
 /// Reorders the candidates to match `listed`. The file's other candidates follow, marked as withdrawn.
@@ -15,7 +17,9 @@ pub(super) fn apply_candidate_list(file: BallotFile, listed: &[String]) -> Resul
     let mut candidates: Vec<String> = listed.iter().map(|name| tidied(name).into_owned()).collect();
     let (mut places, mut withdrawn, mut notes) = (Vec::new(), Vec::new(), file.notes);
     for name in &file.candidates {
-        let place = match known.place(name, 0, 0)? {
+        let is_non_vote = non_vote(name).is_some() && !known.knows(name);
+        let found = if is_non_vote { None } else { known.place(name, 0, 0)? };
+        let place = match found {
             Some(place) if places.contains(&place) => {
                 let what = format_args!("two candidates in the file match `{}`", candidates[usize::from(place)]);
                 return Err(ReadError::ambiguous(Setting::Candidates, what, "write the names as the file has them"));
@@ -28,7 +32,9 @@ pub(super) fn apply_candidate_list(file: BallotFile, listed: &[String]) -> Resul
                 place
             }
             None => {
-                notes.push(Note(format!("`{name}` is not on the list of candidates, and counts for nobody")));
+                if !is_non_vote || has_two_meanings(name) {
+                    notes.push(Note(format!("`{name}` is not on the list of candidates, and counts for nobody")));
+                }
                 withdrawn.push(candidates.len() as u16); // checked below
                 candidates.push(name.clone());
                 candidates.len() as u16 - 1

@@ -23,12 +23,14 @@ mod meanings;
 #[cfg(feature = "reports")]
 mod motion;
 mod names;
+mod non_votes;
 mod numbered_csv;
 mod options;
 mod preflib;
 mod records;
 mod table;
 mod text_error;
+mod words;
 mod write;
 
 use std::io::{BufRead, Read, Seek};
@@ -46,6 +48,8 @@ pub use voting_count::Ballots;
 #[cfg(feature = "reports")]
 pub(crate) use answers::{AGAINST_ALL, Side, are_two_sides, side_among};
 use input::Input;
+#[cfg(feature = "reports")]
+pub(crate) use non_votes::has_non_votes;
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);
@@ -92,9 +96,13 @@ pub(crate) fn check_meanings(file: &BallotFile, meanings: &Meanings) -> Result<(
 }
 
 fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
-    if let Some(records) = records::read(input, options)? {
-        return Ok(records);
+    match records::read(input, options)? {
+        Some(records) => Ok(records),
+        None => read_table_or_text(input, options, best)?.without_non_votes(&options.candidates),
     }
+}
+
+fn read_table_or_text(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
     if input.is_packed() {
         let mut bytes = Vec::new();
         input.bytes()?.read_to_end(&mut bytes)?;

@@ -3,7 +3,7 @@
 //! A count takes the first option as "for". The order of a file says nothing about that: it may be alphabetical.
 
 use super::answers::{NOT_ADDED_UP, Side, opposite, side_among};
-use super::table::names_nobody;
+use super::words::names_nobody;
 use super::{Advice, BallotFile, Ballots, Note, ReadError, Reason, Setting, listed};
 
 impl BallotFile {
@@ -13,6 +13,13 @@ impl BallotFile {
         self.said.retain(|(setting, _)| *setting != Setting::For);
         self.said.push((Setting::For, answer.to_owned()));
         self
+    }
+
+    /// Whether most of the options are answers such as `Yes` and `No`, rather than candidates.
+    #[must_use]
+    pub fn looks_like_a_motion(&self) -> bool {
+        let is_answer = |name: &&String| side_among(name, self.candidates.iter().map(String::as_str)).is_some();
+        self.candidates.iter().filter(is_answer).count() * 2 > self.candidates.len()
     }
 
     /// Leaves two options, for and then against, and notes which is which. Abstentions become blank ballots.

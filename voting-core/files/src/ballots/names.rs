@@ -8,7 +8,8 @@ use unicode_normalization::UnicodeNormalization as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
-use super::answers::{NOT_ADDED_UP, side};
+use super::answers::{NOT_ADDED_UP, has_two_meanings, side};
+use super::words::non_vote;
 use super::{Advice, Note, ReadError, Reason, Setting};
 
 /// Most spellings stored for one file.
@@ -87,9 +88,11 @@ impl Names {
         }
         let key = key(&name);
         let exact = self.by_key.get(&key).copied();
-        let guessed = if exact.is_none() && self.is_fixed { self.unique_near_match(&key) } else { None };
+        // A word such as `Spoilt` needs an index even if it is not listed, until `without_non_votes` gives it its meaning.
+        let must_be_listed = self.is_fixed && (non_vote(&name).is_none() || has_two_meanings(&name));
+        let guessed = if exact.is_none() && must_be_listed { self.unique_near_match(&key) } else { None };
         let place = match exact.or(guessed) {
-            None if !self.is_fixed => {
+            None if !must_be_listed => {
                 let place = u16::try_from(self.by_key.len()).ok().filter(|place| usize::from(*place) < MAX_OPTIONS);
                 let what = format_args!("there are more than {MAX_OPTIONS} different names");
                 let next = Advice::NameCandidatesOrRearrange;
@@ -119,7 +122,7 @@ impl Names {
     fn unique_near_match(&self, key: &str) -> Option<u16> {
         let bare = without_markup(key);
         let alike = self.by_key.iter().filter(|(other, _)| **other == bare || differ_by_one_letter(key, other));
-        let mut alike = alike.map(|(_, place)| *place);
+        let mut alike = alike.map(|(_, place)| *place).filter(|place| usize::from(*place) < self.first);
         alike.next().filter(|_| alike.next().is_none())
     }
 

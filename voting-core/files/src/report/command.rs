@@ -82,6 +82,7 @@ pub(super) fn to_repeat(counted: &FileCount) -> String {
     command.settings(&counted.settings, |option| counted.name(option));
     command.seats(counted.seats, counted.withdrawals().into_iter().map(|option| counted.name(option)));
     command.thresholds(counted.thresholds, default_ties(counted.method, &counted.candidates));
+    command.optional("ties", counted.draws_list_ties.then_some("lot"));
     command.optional("reopen", counted.thresholds.reopen().map(|option| counted.name(option)));
     command.optional("roll", counted.roll);
     command.optional("roll-weight", counted.roll_weight);
@@ -107,6 +108,10 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     // Without weights, a quorum of the weight equals a quorum of the voters.
     let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
     let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
+    // Otherwise an option such as `Abstain`, which can win the election, would be read as a blank ballot.
+    if ballots::has_non_votes(&names) {
+        names.iter().for_each(|name| command.option(ballots::Setting::Candidates.name(), name));
+    }
     command.thresholds(effective, default_ties(contest.method, &names));
     let side = |option: u16| side_among(name(&option)?, names.iter().map(String::as_str));
     let is_evident = (side(0), side(1)) == (Some(Side::For), Some(Side::Against));

@@ -45,7 +45,8 @@ impl Source {
         let (format, read_options) = (source.file.format, source.file.said.clone());
         let file = File { name: source.name.clone(), sha256: source.digest, format, taken_for: source.file.describe_format() };
         let has_order = !rules.tie_order.is_empty() || !rules.settings.tie_order.is_empty();
-        let usual = (!has_order).then(|| default_ties(rules.method, &source.file.candidates));
+        // Lists need no default, and an explicit lot would override their votes.
+        let usual = (!has_order && !rules.method.is_list_method()).then(|| default_ties(rules.method, &source.file.candidates));
         match BallotBox::from(source).count(&Rules { ties: rules.ties.or(usual), ..rules.clone() }) {
             Ok(count) => Ok(FileCount { title, file, read_options, count }),
             Err(RulesError::NeedsScores(method)) => Err(FileCountError::NoScores { format, method }),

@@ -1,6 +1,6 @@
 //! Labels and sentences that the text and HTML reports share.
 
-use voting_count::text::pluralize;
+use voting_count::text::{join_with_and, pluralize};
 use voting_count::{
     Amount, CountMethodId, Decision, EarlierStages, ListTie, Majority, Overvote, QuorumOf, Settings, SkippedRanks, Step, Tie,
     TieBreak, TiePurpose, Totals, Unranked, asks_a_question,
@@ -182,34 +182,49 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
 
 /// Describes every tie and how it was broken, in the order of the count.
 pub(super) fn ties(counted: &FileCount) -> Vec<String> {
-    let by_votes = counted.outcome.list_ties(counted.method).into_iter().map(|found| (found.round, list_tie(counted, &found)));
-    let mut ties: Vec<_> = by_votes.chain(counted.outcome.ties.iter().map(|found| (found.round, tie(counted, found)))).collect();
-    ties.sort_by_key(|(round, _)| *round);
-    ties.into_iter().map(|(_, sentence)| sentence).collect()
+    if counted.method.is_list_method() {
+        return counted.outcome.equal_averages(counted.method).iter().map(|found| list_tie(counted, found)).collect();
+    }
+    counted.outcome.ties.iter().map(|found| tie(counted, found)).collect()
 }
 
+/// Describes lists with the same average once, although their tie may last for several seats.
 fn list_tie(counted: &FileCount, tie: &ListTie) -> String {
-    let tied = format!("Seat {}: {} were tied with the same average", tie.round + 1, names(counted, &tie.options));
+    let in_words = |lists: &[u16]| join_with_and(&lists.iter().map(|list| counted.name(*list)).collect::<Vec<_>>());
+    let tied = format!("Seat {}: {} were tied with the same average", tie.round + 1, in_words(&tie.options));
     if !tie.decides_a_seat() {
         return format!("{tied}; each got a seat for it.");
     }
-    let (seats, picked) = (if tie.picked.len() == 1 { "seat" } else { "seats" }, names(counted, &tie.picked));
-    format!(
-        "{tied}; more votes come first, so the last {seats} went to {picked}. If your rules require a lot instead, it is still to be drawn."
-    )
+    let seats = if tie.picked.len() == 1 { "seat" } else { "seats" };
+    let outcome = format!("the last {seats} went to {}", in_words(&tie.picked));
+    let has_loser = |drawn: &&Tie| drawn.round >= tie.round && drawn.options.iter().any(|list| !tie.picked.contains(list));
+    let draw = |drawn: &Tie| if drawn.by == TieBreak::Order { "the order drawn before the count" } else { "a lot" };
+    let advice = "If your rules do not put more votes first, count again with `--ties lot`.";
+    match counted.outcome.ties.iter().find(has_loser) {
+        Some(drawn) if drawn.options == tie.options => format!("{tied}; {} decided that {outcome}.", draw(drawn)),
+        Some(drawn) => {
+            format!(
+                "{tied}; more votes come first, and {} decided between {}, so {outcome}. {advice}",
+                draw(drawn),
+                in_words(&drawn.options)
+            )
+        }
+        None => format!("{tied}; more votes come first, so {outcome}. {advice}"),
+    }
 }
 
 fn tie(counted: &FileCount, tie: &Tie) -> String {
-    let place = match (counted.has_transfers(), counted.method.is_list_method()) {
-        (true, _) => format!("Stage {}: ", tie.round + 1),
-        (_, true) => format!("Seat {}: ", tie.round + 1),
-        _ => String::new(),
-    };
+    let votes = |option: u16| counted.outcome.totals.get(usize::from(option)).map_or(0, |total| total.units);
+    let mattered = counted.method.lot_mattered(tie.options.iter().map(|option| (votes(*option), counted.won(*option))));
+    if !mattered && tie.by != TieBreak::Fails {
+        return format!("{} were tied, but no seat depends on it.", names(counted, &tie.options));
+    }
+    let place = if counted.has_transfers() { format!("Stage {}: ", tie.round + 1) } else { String::new() };
     let what = match tie.purpose {
         TiePurpose::Election => "for election",
         TiePurpose::Exclusion => "for exclusion",
         TiePurpose::Surplus => "for whose surplus goes on first",
-        TiePurpose::Order => "for the order",
+        TiePurpose::Order => "for the order, which decides no seat",
     };
     let mut tied = format!("{place}{} were tied {what}", names(counted, &tie.options));
     let left = tie.after_earlier_stages(&counted.outcome.rounds, counted.method, &counted.settings);

@@ -84,7 +84,9 @@ impl Question<'_> {
         let turnout = if counts.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
         let mut note = vec![self.language.say(turnout, &[("ballots", &ballots), ("blank", &blank)])];
         note.extend(self.unopened());
-        note.extend((!self.report.decided_by_lot.is_empty()).then(|| self.word("lot").to_owned()));
+        let drawn = self.report.options.iter().filter(|line| self.report.decided_by_lot.contains(&line.option));
+        let lot_mattered = self.report.method.lot_mattered(drawn.map(|line| (u128::from(line.votes), line.seats)));
+        note.extend(lot_mattered.then(|| self.word("lot").to_owned()));
         note.extend((rows.len() > max_rows).then(|| self.word("more").to_owned()));
         rows.truncate(max_rows);
         Figures { title, outcome: self.outcome(), columns, rows, note: note.join(" ") }

@@ -54,7 +54,7 @@ fn read_texts(texts: &mut dyn Texts, format: Format, options: &ReadOptions) -> R
         Format::HartVerity => hart::read,
         _ => cdf::read,
     };
-    read(texts, options).map_err(|error| error.with_format(format))
+    read(texts, options).and_then(|file| file.without_non_votes(&options.candidates)).map_err(|error| error.with_format(format))
 }
 
 /// A callback that receives a file's name and text.

@@ -1,14 +1,16 @@
 //! Tables with one row per ballot and candidate, as databases export them.
 
+use std::collections::BTreeSet;
+
 use indexmap::IndexMap;
 use voting_count::ranking::RankingWriter;
 use voting_count::{BallotForm, MAX_OPTIONS, MAX_SCORE};
 
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::names::Names;
+use super::super::words::{Answer, NonVote, answer, non_vote};
 use super::cells::{Mark, identity, mark};
 use super::direction::reverse;
-use super::vocabulary::answer;
 use super::{Row, Rows};
 use crate::ballots::{Advice, BallotFile, Ballots, Best, Format, Note, ReadError, ReadOptions, Reason};
 use crate::blt::clip;
@@ -65,9 +67,14 @@ pub(super) fn lines(
     let is_scattered = rows.survey.is_scattered;
     let mut open: IndexMap<String, Ballot> = IndexMap::new();
     let number = rank.or(score);
+    let mut blanks = BTreeSet::new();
     rows.each(&mut |row, count| {
         let name = row.cell(candidate);
-        let place = if answer(name).is_some() { None } else { names.place(name, row.line, count)? };
+        let is_blank = matches!(answer(name), Some(Answer::Skipped | Answer::NoOpinion)) && !names.knows(name);
+        if is_blank && non_vote(name).is_some() {
+            blanks.insert(clip(name));
+        }
+        let place = if is_blank { None } else { names.place(name, row.line, count)? };
         let value = number.map_or(Ok(Some(1)), |column| mark_of(row, column, rank.is_some()))?;
         let voter: &str = &identity(voter.map_or("", |column| row.cell(column)));
         if !is_scattered && !open.contains_key(voter) {
@@ -98,7 +105,8 @@ pub(super) fn lines(
         None => Some(Note::with_advice("1 is read as best", &Advice::ReverseRanks)),
         Some(best) => Some(super::marks::best_note(best)),
     };
-    Ok(BallotFile { notes: reading.into_iter().chain(candidates.notes).collect(), ..file })
+    let blanks = blanks.iter().map(|word| NonVote::Blank.note(word));
+    Ok(BallotFile { notes: reading.into_iter().chain(blanks).chain(candidates.notes).collect(), ..file })
 }
 
 /// The rank or score of a line.

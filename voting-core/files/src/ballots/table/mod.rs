@@ -26,8 +26,6 @@ use std::hash::BuildHasher as _;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
-#[cfg(feature = "reports")]
-pub(super) use self::vocabulary::names_nobody;
 use super::input::{Input, decode_error};
 use super::{Advice, BallotFile, Best, Format, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::table::Table;

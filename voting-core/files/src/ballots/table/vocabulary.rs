@@ -1,5 +1,7 @@
 //! The vocabulary of headings and cells in ballot exports, in several languages.
 
+pub(super) use crate::ballots::words::{Answer, answer, folded, is_invisible, says_invalid};
+
 /// A word of a heading, or a number in it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Token {
@@ -412,176 +414,6 @@ const CANDIDATE_OF_LINE: &[&str] = &[
 ];
 const SCORE_OF_LINE: &[&str] = &["score", "points", "rating", "stars", "punkte"];
 
-/// The meaning of a cell that is neither a name nor a number.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Answer {
-    /// The voter skipped this rank or candidate.
-    Skipped,
-    /// The voter has no opinion.
-    NoOpinion,
-    /// Several unknown candidates have this rank.
-    Overvote,
-}
-
-const SKIPPED: &[&str] = &[
-    "",
-    "skipped",
-    "undervote",
-    "blank",
-    "empty",
-    "nan",
-    "null",
-    "unranked",
-    "not ranked",
-    "no selection",
-    "leer",
-    "none selected",
-    "blanks",
-    "blank vote",
-    "blank votes",
-    "blank ballot",
-    "blank ballots",
-    "leere stimmzettel",
-    "blanc",
-    "blancs",
-    "vote blanc",
-    "votes blancs",
-    "bulletin blanc",
-    "bulletins blancs",
-    "en blanco",
-    "voto en blanco",
-    "votos en blanco",
-    "em branco",
-    "voto em branco",
-    "votos em branco",
-    "scheda bianca",
-    "schede bianche",
-    "blankt",
-    "blanka",
-    "blanke",
-];
-const NO_OPINION: &[&str] = &[
-    "no opinion",
-    "abstain",
-    "abstained",
-    "abstention",
-    "abstentions",
-    "n a",
-    "na",
-    "no answer",
-    "no preference",
-    "i abstain",
-    "je m abstiens",
-    "me abstengo",
-    "blanco",
-    "ymatal",
-    "no vote",
-    "don t know",
-    "dont know",
-    "not sure",
-    "unsure",
-    "prefer not to say",
-    "enthaltung",
-    "ich enthalte mich",
-    "keine angabe",
-    "keine meinung",
-    "k a",
-    "keine antwort",
-    "weiß nicht",
-    "sans opinion",
-    "ne se prononce pas",
-    "abstención",
-    "sin opinión",
-    "abstenção",
-    "astensione",
-    "astenuto",
-    "onthouding",
-    "geen mening",
-    "enthaltungen",
-    "stimmenthaltung",
-    "abstencion",
-    "abstenciones",
-    "abstenções",
-    "astenuti",
-    "mi astengo",
-    "onthoudingen",
-    "avstår",
-    "avstå",
-    "avholdende",
-    "undlader",
-    "wstrzymuję się",
-    "wstrzymuje się",
-    "wstrzymało się",
-];
-const OVERVOTE: &[&str] = &["overvote", "overvoted", "over vote", "multiple marks", "multiple votes"];
-/// Words for a spoilt ballot. It counts as an overvote does.
-const INVALID: &[&str] = &[
-    "invalid",
-    "invalid vote",
-    "invalid votes",
-    "invalid ballot",
-    "invalid ballots",
-    "spoilt",
-    "spoilt votes",
-    "spoilt ballot",
-    "spoilt ballots",
-    "spoilt papers",
-    "spoiled",
-    "spoiled votes",
-    "spoiled ballot",
-    "spoiled ballots",
-    "rejected votes",
-    "rejected ballots",
-    "rejected papers",
-    "informal votes",
-    "void",
-    "ungültig",
-    "ungueltig",
-    "ungültige",
-    "ungültige stimmen",
-    "ungültige stimmzettel",
-    "nul",
-    "nuls",
-    "vote nul",
-    "votes nuls",
-    "bulletins nuls",
-    "blancs et nuls",
-    "nulo",
-    "nulos",
-    "voto nulo",
-    "votos nulos",
-    "nulle",
-    "scheda nulla",
-    "schede nulle",
-    "ongeldig",
-    "ogiltig",
-    "ogiltiga",
-    "ugyldig",
-    "ugyldige",
-    "nieważny",
-    "nieważne",
-    "głosy nieważne",
-];
-
-/// Normalizes text to lower-case letters and digits, with one space between words.
-pub(super) fn folded(text: &str) -> String {
-    let mut folded = String::with_capacity(text.len());
-    for c in text.chars() {
-        if c.is_alphanumeric() || matches!(c, 'ª' | 'º' | '°') {
-            folded.extend(c.to_lowercase());
-        } else if !folded.is_empty() && !folded.ends_with(' ') && !is_invisible(c) {
-            folded.push(' ');
-        }
-    }
-    folded.truncate(folded.trim_end().len());
-    folded
-}
-
-/// Whether this is an invisible character, as often found in pasted text.
-pub(super) const fn is_invisible(c: char) -> bool {
-    matches!(c, '\u{200b}'..='\u{200f}' | '\u{feff}' | '\u{2060}' | '\u{ad}')
-}
-
 fn tokens(text: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     for word in folded(text).split(' ').filter(|word| !word.is_empty()) {
@@ -684,30 +516,6 @@ fn rank_of(heading: &str) -> Option<Heading> {
         Token::Number(number) | Token::Ordinal(number) => Some(number.to_string()),
     });
     Some(Heading::Rank { rank, question: others.collect::<Vec<_>>().join(" ") })
-}
-
-/// Recognizes a cell that names no candidate.
-pub(super) fn answer(cell: &str) -> Option<Answer> {
-    let whole = folded(cell);
-    let is = |words: &[&str]| words.contains(&whole.as_str());
-    if is(SKIPPED) {
-        Some(Answer::Skipped)
-    } else if is(NO_OPINION) {
-        Some(Answer::NoOpinion)
-    } else {
-        (is(OVERVOTE) || is(INVALID)).then_some(Answer::Overvote)
-    }
-}
-
-/// Whether a cell says that the ballot is spoilt.
-pub(super) fn says_invalid(cell: &str) -> bool {
-    INVALID.contains(&folded(cell).as_str())
-}
-
-/// Whether an option's name says that the voter chose nothing, as `Abstain` does.
-#[cfg(feature = "reports")]
-pub(in crate::ballots) fn names_nobody(name: &str) -> bool {
-    matches!(answer(name), Some(Answer::Skipped | Answer::NoOpinion))
 }
 
 /// Whether a cell labels a summary row, such as `Total`.

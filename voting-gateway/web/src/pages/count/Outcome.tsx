@@ -7,7 +7,7 @@ import { useRegion } from '../../ui/hooks';
 import { Icon } from '../../ui/Icon';
 import { saveFile } from '../../ui/saveFile';
 import { isMotion } from '../elections/answers';
-import { stemOf, type JsonReport, type Remark, type Report } from './protocol';
+import { hasDecidingLot, stemOf, type JsonReport, type Remark, type Report } from './protocol';
 import { Notes } from './FileSummaryCard';
 import { applyStyles, extractStyles } from './frame';
 
@@ -55,7 +55,7 @@ function Headline({ counted, heading }: { counted: JsonReport; heading: React.Re
     return seats > 1 ? t('seatsOf', { name, seats }) : name;
   });
   const figures = { total: formatDecimal(ballots.total, region), blank: formatDecimal(ballots.blank, region), invalid: formatDecimal(ballots.invalid, region) };
-  const hasLot = counted.outcome.ties.some(({ by, purpose }) => by.kind === 'lot' && purpose !== 'order');
+  const hasLot = hasDecidingLot(counted);
   const listTie = counted.list_ties?.find((tie) => tie.decides_a_seat);
   const lists = (places: number[]): string => formatList(places.map((place) => options[place]?.name ?? ''), region);
   const won = carried === undefined ? t('elected', { names: formatList(winners, region), question }) : t(carried ? 'carried' : 'rejected');

@@ -5,7 +5,7 @@ import adminEn from '../../locales/en/admin.json';
 import countDe from '../../locales/de/count.json';
 import countEn from '../../locales/en/count.json';
 import { settingsOf } from '../admin/settings';
-import { columnName, optionsToRead, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
+import { hasDecidingLot, columnName, optionsToRead, optionsToSend, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 
 const told = (method: FileSummary['method']): FileSummary => ({ method }) as FileSummary;
 
@@ -57,4 +57,12 @@ it('saves reports under the name of the file', () => {
 it('has a type for every field that the counter declares', () => {
   expectTypeOf<CountOptions[keyof CountOptions]>().not.toBeAny();
   expectTypeOf<FileSummary[keyof FileSummary]>().not.toBeAny();
+});
+
+it('mentions a lot only if a seat may depend on it', () => {
+  const outcome = { ties: [{ purpose: 'election', options: [0, 1], by: { kind: 'lot' } }] };
+  const won = (all: number[]) => all.map((seats) => ({ name: '', seats }));
+  expect(hasDecidingLot({ method: 'plurality', options: won([1, 0]), outcome })).toBe(true);
+  expect(hasDecidingLot({ method: 'plurality', options: won([0, 0]), outcome })).toBe(false);
+  expect(hasDecidingLot({ method: 'meek-stv', options: won([0, 0]), outcome })).toBe(true);
 });

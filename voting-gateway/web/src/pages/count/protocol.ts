@@ -23,8 +23,14 @@ export interface JsonReport {
   list_ties?: { options: number[]; picked: number[]; decides_a_seat: boolean }[];
   ballots: { heads?: string; total: string; valid: string; blank: string; invalid: string };
   options: { name: string; seats: number }[];
-  outcome: { ties: { purpose: string; by: { kind: string } }[] };
+  outcome: { ties: { purpose: string; options: number[]; by: { kind: string } }[] };
   command: string;
+}
+
+/** In a ranked count, a lot among losers can change who wins. With sums, it has decided something only if the tied have different seats. */
+export function hasDecidingLot({ method, options, outcome }: Pick<JsonReport, 'method' | 'options' | 'outcome'>): boolean {
+  const lots = outcome.ties.filter(({ by, purpose }) => by.kind === 'lot' && purpose !== 'order');
+  return lots.some((tie) => formOf(method) === 'ranking' || new Set(tie.options.map((place) => options[place]?.seats)).size > 1);
 }
 
 /** A rule with a fixed set of values. */
