@@ -52,6 +52,7 @@ mod signals;
 mod state;
 mod units;
 mod version;
+mod vote_numbers;
 
 use std::process::ExitCode;
 

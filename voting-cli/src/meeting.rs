@@ -6,8 +6,9 @@ use voting_core::ElectionId;
 use crate::client::Client;
 use crate::exit::{CliError, Result};
 use crate::naming::{Listed, pick_a};
-use crate::output::pluralize;
+use crate::output::{Output, pluralize};
 use crate::units::count_votes;
+use crate::vote_numbers::ambiguity;
 
 /// Resolves the name that the user typed to a meeting's id.
 pub(crate) async fn resolve_meeting(client: &Client, typed: &str) -> Result<ElectionId> {
@@ -23,6 +24,14 @@ pub(crate) fn find_vote(meeting: &Meeting, typed: &str) -> Result<ElectionId> {
     let listed: Vec<_> = meeting.votes.iter().filter_map(Listed::of_vote).collect();
     let numbered = typed.parse::<usize>().ok().and_then(|number| meeting.votes.get(number.checked_sub(1)?));
     pick_a("vote", &listed, numbered.map_or(typed, |vote| &vote.id), &format!("`voting meetings show {}` lists them", meeting.id))
+}
+
+/// Like [`find_vote`], with a warning if the minutes give that number to another vote.
+pub(crate) fn find_vote_or_warn(meeting: &Meeting, typed: &str, out: &Output) -> Result<ElectionId> {
+    if let Some(ambiguity) = ambiguity(meeting, typed) {
+        out.warn(format!("{ambiguity}; this command means the former"));
+    }
+    find_vote(meeting, typed)
 }
 
 /// Like [`find_vote`], but without a name it returns the vote that was called last.

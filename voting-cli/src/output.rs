@@ -219,6 +219,11 @@ pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator
     table.trim_fmt()
 }
 
+/// Names the authorities that signed. No signature shows who holds its key.
+pub(crate) fn describe_signers(signers: &[String]) -> String {
+    format!("{} (on a single server, all are one operator's)", signers.join(", "))
+}
+
 /// Ignores a broken pipe, as with `| head`.
 fn write_stdout(bytes: &[u8]) -> Result<()> {
     let mut stdout = io::stdout().lock();

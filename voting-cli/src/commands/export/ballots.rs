@@ -21,14 +21,14 @@ use crate::bundle::{download, verify};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::meeting::find_vote;
+use crate::meeting::find_vote_or_warn;
 use crate::naming::find_question;
 use crate::output::{fields, pluralize};
 use crate::{files, state};
 
 pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: &Context) -> Result<()> {
     let id = match &args.vote {
-        Some(typed) => find_vote(&client.meeting(id).await?, typed)?,
+        Some(typed) => find_vote_or_warn(&client.meeting(id).await?, typed, &context.out)?,
         None => id,
     };
     let folder = tempfile::tempdir().map_err(|error| state::io_error("make a folder in", &std::env::temp_dir(), &error))?;

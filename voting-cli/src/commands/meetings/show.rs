@@ -11,6 +11,7 @@ use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_
 use crate::output::{fields, table};
 use crate::question::describe_proxies;
 use crate::units::{self, WithUnits};
+use crate::vote_numbers::describe_minutes;
 
 /// Show a meeting: its attendance, its quorum and its votes.
 #[derive(Debug, clap::Args)]
@@ -92,7 +93,7 @@ pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
             turnout(vote),
         ]
     });
-    format!("{}\n{}\n", fields(&rows), table(["", "vote", "kind", "phase", "voted"], votes))
+    format!("{}\n{}\n{}", fields(&rows), table(["", "vote", "kind", "phase", "voted"], votes), describe_minutes(meeting))
 }
 
 /// Formats how many have voted, and of how many if that is fixed.

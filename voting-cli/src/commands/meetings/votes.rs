@@ -14,15 +14,17 @@ use voting_core::election::{Phase, RevoteRule};
 use super::MeetingArg;
 use super::show::turnout;
 use crate::client::Client;
+use crate::consent::Consent;
 use crate::context::Context;
 use crate::disclosure::{describe_verdicts, revealed, warnings};
 use crate::exit::{CliError, Result};
-use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, find_vote, find_vote_or_current};
+use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, find_vote_or_current, find_vote_or_warn};
 use crate::new_question::QuestionArgs;
-use crate::output::fields;
+use crate::output::{Output, fields};
 use crate::result;
 use crate::rules::{KeepChoice, RevoteChoice};
 use crate::units::WithUnits;
+use crate::vote_numbers::ambiguity;
 
 /// Put a question to the meeting (organisers).
 ///
@@ -89,6 +91,8 @@ pub(super) struct CloseArgs {
     /// How many seconds to wait for trustees to decrypt
     #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_PATIENCE.as_secs())]
     wait: u64,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 /// Announce the outcome of a vote whose figures are held back, without the figures (organisers).
@@ -103,6 +107,8 @@ pub(super) struct AnnounceArgs {
 }
 
 /// Publish the figures of a vote that were held back, although they show how members voted (organisers).
+///
+/// This cannot be undone, so a number is refused if the minutes give it to another vote.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "Examples:\n  voting meetings publish-vote \"Annual Meeting\"")]
 pub(super) struct PublishArgs {
@@ -129,6 +135,8 @@ pub(super) struct CancelArgs {
     /// The reason, which is public
     #[arg(long)]
     reason: String,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 /// Call a finished vote again, or its run-off (organisers).
@@ -143,13 +151,15 @@ pub(super) struct RepeatArgs {
     /// The candidates who stand again
     #[arg(long, value_enum, value_name = "WHO", default_value_t = KeepChoice::All)]
     keep: KeepChoice,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 #[derive(Debug, clap::Args)]
 struct VoteArg {
     #[command(flatten)]
     meeting: MeetingArg,
-    /// The vote: its number, its title, its id, or a prefix of either [default: the one that was called last]
+    /// The vote: its number in `voting meetings show`, its title, its id, or a prefix of either [default: the one that was called last]
     vote: Option<String>,
 }
 
@@ -189,7 +199,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     };
     let new = NewVoteCharter { vote, notes: NewVoteNotes { contests: notes.contests } };
     let vote = match &args.replace {
-        Some(typed) => meeting.vote(find_vote(&meeting.show().await?, typed)?).replace(new).await?,
+        Some(typed) => meeting.vote(find_vote_or_warn(&meeting.show().await?, typed, &context.out)?).replace(new).await?,
         None => meeting.ask(new).await?.show().await?,
     };
     print(&client, &meeting, &vote, context).await
@@ -209,13 +219,13 @@ fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> 
 pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
-    let vote = meeting.vote(find_vote(&meeting.show().await?, &args.vote)?);
+    let vote = meeting.vote(find_vote_or_warn(&meeting.show().await?, &args.vote, &context.out)?);
     print(&client, &meeting, &if args.ahead { vote.open_ahead().await? } else { vote.open().await? }, context).await
 }
 
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let (meeting, handle) = args.which.managed(&client).await?;
+    let (meeting, handle) = args.which.confirmed(&client, args.consent, &context.out).await?;
     let mut vote = handle.close().await?;
     if is_being_counted(&vote) {
         if let Ok(counted) = tokio::time::timeout(Duration::from_secs(args.wait), wait_for_count(&client, &meeting, &vote.id)).await
@@ -232,7 +242,7 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
 }
 
 pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
-    let (_, handle) = args.which.managed(&context.client()?).await?;
+    let (_, handle) = args.which.unambiguous(&context.client()?).await?;
     let (disclosure, vote) = (handle.announce_verdict().await?, handle.show().await?);
     let units = handle.election().client().units(handle.id()).await?;
     let text =
@@ -242,33 +252,52 @@ pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<(
 
 pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let (meeting, vote) = args.which.managed(&client).await?;
+    let (meeting, vote) = args.which.unambiguous(&client).await?;
     print(&client, &meeting, &vote.publish().await?, context).await
 }
 
 pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let (meeting, vote) = args.which.managed(&client).await?;
+    let (meeting, vote) = args.which.unambiguous(&client).await?;
     print(&client, &meeting, &vote.count_by_head().await?.show().await?, context).await
 }
 
 pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let (meeting, vote) = args.which.managed(&client).await?;
+    let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
     print(&client, &meeting, &vote.cancel(&args.reason).await?, context).await
 }
 
 pub(super) async fn repeat(args: &RepeatArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let (meeting, vote) = args.which.managed(&client).await?;
+    let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
     print(&client, &meeting, &vote.repeat(args.keep.into()).await?.show().await?, context).await
 }
 
 impl VoteArg {
-    async fn managed(&self, client: &Client) -> Result<(Meeting, MeetingVote)> {
-        let meeting = self.meeting.managed(client).await?;
-        let vote = meeting.vote(find_vote_or_current(&meeting.show().await?, self.vote.as_deref())?);
+    /// Refuses a number that the minutes give to another vote.
+    async fn unambiguous(&self, client: &Client) -> Result<(Meeting, MeetingVote)> {
+        match self.find(client).await? {
+            (_, _, Some(ambiguity)) => Err(CliError::usage(ambiguity, "name the vote by its title or its id")),
+            (meeting, vote, None) => Ok((meeting, vote)),
+        }
+    }
+
+    /// Only warns of such a number, and asks at a terminal, because scripts rely on its meaning.
+    async fn confirmed(&self, client: &Client, consent: Consent, out: &Output) -> Result<(Meeting, MeetingVote)> {
+        let (meeting, vote, ambiguity) = self.find(client).await?;
+        if let Some(ambiguity) = ambiguity {
+            out.warn(format!("{ambiguity}; this command means the former"));
+            consent.confirm(out, "Go on with that vote?", "the vote stays as it is")?;
+        }
         Ok((meeting, vote))
+    }
+
+    async fn find(&self, client: &Client) -> Result<(Meeting, MeetingVote, Option<String>)> {
+        let meeting = self.meeting.managed(client).await?;
+        let (shown, typed) = (meeting.show().await?, self.vote.as_deref());
+        let vote = meeting.vote(find_vote_or_current(&shown, typed)?);
+        Ok((meeting, vote, typed.and_then(|typed| ambiguity(&shown, typed))))
     }
 }
 

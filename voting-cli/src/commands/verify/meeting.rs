@@ -15,6 +15,7 @@ use super::{describe_outcome, withheld};
 use crate::meeting::{describe_kind, describe_members, describe_quorum};
 use crate::output::{fields, pluralize};
 use crate::question::conditions;
+use crate::vote_numbers::order_of_minutes;
 
 /// The arrivals, departures, grants and revocations of a meeting, or of an election with proxies.
 #[derive(Debug, Clone, Copy, Serialize)]
@@ -124,6 +125,9 @@ impl<'a> VotePart<'a> {
 
     fn describe(&self, number: usize, all: &[Self], scale: Scale) -> String {
         let mut rows = Vec::new();
+        let calls = all.iter().map(|vote| Some(vote.state.vote()?.call()?.position));
+        let in_minutes = order_of_minutes(calls).into_iter().position(|place| place + 1 == number).map(|at| at + 1);
+        rows.extend(in_minutes.filter(|there| *there != number).map(|there| ("in the minutes", format!("number {there}"))));
         let earlier = all.iter().position(|other| Some(other.id) == self.follows);
         rows.extend(earlier.map(|at| ("follows", format!("vote {}", at + 1))));
         if let Some(call) = &self.call {

@@ -7,14 +7,20 @@ use voting_core::ElectionId;
 
 use crate::disclosure::warnings;
 use crate::exit::{CliError, Exit, Result};
-use crate::meeting::{find_vote, find_vote_or_current};
+use crate::meeting::{find_vote, find_vote_or_current, find_vote_or_warn};
 use crate::output::Output;
 
 /// Returns a member as a voter in the vote that they name, or else in the one that is open.
-pub(super) async fn in_vote(member: &Voter, meeting: ElectionId, typed: Option<&str>, has_choice: bool) -> Result<Voter> {
+pub(super) async fn in_vote(
+    member: &Voter,
+    meeting: ElectionId,
+    typed: Option<&str>,
+    has_choice: bool,
+    out: &Output,
+) -> Result<Voter> {
     let shown = member.client().meeting(meeting).await?;
     let vote = match (typed, open_votes(&shown).as_slice()) {
-        (Some(typed), _) => find_vote(&shown, typed)?,
+        (Some(typed), _) => find_vote_or_warn(&shown, typed, out)?,
         (None, [called, ..]) if !called.ahead => find_vote(&shown, &called.id)?,
         (None, [only]) => find_vote(&shown, &only.id)?,
         // The ballot of the last vote may still have to be settled.

@@ -24,7 +24,7 @@ use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
-use crate::output::{Output, fields};
+use crate::output::{Output, describe_signers, fields};
 use crate::question::{self, conditions, has_files, indented, wording};
 use crate::selection::read_back;
 use crate::state;
@@ -182,7 +182,7 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
     let mut voter = identify_voter(args, context).await?.with_timeout(Duration::from_secs(args.wait));
     let booth = match voter.booth().await {
         Err(Error::Vote(VoteError::IsMeeting { meeting })) => {
-            voter = meeting::in_vote(&voter, meeting, args.vote.as_deref(), args.has_choice()).await?;
+            voter = meeting::in_vote(&voter, meeting, args.vote.as_deref(), args.has_choice(), &context.out).await?;
             meeting::warn(&voter, meeting, &context.out).await?;
             voter.booth().await?
         }
@@ -392,7 +392,7 @@ impl VoteSummary {
             ("code", self.code.clone()),
             ("place", format!("block {}, entry {}", self.height, self.index)),
             ("time", self.recorded_at.to_string()),
-            ("proved by", self.signers.join(", ")),
+            ("proved by", describe_signers(&self.signers)),
         ];
         rows.extend(self.for_member.clone().map(|name| ("cast for", name)));
         format!("{heading}\n{}", fields(&rows))
