@@ -65,7 +65,7 @@ const ADVICE: &[(&str, &str)] = &[
         "name the new holder once that ballot is cast or the vote is closed; to stop the present one now, use --revoke",
     ),
     ("vote_in_progress", "close that vote first: voting meetings close-vote MEETING"),
-    ("no_paper", "create the election again with --paper"),
+    ("no_paper", "name an election or a meeting's vote that was set up with --paper, or set it up again with that option"),
     ("no_run_off", "`voting elections run-off ELECTION` lists what is on offer"),
     ("no_such_route", "the gateway may be older than this program: `voting doctor` compares the versions"),
     ("not_entitled", "answer only your own questions: `voting vote ELECTION` without a choice lists them"),

@@ -47,3 +47,8 @@ fn each_vote_has_its_withdrawals_restores_lots_and_fingerprint() {
         assert!(text.contains(said), "{said}: {text}");
     }
 }
+
+#[test]
+fn a_groups_weight_is_shown_with_the_rolls_decimals() {
+    Person::at(&nobody()).run(&["verify", &vector("breaches"), "--decimals", "1"]).exits(0).says("was said to have 0.8 votes");
+}

@@ -310,7 +310,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     text.extend(election.and_then(|election| describe_units(election, scale)));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
     text.push_str("\nEvery check holds.\n");
-    text.extend(election.map(|election| describe_breaches(election.breaches())));
+    text.extend(election.map(|election| describe_breaches(election.breaches(), scale)));
     text
 }
 

@@ -76,6 +76,14 @@ impl Meetings {
     async fn act_now(&self, meeting: &ElectionState, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
         match self.ledgers.rehearse(id, act.clone())? {
             Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
+            Some(Refusal::SealedWeight { weight, most, .. }) => {
+                let scale = self.rolls.units(meeting).await.scale();
+                let (weight, most) = (scale.format(weight), scale.format(most));
+                let detail = format!(
+                    "the members have {weight} votes, but this secret vote allows at most {most}: lower the highest score, or hold it by name"
+                );
+                Err(Problem::new(Code::SealedWeight, detail))
+            }
             Some(refusal) if !refusal.is_permanent() => Err(refusal.into()),
             // This replica may lag, so the authorities judge the rest.
             _ => match self.ledgers.act_if(id, act, check).await {

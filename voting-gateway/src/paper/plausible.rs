@@ -15,7 +15,8 @@ pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFig
     let marked = count.turnout().weight;
     match figures.check(rules, marked) {
         Ok(()) => check_complete(figures.valid + figures.blank + figures.invalid, marked, scale),
-        // The ledger refuses these too, but in its own units.
+        Err(_) if scale == Scale::WHOLE && marked == count.turnout().voters => Ok(()),
+        // The ledger refuses these too, but in its own units, which it calls ballots.
         Err(error) => in_votes(&error, scale).map_or(Ok(()), Err),
     }
 }
@@ -37,7 +38,6 @@ fn check_complete(counted: u64, marked: u64, scale: Scale) -> Result<(), Problem
 fn in_votes(error: &FiguresError, scale: Scale) -> Option<Problem> {
     let votes = |units: &u64| scale.format(*units);
     let (code, detail) = match error {
-        _ if scale == Scale::WHOLE => return None,
         FiguresError::Exceed { counted, marked } => (
             Code::PaperExceeds,
             format!("the figures add up to {}, but those who voted on paper have only {} votes", votes(counted), votes(marked)),

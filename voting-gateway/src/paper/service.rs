@@ -69,5 +69,8 @@ impl Paper {
 
 /// Returns an election's paper, or the problem that it has none.
 pub(crate) fn paper_of(election: &ElectionState) -> Result<&PaperState, Problem> {
-    election.paper().ok_or_else(|| Code::NoPaper.into())
+    election.paper().ok_or_else(|| match election.is_meeting() {
+        true => Problem::new(Code::NoPaper, "a meeting has no ballots of its own: paper belongs to each of its votes"),
+        false => Code::NoPaper.into(),
+    })
 }

@@ -82,11 +82,13 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let typed_or = |typed: Option<&str>, read| typed.map_or(Ok(read), |typed| figure(typed, scale));
     let (blank, invalid) = (typed_or(args.blank.as_deref(), read.blank)?, typed_or(args.invalid.as_deref(), read.invalid)?);
     let figures = FiguresModel { blank, invalid, ..read };
-    if let Some(count) = election.paper().await?.contests.get(usize::from(at)) {
+    let before = election.paper().await?;
+    let count = before.contests.get(usize::from(at));
+    if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
-    let question =
-        format!("{}These figures are final once another teller enters the same.\nEnter them?", describe(contest, &figures, scale));
+    let summary = describe(contest, count, &figures, scale);
+    let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");
     args.consent.confirm(out, &question, "nothing was entered")?;
     let status = election.count_paper(at, &figures).await?;
     out.result(&WithUnits { shown: &status, units }, || {
@@ -98,7 +100,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
                 }
                 _ => "Your figures are recorded. A second teller must enter the same.\n".to_owned(),
             };
-        describe(contest, &figures, scale) + &outcome
+        format!("{summary}{outcome}")
     })
 }
 
@@ -147,7 +149,7 @@ impl CountArgs {
 }
 
 fn warnings(count: &PaperCount, figures: &FiguresModel, scale: Scale) -> Vec<String> {
-    let counted = figures.valid.saturating_add(figures.blank).saturating_add(figures.invalid);
+    let counted = total(figures);
     let few = (1..FEW_BALLOTS).contains(&count.ballots).then(|| {
         let ballots = pluralize(count.ballots, "paper ballot", "paper ballots");
         format!("the paper figures become public, and with only {ballots} they can show how people voted")
@@ -160,10 +162,25 @@ fn warnings(count: &PaperCount, figures: &FiguresModel, scale: Scale) -> Vec<Str
     few.into_iter().chain(missing).collect()
 }
 
-fn describe(contest: &Contest, figures: &FiguresModel, scale: Scale) -> String {
-    let votes = contest.options.iter().zip(figures.votes.iter().flatten()).map(|(option, votes)| (sanitize(&option.name), *votes));
-    let ballots = [("valid", figures.valid), ("blank", figures.blank), ("invalid", figures.invalid)];
-    let rows: Vec<_> = votes.chain(ballots.map(|(kind, number)| (format!("{kind} ballots"), number))).collect();
-    let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), scale.format(*number))).collect();
+const fn total(figures: &FiguresModel) -> u64 {
+    figures.valid.saturating_add(figures.blank).saturating_add(figures.invalid)
+}
+
+/// Formats the figures as they will count.
+fn describe(contest: &Contest, count: Option<&PaperCount>, figures: &FiguresModel, scale: Scale) -> String {
+    let is_weighted = count.is_some_and(|count| count.weight != count.ballots.saturating_mul(scale.one()));
+    let unit = if is_weighted { "votes" } else { "ballots" };
+    let invalid = match count.map_or(0, |count| count.weight.saturating_sub(total(figures))) {
+        0 => scale.format(figures.invalid),
+        missing => {
+            let all = scale.format(figures.invalid.saturating_add(missing));
+            format!("{all}, including {} that your figures leave out", scale.format(missing))
+        }
+    };
+    let options = contest.options.iter().zip(figures.votes.iter().flatten());
+    let votes = options.map(|(option, votes)| (sanitize(&option.name), scale.format(*votes)));
+    let kinds = [("valid", scale.format(figures.valid)), ("blank", scale.format(figures.blank)), ("invalid", invalid)];
+    let rows: Vec<_> = votes.chain(kinds.map(|(kind, number)| (format!("{kind} {unit}"), number))).collect();
+    let rows: Vec<_> = rows.iter().map(|(label, number)| (label.as_str(), number.clone())).collect();
     format!("{}\n{}", sanitize(&contest.title), fields(&rows))
 }

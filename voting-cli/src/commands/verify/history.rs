@@ -1,6 +1,7 @@
 //! What happened during an election or a vote that fails no check, but that a reader of the result should know.
 
-use voting_core::state::{ElectionState, RecordedBreach, RollExtension, Withdrawal};
+use voting_client::api::Scale;
+use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, Withdrawal};
 
 use crate::output::{pluralize, sanitize};
 
@@ -19,11 +20,25 @@ pub(super) fn describe_history(election: &ElectionState) -> String {
 }
 
 /// Formats the warning about breaches. It is empty if there are none.
-pub(super) fn describe_breaches(breaches: &[RecordedBreach]) -> String {
+pub(super) fn describe_breaches(breaches: &[RecordedBreach], scale: Scale) -> String {
     if breaches.is_empty() {
         return String::new();
     }
     let entries = pluralize(breaches.len() as u64, "entry", "entries");
-    let list: String = breaches.iter().map(|breach| format!("- {}\n", sanitize(&breach.to_string()))).collect();
+    let list: String = breaches.iter().map(|breach| format!("- {}\n", sanitize(&in_votes(breach, scale)))).collect();
     format!("\nWARNING: the ledger has {entries} that this version would refuse. A certified result stands all the same.\n{list}")
+}
+
+/// The ledger words a breach in its own units.
+fn in_votes(recorded: &RecordedBreach, scale: Scale) -> String {
+    match &recorded.breach {
+        Breach::AudienceWeight { name, weight, most } if scale != Scale::WHOLE => format!(
+            "At {}, the group “{name}” was said to have {} votes, but the roll allows at most {}. Its quorum and its majority may be \
+             too high.",
+            recorded.timestamp,
+            scale.format(*weight),
+            scale.format(*most)
+        ),
+        _ => recorded.to_string(),
+    }
 }

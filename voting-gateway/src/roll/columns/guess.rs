@@ -129,7 +129,9 @@ fn number_of(heading: &str) -> Option<(Field, Certainty)> {
 fn likely(words: &[String]) -> Option<Field> {
     let without = |others: &Words| words.iter().filter(|word| !others.has(word)).map(String::as_str).collect::<String>();
     let listed = |text: &str| OTHER_HEADINGS.iter().find(|(_, known)| known.has(text)).map(|(field, _)| *field);
-    if VOTES.has(&without(&AMOUNT)) || VOTES.has(&words.concat()) {
+    // Only on its own: `Share no` is the number of a certificate.
+    let is_share = matches!(words, [only] if only == "share");
+    if is_share || VOTES.has(&without(&AMOUNT)) || VOTES.has(&words.concat()) {
         return Some(Field::Weight);
     }
     let part = match words {
@@ -151,6 +153,7 @@ mod tests {
         for (field, headings) in [
             (Field::Number, &["Mem. No.", "Member #", "Mitgl.-Nr.", "Contact ID", "N° d'adhérent", "Lidnummer", "Nº de socio"][..]),
             (Field::Weight, &["Number of shares", "Shares held", "Anzahl der Anteile", "Nombre de voix", "Voting power"]),
+            (Field::Weight, &["Share", "Share (%)"]),
             (Field::FirstName, &["Prénom", "Member first name"]),
             (Field::Street, &["Home Street", "Address 1 - Street", "Mailing Address Line 1"]),
             (Field::AddressExtra, &["Address 2", "Home Address 2", "Apt/Suite", "c/o", "Adresszusatz"]),
@@ -158,9 +161,18 @@ mod tests {
         ] {
             headings.iter().for_each(|heading| assert_eq!(guess(heading).map(|(field, _)| field), Some(field), "{heading}"));
         }
-        for other in
-            ["No", "#", "Phone number", "Account no", "Kunden", "Member since", "Share price", "Address 1 - Label", "Region"]
-        {
+        for other in [
+            "No",
+            "#",
+            "Phone number",
+            "Account no",
+            "Kunden",
+            "Member since",
+            "Share price",
+            "Share #",
+            "Address 1 - Label",
+            "Region",
+        ] {
             assert_eq!(guess(other), None, "{other}");
         }
     }

@@ -220,9 +220,14 @@ fn a_placeholder_address_is_named() {
 fn weights_are_neither_lost_nor_invented() {
     let weighted = ["1|Ann Lee|57", "2|Bo Kim|81"];
     let file = |heading: &str, unit: &str| format!("Member no;Name;{heading}\n1;Ann Lee;57{unit}\n2;Bo Kim;81{unit}\n");
-    for (heading, unit) in
-        [("Number of shares", ""), ("Anzahl Aktien", ""), ("Nombre de voix", ""), ("Shares", " shares"), ("Anteil", "%")]
-    {
+    for (heading, unit) in [
+        ("Number of shares", ""),
+        ("Anzahl Aktien", ""),
+        ("Nombre de voix", ""),
+        ("Shares", " shares"),
+        ("Share", ""),
+        ("Anteil", "%"),
+    ] {
         gives(file(heading, unit), &weighted);
     }
     assert_eq!(warns(file("Units owned", ""), "weights_unread", "Units owned"), weighted);
