@@ -21,7 +21,13 @@ pub(crate) fn warnings(warning: SecrecyWarning) -> Vec<String> {
 
 /// Formats what was decided, a line for each question.
 pub(crate) fn describe_verdicts(verdicts: &[AnnouncedVerdict]) -> String {
-    let lines = verdicts.iter().map(|verdict| format!("{}: {}\n", verdict.title, describe_outcome(verdict)));
+    let lines = verdicts.iter().map(|verdict| {
+        let caveat = match verdict.inconclusive {
+            Some(true) => " The paper ballots decide. The online vote might have changed the outcome of this ranked count.",
+            _ => "",
+        };
+        format!("{}: {}{caveat}\n", verdict.title, describe_outcome(verdict))
+    });
     lines.collect::<String>() + "Only the outcome was announced. The figures could show how members voted.\n"
 }
 
@@ -81,6 +87,14 @@ fn too_few(people: u64, has_paper: bool) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_ranked_verdict_keeps_its_caveat() {
+        let mut verdict = AnnouncedVerdict::new("Chair".to_owned(), AnnouncedOutcome::Nobody, Vec::new());
+        assert!(!describe_verdicts(std::slice::from_ref(&verdict)).contains("might have changed"));
+        verdict.inconclusive = Some(true);
+        assert!(describe_verdicts(&[verdict]).contains("might have changed"));
+    }
 
     #[test]
     fn few_voters_beside_paper_are_not_called_the_only_ones() {

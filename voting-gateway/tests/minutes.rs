@@ -60,6 +60,7 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
     assert_has(&text, &["Minutes: Board", "Open ballot.", "At least two thirds", "Elected: Ελένη", "Ελένη 3 100.0% Elected"]);
     assert_has(&text, &["Majority needed: 2", "Quorum: met", "1. Дмитрий 3 2 – 3 3 Elected", "The motion is rejected.", "For 0"]);
     assert_has(&text, &[&format!("Result fingerprint {report}"), &format!("/app/elections/{id}/board")]);
+    assert_has(&text, &["All the authorities run on one server"]);
 
     let german = pdf_text(&gateway, &format!("{path}?language=de-AT&time_zone=Asia/Tokyo"), None).await;
     assert_has(&german, &["Niederschrift: Board", "100,0 %", "(JST)"]);

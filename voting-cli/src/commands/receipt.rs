@@ -17,7 +17,7 @@ use crate::advice::{INVALID_RECEIPT, invalid_receipt};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::files;
-use crate::output::{fields, table};
+use crate::output::{describe_signers, fields, table};
 use crate::pinned::{OfflineArgs, OfflineTrust};
 use crate::state;
 
@@ -298,7 +298,7 @@ fn describe(proved: &ReceiptOutput) -> String {
             ("election", proved.election.to_string()),
             ("place", format!("block {height}, entry {index}")),
             ("time", timestamp.to_string()),
-            ("signed by", signers.join(", ")),
+            ("signed by", describe_signers(signers)),
             ("ballot", same.to_owned()),
         ])
     )
@@ -344,7 +344,7 @@ fn describe_position(found: &BoardPosition) -> String {
             ("code", found.code.clone()),
             ("election", found.election.to_string()),
             ("place", format!("{} of {}", found.index + 1, found.size)),
-            ("signed by", found.signers.join(", ")),
+            ("signed by", describe_signers(&found.signers)),
         ])
     )
 }

@@ -11,6 +11,7 @@ use crate::statutes::{club, draft};
 use crate::support::network::Network;
 use crate::support::office::Office;
 use crate::support::running::Running;
+use crate::support::terminal::typed;
 use crate::support::{Ended, Person};
 
 const ROLL: &str = "Member no;Name\n1;Ann\n2;Ben\n3;Cem\n4;Dan\n5;Eve\n6;Fay\n";
@@ -61,6 +62,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line(&format!("meetings ask Spring --later --file {}", translated.display())).exits(2).says("cannot have translations");
     admin.line("meetings announce Spring").exits(0).says("scheduled");
     admin.line("meetings list").exits(0).says("Spring");
+    admin.line("paper mark Spring --voter 1").exits(3).says("paper belongs to each of its votes");
     admin.line("elections show Spring").exits(2).says("voting meetings show");
     let [ann, ben, cem, dan, _, fay] = Member::all(&office, &id);
 
@@ -90,10 +92,18 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     ann.line("vote LINK --choice For --for-all").exits(0).says("cast for");
     admin.line("meetings close-vote Spring").exits(0).says("4 of 5").says("The motion is carried.");
     ann.line("vote LINK --choice For").exits(3).says("no vote is open");
-    ann.line("vote LINK").exits(0).says("already recorded");
+    ann.line("vote LINK").exits(0).says("already recorded").says("on a single server, all are one operator's");
 
     admin.line("meetings check-in Spring 3").exits(0);
-    admin.line("meetings open-vote Spring 1").exits(0).says("secret, on the agenda");
+    // Dues was set up third and called first.
+    let ambiguous = "vote 1 is `Chair` in `voting meetings show`, but `Dues` in the minutes";
+    admin.line("meetings show Spring").exits(0).says("  1. Dues\n");
+    for step in ["publish-vote", "announce-vote", "by-head"] {
+        admin.line(&format!("meetings {step} Spring 1")).exits(2).says(ambiguous);
+    }
+    let cancel = ["meetings", "cancel-vote", "Spring", "1", "--reason", "Withdrawn"];
+    typed(admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
+    admin.line("meetings open-vote Spring 1").exits(0).says(ambiguous).says("secret, on the agenda");
     admin.line("meetings ask Spring --title Boat --motion").exits(3).says("vote_in_progress");
     ann.line("vote LINK --choice Ada --for Fay").exits(2).says("choose one of");
     for (member, choice) in [(&ann, "Ada"), (&ann, "Ada --for dan"), (&ann, "Bob --for Eve"), (&ben, "Bob"), (&cem, "Cyd")] {
@@ -121,7 +131,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
 
     let bundle = ann.person.path("spring.bundle").display().to_string();
     ann.line(&format!("export Spring -o {bundle}")).exits(0);
-    let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows");
+    let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows").says("in the minutes");
     let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted ahead");
     let verified = verified.says("12 steps, of which members signed 5. 7 steps rest on the officer's word");
     assert_eq!(verified.stderr.matches("is in the bundle").count(), 12, "{verified:#?}");
@@ -231,6 +241,7 @@ fn keys_that_were_made_offline_are_sent_as_links_for_the_whole_meeting() {
     assert_eq!(mail["subject"], "Spring: your link for the meeting");
     let text = mail["text"].as_str().unwrap();
     assert!(text.contains("The meeting begins on Monday, 4 May 2099") && !text.contains("access code"), "{text}");
+    assert!(!text.contains("reply"), "a reply would quote the key, and not reach the office: {text}");
     let letters = admin.path("letters.csv");
     assert_eq!(authority.send("Spring", &["--letters", letters.to_str().unwrap()]).exits(0).json()["sent"], 1);
     let by_letter = fs::read_to_string(letters).unwrap().trim_end().rsplit_once(',').unwrap().1.to_owned();

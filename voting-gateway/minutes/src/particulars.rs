@@ -13,10 +13,12 @@ pub struct Particulars {
     pub units: Units,
     /// Whether so few [trustees](crate::Secrecy::Trustees) were needed that the server's operator could have obtained two results.
     pub has_weak_threshold: bool,
+    /// Whether all authorities run on one server, so that their signatures are one operator's.
+    pub is_single_server: bool,
 }
 
 impl Default for Particulars {
     fn default() -> Self {
-        Self { held: Vec::new(), units: Units::WHOLE, has_weak_threshold: false }
+        Self { held: Vec::new(), units: Units::WHOLE, has_weak_threshold: false, is_single_server: false }
     }
 }

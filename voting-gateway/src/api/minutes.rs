@@ -109,8 +109,14 @@ impl MinutesApi {
         let host = || headers.get(poem::http::header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default().to_owned();
         let home = self.0.public_url.clone().unwrap_or_else(host);
         let units = self.0.rolls.units(election).await;
-        let issuer =
-            Issuer { ledgers: &self.0.ledgers, organisation: &self.0.organisation, office: &self.0.config.office, home, units };
+        let issuer = Issuer {
+            ledgers: &self.0.ledgers,
+            organisation: &self.0.organisation,
+            office: &self.0.config.office,
+            home,
+            units,
+            is_single_server: self.0.backend().network.is_one_process(),
+        };
         let pdf = issuer.minutes(election, names, reader).await?;
         Ok(MinutesResponse::Made(Contents::Pdf(Binary(pdf)), format!("attachment; filename=\"minutes-{}.pdf\"", election.id())))
     }

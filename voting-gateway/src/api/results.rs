@@ -107,7 +107,8 @@ impl ResultsApi {
     /// `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
     ///
     /// A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
-    /// While the figures of a vote are held, it is only for those who run the meeting and for its trustees.
+    /// While the figures of a vote are held, it is only for those who run the meeting and for its trustees. The same holds for
+    /// any secret vote from a teller's first figures until its count. Others get `results_hidden`.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(
         &self,

@@ -144,9 +144,10 @@ impl Invitation {
         let mut draft = compose::draft(kind, self.words.as_ref().map(|CustomTemplate(words)| words), language, values);
         let known_as = if recipient.name.is_empty() { &recipient.label } else { &recipient.name };
         draft.addressee = occasion.shared.contains(address).then(|| known_as.clone());
-        let letter = draft.letter(&occasion.organisation, (&recipient.name, address));
         // A reply quotes the key, so it must not go to the office.
-        Letter { id: format!("k.{}", id.get(..24).unwrap_or_default()), reply_to: None, ..letter }
+        draft.takes_replies = false;
+        let letter = draft.letter(&occasion.organisation, (&recipient.name, address));
+        Letter { id: format!("k.{}", id.get(..24).unwrap_or_default()), ..letter }
     }
 }
 

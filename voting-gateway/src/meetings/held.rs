@@ -13,7 +13,7 @@ use voting_core::count::asks_a_question;
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState};
-use voting_core::tally::{ContestReport, Decision};
+use voting_core::tally::{ContestReport, Decision, UnopenedEffect};
 
 use crate::elections::disclosure::Disclosure;
 use crate::ledger::markers::Marker;
@@ -53,5 +53,7 @@ fn verdict(vote: &ElectionState, place: usize, report: &ContestReport) -> Announ
         None => AnnouncedOutcome::Nobody,
     };
     let winners = won.iter().filter(|_| !question.is_motion).map(|option| AnnouncedWinner::new(option.name.clone(), option.seats));
-    AnnouncedVerdict::new(report.title.clone(), outcome, winners.collect())
+    let mut verdict = AnnouncedVerdict::new(report.title.clone(), outcome, winners.collect());
+    verdict.inconclusive = (vote.unopened_effect(place) == Some(UnopenedEffect::NotRuledOut)).then_some(true);
+    verdict
 }

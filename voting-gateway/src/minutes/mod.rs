@@ -39,6 +39,7 @@ pub(crate) struct Issuer<'a> {
     pub(crate) home: String,
     /// What the weights of the roll stand for.
     pub(crate) units: RollUnits,
+    pub(crate) is_single_server: bool,
 }
 
 impl Issuer<'_> {
@@ -65,6 +66,7 @@ impl Issuer<'_> {
         let mut particulars = voting_minutes::Particulars::default();
         (particulars.held, particulars.units) = (held, units);
         particulars.has_weak_threshold = election.definition().secrecy.has_weak_threshold();
+        particulars.is_single_server = self.is_single_server;
         let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with(reader.language, &particulars)).await;
         pdf.map_err(Problem::internal)?.map_err(Problem::internal)
     }

@@ -2,6 +2,7 @@
 
 use voting_client::Voter;
 use voting_client::api::{Holder, MeetingMember};
+use voting_core::election::Phase;
 
 use super::door::{by_link, describe_standing, holder_of, refuse_link, warn_of_proxies};
 use crate::context::Context;
@@ -55,7 +56,8 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         None if args.holder.is_none() && !args.revoke => {
             let election = managed(&context.client()?, &args.meeting).await?;
             let members = election.proxies().await?;
-            context.out.result(&members, || proxies_table(&members))?;
+            let is_draft = election.show().await.is_ok_and(|shown| shown.election.phase == Phase::Draft);
+            context.out.result(&members, || proxies_table(&members, is_draft))?;
             warn_of_proxies(&election.proxy_warnings().await?, context);
             return Ok(());
         }
@@ -96,7 +98,10 @@ async fn find_holder(member: &Voter, name: &str) -> Result<Holder> {
     }
 }
 
-fn proxies_table(members: &[MeetingMember]) -> String {
+fn proxies_table(members: &[MeetingMember], is_draft: bool) -> String {
+    if members.is_empty() && is_draft {
+        return "Proxies begin with the announcement. A run-off then takes over those of the earlier round.".to_owned();
+    }
     if members.is_empty() {
         return "Nobody has granted a proxy.".to_owned();
     }

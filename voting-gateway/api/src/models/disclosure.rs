@@ -68,7 +68,7 @@ impl FromIterator<VoteDisclosure> for MeetingDisclosure {
 
 /// The outcome of a question, without its figures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct AnnouncedVerdict {
     /// The question.
@@ -77,13 +77,16 @@ pub struct AnnouncedVerdict {
     pub outcome: AnnouncedOutcome,
     /// The options that won, in the order of the ballot. Empty for a motion.
     pub winners: Vec<AnnouncedWinner>,
+    /// Present if the paper decided a ranked count, and online ballots that stay sealed might have changed it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inconclusive: Option<bool>,
 }
 
 impl AnnouncedVerdict {
     /// Creates a verdict.
     #[must_use]
     pub const fn new(title: String, outcome: AnnouncedOutcome, winners: Vec<AnnouncedWinner>) -> Self {
-        Self { title, outcome, winners }
+        Self { title, outcome, winners, inconclusive: None }
     }
 }
 

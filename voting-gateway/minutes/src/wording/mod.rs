@@ -16,7 +16,7 @@ use crate::units::Units;
 type Fact = (String, String);
 
 pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Catalogue) -> Document {
-    let Particulars { ref held, units, has_weak_threshold } = *particulars;
+    let Particulars { ref held, units, has_weak_threshold, is_single_server } = *particulars;
     let words = Words { texts, units, has_weak_threshold };
     let title = texts.fill("title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
@@ -34,6 +34,7 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Cat
     // The signatures share a section with the hashes, so that they never stand alone on a page.
     let mut closing = words.verification(&minutes.verification, hashes);
     closing.extend((!held.is_empty()).then(|| words.paragraph(Role::Body, "verify.held")));
+    closing.extend(is_single_server.then(|| words.paragraph(Role::Note, "verify.singleServer")));
     closing.extend(words.units_for_auditors());
     closing.push(Block::Signatures(["sign.place", chair, "sign.secretary"].map(|key| texts.text(key)).into()));
     let sections = [opening].into_iter().chain(body).chain([closing]).collect();

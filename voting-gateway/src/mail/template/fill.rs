@@ -28,6 +28,8 @@ pub(crate) struct Draft {
     pub(crate) figures: Vec<Figures>,
     /// Whom the subject names, because others get mail at the same address.
     pub(crate) addressee: Option<String>,
+    /// Whether a reply reaches the office.
+    pub(crate) takes_replies: bool,
 }
 
 impl Draft {
@@ -35,7 +37,16 @@ impl Draft {
     pub(crate) fn new(section: &str, language: Language, values: Values) -> Self {
         let text = |key: &str| language.text(&format!("{section}.{key}"));
         let template = Template::of(section, language);
-        Self { language, template, heading: text("heading"), button: text("button"), values, figures: Vec::new(), addressee: None }
+        Self {
+            language,
+            template,
+            heading: text("heading"),
+            button: text("button"),
+            values,
+            figures: Vec::new(),
+            addressee: None,
+            takes_replies: true,
+        }
     }
 
     /// Writes the mail from `organisation` to the recipient with this name and address.
@@ -46,7 +57,7 @@ impl Draft {
         Letter {
             name: name.to_owned(),
             address: address.to_owned(),
-            reply_to: Some(organisation.email.clone()).filter(|email| !email.is_empty()),
+            reply_to: Some(organisation.email.clone()).filter(|email| self.takes_replies && !email.is_empty()),
             subject: self.subject(),
             text: plain::text(&blocks, organisation, language),
             html: Page { language, organisation, sender, heading: &self.line(self.heading) }.html(&blocks),
@@ -64,6 +75,9 @@ impl Draft {
         let whom = if contact.is_empty() || ways.is_empty() { format!("{contact}{ways}") } else { format!("{contact} ({ways})") };
         if !whom.is_empty() && !self.template.text.contains("{contact}") {
             self.template.text.push_str("\n\n{contact}");
+        }
+        if whom.is_empty() && !self.takes_replies {
+            return;
         }
         let sentence = if whom.is_empty() { "frame.reply" } else { "frame.ask" };
         self.values.insert("contact", self.language.say(sentence, &[("contact", whom.trim_end_matches('.'))]));

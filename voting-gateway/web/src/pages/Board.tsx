@@ -22,6 +22,7 @@ import { Skeleton } from '../ui/Skeleton';
 import { TimeText } from '../ui/TimeText';
 import { useRegion } from '../ui/hooks';
 import { BundleButton } from './BundleButton';
+import { meetingQuery } from './meeting/api';
 import { BoardNote } from './sealed';
 import { VerifyEverything } from './verify';
 
@@ -67,9 +68,18 @@ function merged(pages: ListedBallot[], live: ListedBallot[]): ListedBallot[] {
 const plain = (text: string): string => text.toUpperCase().replace(/[^0-9A-Z]/g, '');
 
 /** The bundle download. In an open election it requires access to the result. */
-function Bundle({ election: { id, sealing, phase, results, hasVoted } }: { election: Election }) {
+function Bundle({ election: { id, sealing, phase, results, hasVoted, meeting } }: { election: Election }) {
   const t = useTranslations('board');
   const isMembersOnly = useQuery(visibilityQuery(id)).data?.members_only;
+  const votes = useQuery({ ...meetingQuery(meeting ?? ''), enabled: meeting !== undefined }).data?.votes;
+  if (votes?.some(({ held }) => held)) {
+    return (
+      <div className="stack-tight">
+        <p>{t('held')}</p>
+        <BundleButton id={id} whenHidden={t('heldRefused')} />
+      </div>
+    );
+  }
   const isShown = sealing !== undefined || phase === 'published' || results === 'public';
   if (isShown && !isMembersOnly) {
     return (

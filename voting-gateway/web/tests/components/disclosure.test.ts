@@ -52,6 +52,8 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   };
   await project('The result is held back');
   expect(shownText()).not.toContain('Carried');
+  await visit(`/app/elections/${id}/board`);
+  await sees('The meeting’s record is not public for now');
 
   await chair();
   await sees('Only 1 person voted.');

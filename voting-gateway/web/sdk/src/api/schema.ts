@@ -3620,6 +3620,8 @@ export interface components {
          * @description The outcome of a question, without its figures.
          */
         AnnouncedVerdict: {
+            /** @description Present if the paper decided a ranked count, and online ballots that stay sealed might have changed it. */
+            inconclusive?: boolean;
             /** @description What was decided. */
             outcome: components["schemas"]["AnnouncedOutcome"] & unknown;
             /** @description The question. */

@@ -109,7 +109,8 @@ export class ElectionReplay {
   /** Keys that were replaced. */
   private replaced = new Set<string>();
   private log = '00'.repeat(32);
-  private frozen = false;
+  /** Whether no further voter can get a key. */
+  frozen = false;
   private closedAt: bigint | null = null;
   private seen = new Set<string>();
   private challenges = new Map<string, number>();

@@ -326,6 +326,8 @@ describe('a ledger that breaks the rules', () => {
     const frozen = await weighed(10n);
     await frozen.act({ do: 'freeze roll' });
     expect([frozen.replay.rollSize, frozen.replay.rollWeight]).toEqual([1n, 7n]);
+    const { verified } = await verifyEverything(frozen.request(), frozen.gateway(), async () => {});
+    expect(verified.ledger?.isFrozen).toBe(true);
   });
 
   it('is refused for a ballot that was opened, and for ciphertexts that come again', async () => {

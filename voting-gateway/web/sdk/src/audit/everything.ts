@@ -78,6 +78,8 @@ export interface LedgerSummary extends History {
   secrecy: SecrecyLevel;
   /** Whether the key comes from an earlier election's ceremony. */
   sharedKey: boolean;
+  /** Present if no further voter can get a key. */
+  isFrozen?: true;
   /** The mixed contests of a closed election. */
   mixes: Omit<MixedContest, 'selections'>[];
   /** The questions that only some voters may answer, if there are any. */
@@ -170,6 +172,7 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
     sealed: definition.sealing !== undefined,
     secrecy: secrecyLevel(definition),
     sharedKey: replay.terms.sharedKey !== null,
+    ...((isVote ? replay.meeting : replay).frozen && { isFrozen: true }),
     mixes: mixed.map(({ contest, rows, mixers }) => ({ contest, rows, mixers })),
     ...statutesSummary(replay),
     ...attendanceSummary(isVote ? replay.meeting : replay, replay),

@@ -17,6 +17,7 @@ export function HeldResult({ vote }: { vote: MeetingVote }) {
 
 function Verdicts({ vote: { title, verdicts } }: { vote: MeetingVote }) {
   const t = useTranslations('result.held');
+  const ofUnopened = useTranslations('result.unopened');
   const describe = useOutcome();
   if (verdicts === undefined) return <p>{t('waiting')}</p>;
   return (
@@ -28,6 +29,7 @@ function Verdicts({ vote: { title, verdicts } }: { vote: MeetingVote }) {
           <p className="vote-result-sentence" role="status">
             {describe(verdict)}
           </p>
+          {verdict.inconclusive && <p>{ofUnopened('not-ruled-out')}</p>}
         </div>
       ))}
       <p className="muted">{t('verdictOnly')}</p>

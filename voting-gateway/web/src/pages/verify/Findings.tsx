@@ -53,6 +53,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
         ))}
       </ul>
       <Operators />
+      {ledger && <p>{t(ledger.isFrozen ? 'frozen' : 'notFrozen')}</p>}
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
       {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} />}
