@@ -220,6 +220,7 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
 
     // The gateway still serves final data, including for resent ballots, and refuses requests that need Redis.
     assert_eq!(get(&url, "/network").unwrap().status, 200, "what is final is known without Redis");
+    assert_eq!(get(&url, "/network").unwrap().json()["single_server"], false);
     assert_eq!(signed[0].cast(&url).status, 200, "the same bytes, the same receipt");
     let began = Instant::now();
     let refused = late.cast(&url);

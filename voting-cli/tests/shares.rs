@@ -2,6 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use serde_json::json;
+
 use crate::support::network::Network;
 use crate::support::office::Office;
 use crate::support::server::Server;
@@ -75,6 +77,7 @@ fn tellers_enter_shares_and_cannot_leave_most_of_them_out() {
     ann.line("paper count Roof --votes For=42025").exits(3).says("only 607.75 votes");
     ann.line("paper count Roof --votes For=420.2501").exits(2).says("too many decimals");
     ann.line("paper count Roof --votes For=3 --invalid 604.75").exits(0);
+    ann.line("paper count Roof --votes For=420.25 --invalid 1").exits(0).says("invalid votes").says("187.5, including 186.5 that");
     ann.line("paper count Roof --votes For=420.25 --votes Against=187.5").exits(0);
     ben.line("paper count Roof --votes For=420,25 --votes Against=187,50").exits(0).says("agree");
 
@@ -86,4 +89,61 @@ fn tellers_enter_shares_and_cannot_leave_most_of_them_out() {
     ann.line("elections results Roof").exits(0).says("420.25").says("187.5").says("The motion is carried");
     let result = ann.json(&["elections", "results", "Roof"]);
     assert!(result["contests"][0]["options"][0]["votes"] == 42_025 && result["weight_decimals"] == 2, "{result}");
+}
+
+#[test]
+fn a_secret_vote_that_is_too_heavy_is_refused_in_shares() {
+    let network = Network::start();
+    let chair = Office::of(&network).admin;
+    chair.line("meetings create --title Owners").exits(0);
+    chair.with_stdin(&roll(&["5000.0001", "100"]), &["voters", "add", "Owners", "-"]).exits(0);
+    chair.line("meetings open Owners").exits(0);
+    chair.line("meetings check-in Owners 1 2").exits(0);
+    let contest = json!({"title": "Paint", "method": "score", "max_score": 10, "options": [{"name": "Red"}, {"name": "Blue"}]});
+    let file = chair.path("paint.json");
+    std::fs::write(&file, json!({"title": "Paint", "contests": [contest]}).to_string()).unwrap();
+    let refused = chair.line(&format!("meetings ask Owners --file {}", file.display())).exits(3);
+    refused.says("have 5100.0001 votes, but this secret vote allows at most 1000:");
+}
+
+#[test]
+fn late_voters_run_offs_and_copied_rolls_keep_the_shares() {
+    let server = Server::start("");
+    let office = Office { admin: server.administrator("ann@example.org") };
+    let (ann, ben) = (&office.admin, server.administrator("ben@example.org"));
+    let create =
+        "elections create --output json --open --proxies --candidate Ada --candidate Bob --candidate Cyd --majority simple";
+    let created = |title: &str| ann.line(&format!("{create} --title {title}")).exits(0).json()["id"].as_str().unwrap().to_owned();
+    let units = |id: &str| {
+        let shown = ann.json(&["elections", "show", id]);
+        (shown["roll_weight"].clone(), shown["weight_decimals"].clone())
+    };
+    let id = created("Chair");
+    ann.with_stdin(&roll(&["40.25", "35.5"]), &["voters", "add", &id, "-"]).exits(0);
+    office.open(&id);
+
+    let late = |weight: &str| {
+        ann.with_stdin(
+            &format!("Member no;Name;Weight\n3;Owner 3;{weight}\n"),
+            &["voters", "late", &id, "-", "--reason", "Forgotten"],
+        )
+    };
+    late("30.0625").exits(3).says("more decimals than the roll has");
+    late("30").exits(0);
+    ben.run(&["voters", "late", &id, "--agree", "1"]).exits(0);
+    let shares = (json!(10_575), json!(2));
+    assert_eq!(units(&id), shares);
+
+    let links = office.links(&id);
+    for (owner, choice, votes) in [("1", "Ada", "40.25"), ("2", "Bob", "35.5"), ("3", "Cyd", "30")] {
+        Person::at(&server.url).run(&["vote", &links[owner], "--choice", choice]).exits(0).says(&format!("your votes: {votes}\n"));
+    }
+    office.close(&id);
+    let run_off = ann.json(&["elections", "run-off", &id, "--keep", "top-two"])["id"].as_str().unwrap().to_owned();
+    assert_eq!(units(&run_off), shares);
+    ann.run(&["meetings", "proxy", &run_off]).exits(0).says("A run-off then takes over those of the earlier round.");
+
+    let copy = created("Treasurer");
+    ann.run(&["voters", "fill", &copy, "--from", &id]).exits(0);
+    assert_eq!(units(&copy), shares);
 }

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a test may panic, and tells what it saw")]
 
 mod archives;
+mod breaches;
 mod chains;
 mod clock;
 mod conformance;

@@ -564,6 +564,25 @@ mod tests {
     }
 
     #[test]
+    fn a_recheck_takes_only_the_oldest_entries() {
+        let chain = TestChain::new(4);
+        let mut pool = Mempool::default();
+        let mut hashes = Vec::new();
+        for number in 0..=MAX_RECHECKED {
+            let election = ElectionDefinition { title: format!("Draft {number}"), ..definition(1, &["A", "B"]) };
+            let entry = verified(&chain, &chain.act(election.id, Act::Define(election)));
+            hashes.push(entry.hash());
+            assert_eq!(pool.admit(entry, &tip(&chain), NOW), Admission::Ready);
+        }
+        // An observer gives up every entry that it rechecks.
+        pool.set_is_observer(true);
+        pool.expire(&tip(&chain), NOW + RECHECK_AFTER);
+        assert_eq!(pool.take_undecided(), hashes[..MAX_RECHECKED]);
+        pool.expire(&tip(&chain), pool.next_check().unwrap());
+        assert_eq!(pool.take_undecided(), hashes[MAX_RECHECKED..]);
+    }
+
+    #[test]
     fn a_ballot_that_overtook_its_certification_is_held_until_it_arrives() {
         let (mut chain, election) = (TestChain::new(4), definition(1, &["A", "B"]));
         let early = vote(&chain, &election, 0, 0);
