@@ -106,6 +106,7 @@ mod store;
 mod table;
 #[cfg(feature = "testing")]
 pub mod testing;
+mod troubles;
 mod weights;
 
 use voting_api::codes;

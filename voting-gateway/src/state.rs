@@ -41,6 +41,7 @@ use crate::paper::Paper;
 use crate::problem::Problem;
 use crate::proposals::Proposals;
 use crate::roll::Rolls;
+use crate::troubles::Troubles;
 
 /// A readiness check: its name, and a function that returns a description or the reason for failure.
 pub type Check = (&'static str, Arc<dyn Fn() -> Result<String, String> + Send + Sync>);
@@ -129,6 +130,7 @@ pub struct Inner {
     pub(crate) paper: Paper,
     pub(crate) people: Arc<People>,
     pub(crate) rolls: Arc<Rolls>,
+    pub(crate) troubles: Arc<Troubles>,
 }
 
 impl std::fmt::Debug for GatewayState {
@@ -242,6 +244,7 @@ impl GatewayState {
             audit,
             copy_control: OnceLock::new(),
             welcome: OnceLock::new(),
+            troubles: Arc::default(),
             auth,
             door,
             elections,
