@@ -5,9 +5,9 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 #[cfg(feature = "bench")]
 use crate::commands::bench;
 use crate::commands::{
-    account, audit, backup, board, check_seal, cluster, completions, count, dev, doctor, elections, export, gateway, generate,
-    import, keys, login, logout, mail, man, meetings, members, node, organisation, paper, people, receipt, serve, simulate, tokens,
-    trust, trustee, verify, vote, voters, whoami, witness,
+    account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
+    generate, import, keys, login, logout, mail, man, meetings, members, node, organisation, paper, people, receipt, serve,
+    simulate, tokens, trust, trustee, verify, vote, voters, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -76,6 +76,7 @@ pub(crate) enum Command {
     Gateway(gateway::Args),
     Audit(audit::Args),
     Backup(backup::Args),
+    Clock(clock::Args),
     Keys(keys::Args),
     #[cfg(feature = "bench")]
     Bench(bench::Args),
@@ -129,6 +130,7 @@ impl Command {
             Self::Node(args) => node::run(args, context).await,
             Self::Gateway(args) => gateway::run(args, context).await,
             Self::Cluster(args) => cluster::run(args, context).await,
+            Self::Clock(args) => clock::run(args, context).await,
             Self::Keys(args) => keys::run(args, context),
             Self::Login(args) => login::run(args, context).await,
             Self::Logout(args) => logout::run(args, context).await,

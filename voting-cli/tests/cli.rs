@@ -6,7 +6,7 @@ use voting_core::Canonical as _;
 use crate::support;
 use crate::support::{Person, Stub, bundle, nobody};
 
-const COMMANDS: [&[&str]; 51] = [
+const COMMANDS: [&[&str]; 53] = [
     &["login"],
     &["logout"],
     &["whoami"],
@@ -18,6 +18,8 @@ const COMMANDS: [&[&str]; 51] = [
     &["tokens", "create"],
     &["tokens", "list"],
     &["tokens", "revoke"],
+    &["clock", "status"],
+    &["clock", "confirm"],
     &["people", "reset-factors"],
     &["people", "list"],
     &["people", "add"],

@@ -10,6 +10,7 @@ use voting_core::Canonical as _;
 use crate::support::deployment::voting;
 use crate::support::network::Network;
 use crate::support::running::Running;
+use crate::support::server::Server;
 use crate::support::{Person, nobody};
 
 fn text(path: &Path) -> &str {
@@ -77,4 +78,18 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
     let again = admin.run(&["dev", "--port", "0", "--data", text(&data)]).exits(1);
     assert!(again.stderr.contains("was moved to"), "{again:?}");
     drop(stopped); // also deletes its folder
+}
+
+#[test]
+fn a_server_that_was_off_for_years_has_its_date_confirmed_on_its_own_machine() {
+    let long_ago = |data: &Path| std::fs::write(data.join("clock.json"), r#"{"trusted":"2020-01-01T00:00:00Z"}"#).unwrap();
+    let mut server = Server::start("").while_stopped(long_ago);
+    let config = text(&server.config).to_owned();
+    assert!(server.logged("ahead of the last time that the server trusted").contains("voting clock confirm"));
+    assert_eq!(server.home.finding("date", &["--config", &config])["ok"], false);
+    assert_eq!(server.home.json(&["clock", "status", "--config", &config])["state"], "unconfirmed");
+
+    assert_eq!(server.home.json(&["clock", "confirm", "--config", &config])["state"], "trusted");
+    let server = server.while_stopped(|_| ());
+    assert_eq!(server.home.json(&["clock", "status", "--config", &config])["state"], "trusted", "the confirmation is kept");
 }

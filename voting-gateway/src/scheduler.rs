@@ -58,8 +58,9 @@ async fn run_all_chains(state: GatewayState, stop: watch::Receiver<bool>) {
 
 async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch::Receiver<bool>) {
     loop {
-        for (election, step) in due(&chain.replica.state(), state.clock.now()) {
+        for (election, step) in due(&chain.replica.state(), state.ledgers.earliest_now()) {
             let done = match step {
+                _ if step != Step::Enter(Phase::Open) && state.ledgers.ignores_date() => continue,
                 Step::Enter(Phase::Open) => open(state, election).await,
                 Step::Enter(to) => state.ledgers.act(election, Act::Advance { to }).await,
                 Step::CertifyResult => state.elections.certify_result(election).await,
@@ -72,7 +73,7 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
             match done {
                 Ok(()) => info!(%election, ?step, "carried out on time"),
                 // A chair's request got there first.
-                Err(_) if !due(&chain.replica.state(), state.clock.now()).contains(&(election, step)) => {}
+                Err(_) if !due(&chain.replica.state(), state.ledgers.earliest_now()).contains(&(election, step)) => {}
                 Err(problem) => warn!(%election, ?step, ?problem, "not carried out; it will be tried again"),
             }
         }

@@ -16,6 +16,7 @@ mod bundles;
 mod cancelled;
 mod chains;
 mod clicks;
+mod clock;
 mod copy;
 mod disclosure;
 mod embedding;

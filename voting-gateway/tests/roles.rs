@@ -235,6 +235,8 @@ const TABLE: &[Row] = &[
     ("getCopySetup", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("setCopySetup", ADMINISTRATORS, ADMINISTRATORS, || json!({"place": {"to": ""}})),
     ("removeCopySetup", ADMINISTRATORS, ADMINISTRATORS, nothing),
+    ("getDateStatus", EVERYONE, EVERYONE, nothing),
+    ("confirmDate", ADMINISTRATORS, ADMINISTRATORS, || json!({"time": ""})),
     ("getCopyStatus", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("readAuditLog", AUDITORS, AUDITORS, nothing),
     ("listPeople", ADMINISTRATORS, ADMINISTRATORS, nothing),

@@ -1,7 +1,7 @@
 //! The checks that ask a gateway.
 
 use reqwest::Method;
-use voting_client::api::{ChainList, Network, NetworkStatus, Readiness, User, Version};
+use voting_client::api::{ChainList, DateStatus, Network, NetworkStatus, Readiness, User, Version};
 use voting_client::system::now;
 use voting_client::trust::check_digest;
 use voting_client::{Auth, Client, Error, Request, Response, Result};
@@ -32,6 +32,7 @@ impl ServerChecks<'_> {
         };
         findings.push(self.check_version(ours, &response));
         findings.extend(response.date().map(|server| check_clock(now(), server)));
+        findings.extend(self.check_date().await);
         findings.push(self.check_readiness().await);
         findings.push(self.check_progress().await);
         findings.extend(self.check_chains().await);
@@ -52,6 +53,14 @@ impl ServerChecks<'_> {
             ),
             Err(_) => self.frontend.failed("server", Cause::NotAGateway),
         }
+    }
+
+    /// Reports a doubt about the server's date, which no comparison of clocks on one machine can show. An older server has none.
+    async fn check_date(&self) -> Option<Finding> {
+        let status = anonymous(self.client, "/network/clock").send_once().await.ok()?.json::<DateStatus>().ok()?;
+        let detail = status.detail?;
+        let fix = "compare `date` on the server with a clock that you trust (docs/operating/clock.md)";
+        Some(if status.needs_help { Finding::bad("date", detail, fix) } else { Finding::good("date", detail) })
     }
 
     async fn check_readiness(&self) -> Finding {

@@ -7,6 +7,7 @@ pub(crate) mod backup;
 pub(crate) mod bench;
 pub(crate) mod board;
 pub(crate) mod check_seal;
+pub(crate) mod clock;
 pub(crate) mod cluster;
 pub(crate) mod completions;
 pub(crate) mod count;

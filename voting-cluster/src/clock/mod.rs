@@ -9,8 +9,12 @@
 //! Responses are signed and bound to a nonce. Corrected time jumps only at startup, on an operator's request
 //! ([`SyncedClock::step`], through `Node::clock`), or forward after the machine's clock jumped. Consensus timers use only monotonic
 //! time.
+//!
+//! Authorities that share one machine cannot outvote its clock. There, a [`GuardedClock`] stands between it and them.
 
 mod exchange;
+mod guard;
+mod guarded;
 mod messages;
 mod offset;
 mod summary;
@@ -18,6 +22,8 @@ mod synced;
 mod system;
 
 pub(crate) use exchange::{handle_time_response, request_time};
+pub use guard::{Doubt, Verdict};
+pub use guarded::GuardedClock;
 pub(crate) use messages::{ClockAnswer, ClockMessage, SignedClockAnswer};
 pub use offset::OffsetClock;
 pub use summary::{ClockSummary, MAX_OUTLIERS_NAMED};

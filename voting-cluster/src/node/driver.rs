@@ -340,7 +340,7 @@ impl Driver {
         let (shared, sender) = (Arc::clone(&self.shared), self.sender.clone());
         self.tasks.spawn(async move {
             let hash = block.hash();
-            let timely = propose::looks_timely(&shared, block.header.timestamp) && shared.follows_main_chain(&block.header);
+            let timely = propose::looks_timely(&shared, &block.header) && shared.follows_main_chain(&block.header);
             let result = propose::validate(&shared, block).await;
             if let Err(reason) = &result {
                 info!(%hash, %reason, "a proposed block is not valid");

@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use thiserror::Error;
 use tracing::{debug, info};
-use voting_core::Timestamp;
 use voting_core::block::{Block, BlockError, BlockHeader, EntryBytes, MAX_BLOCK_BYTES, Parent, payload_root};
 use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::{BlockHash, View};
@@ -215,8 +214,14 @@ pub(super) fn has_breach(shared: &Shared, block: &BlockHash) -> bool {
 
 /// Whether a block's timestamp is neither in the future nor older than the longest view. This depends on the local clock, so it
 /// affects this authority's vote but never validity.
-pub(super) fn looks_timely(shared: &Shared, timestamp: Timestamp) -> bool {
+///
+/// If the chain is already ahead of the clock, the earliest timestamp that the block can have is timely too. So the chain goes on,
+/// and its time all but stands still until the clock has caught up.
+pub(super) fn looks_timely(shared: &Shared, header: &BlockHeader) -> bool {
+    let parent = shared.tree.lock().tip(&header.parent.hash);
+    let is_earliest = parent.is_some_and(|tip| header.timestamp.since(tip.state.timestamp()) <= Duration::from_millis(1));
     let longest_view = Duration::from_millis(u64::from(shared.seat().epoch.timers.timeout_ms_max));
     let now = shared.synced.now();
-    timestamp <= now.saturating_add(MAX_CLOCK_SKEW) && now <= timestamp.saturating_add(longest_view + MAX_CLOCK_SKEW)
+    (is_earliest || header.timestamp <= now.saturating_add(MAX_CLOCK_SKEW))
+        && now <= header.timestamp.saturating_add(longest_view + MAX_CLOCK_SKEW)
 }

@@ -513,4 +513,7 @@ codes! {
         retry_seconds: 5;
     Timeout = "timeout", 503, "the request timed out",
         retry_seconds: 5;
+    DateInDoubt = "date_in_doubt", 409, "the server doubts its machine's date, and this depends on it",
+        detail: "the server is not sure of the date; try again in a few minutes, or ask an administrator to confirm the date";
+    DateDiffers = "date_differs", 409, "the confirmed time is not the one that the server's machine shows";
 }

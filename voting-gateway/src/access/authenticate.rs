@@ -35,7 +35,9 @@ impl Access {
     /// Authenticates a bearer token of any kind: office token, voting link, key proof, program token or session.
     async fn authenticate_token(&self, token: &str) -> Result<Option<Caller>, Problem> {
         let now = self.clock.now();
-        if office::is_valid(token, self.ledgers.genesis(), &self.ledgers.officer(), now) {
+        // A command on this machine signs the machine's date, even while the server doubts it.
+        let is_office_at = |time| office::is_valid(token, self.ledgers.genesis(), &self.ledgers.officer(), time);
+        if is_office_at(now) || is_office_at(self.ledgers.machine_now()) {
             let expires_at = now.saturating_add(ACCESS_TTL);
             return Ok(Some(Caller::stateless(Account::of_office(), expires_at)));
         }

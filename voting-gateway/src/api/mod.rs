@@ -9,6 +9,7 @@ mod attendance;
 mod audiences;
 mod audit;
 mod auth;
+mod clock;
 mod copy;
 mod elections;
 mod erasure;
@@ -63,7 +64,7 @@ pub(crate) type Api = (
     (voters::VotersApi, audiences::AudiencesApi, attendance::AttendanceApi),
     votes::VotesApi,
     (results::ResultsApi, minutes::MinutesApi),
-    (network::NetworkApi, copy::CopyApi, first_run::FirstRunApi),
+    (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, files::FilesApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi),
@@ -90,7 +91,12 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         (voters::VotersApi(state.clone()), audiences::AudiencesApi(state.clone()), attendance::AttendanceApi(state.clone())),
         votes::VotesApi(state.clone()),
         (results::ResultsApi(state.clone()), minutes::MinutesApi(state.clone())),
-        (network::NetworkApi(state.clone()), copy::CopyApi(state.clone()), first_run::FirstRunApi(state.clone())),
+        (
+            network::NetworkApi(state.clone()),
+            clock::ClockApi(state.clone()),
+            copy::CopyApi(state.clone()),
+            first_run::FirstRunApi(state.clone()),
+        ),
         (trustees::TrusteesApi(state.clone()), secrecy::SecrecyApi(state.clone()), visibility::VisibilityApi(state.clone())),
         (links::LinksApi(state.clone()), files::FilesApi(state.clone())),
         (helpers::HelpersApi(state.clone()), meetings::MeetingsApi(state.clone()), agenda::AgendaApi(state.clone())),

@@ -74,6 +74,7 @@ const WITHOUT_SESSION: &[&str] = &[
     "getReceipt",
     "getNetwork",
     "getNetworkStatus",
+    "getDateStatus",
     "getGenesis",
     "getOrganisation",
     "getAppearance",

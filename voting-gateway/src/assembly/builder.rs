@@ -28,6 +28,8 @@ pub struct ServerBuilder {
     pub(super) chains: u16,
     /// If present, the authorities run elsewhere, and the three fields above are unused.
     pub(super) deployed: Option<Box<(GatewaySettings, ChainSettings)>>,
+    /// Replaces the system's clock behind the guard.
+    pub(super) machine_clock: Option<Arc<dyn Clock>>,
     pub(super) locks: Option<Arc<dyn LockManager>>,
     pub(super) listen: Option<SocketAddr>,
     pub(super) config: Config,
@@ -46,6 +48,7 @@ impl Default for ServerBuilder {
             seams: EmbeddedSeams::default(),
             chains: 1,
             deployed: None,
+            machine_clock: None,
             locks: None,
             listen: None,
             config: Config { name: AUDIT_NAME.to_owned(), ..Config::default() },
@@ -99,7 +102,13 @@ impl ServerBuilder {
         self
     }
 
-    /// Takes the time from the caller's clock.
+    /// Takes the caller's clock for the machine's. Like the system's, it is [doubted](voting_cluster::clock::GuardedClock) when it jumps.
+    pub fn machine_clock(mut self, clock: Arc<dyn Clock>) -> Self {
+        self.machine_clock = Some(clock);
+        self
+    }
+
+    /// Takes the time from the caller's clock, and believes whatever it shows.
     pub fn clock(mut self, clock: Arc<dyn Clock>) -> Self {
         self.seams.clock = Some(clock);
         self

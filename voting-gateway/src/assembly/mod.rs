@@ -7,6 +7,7 @@
 
 mod authorities;
 mod builder;
+mod clock;
 mod duties;
 mod error;
 mod in_process;

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use tokio::net::TcpListener;
+use voting_cluster::clock::GuardedClock;
 use voting_cluster::deploy::GatewayParts;
 use voting_cluster::leadership::DEFAULT_LEASE;
 use voting_cluster::lock::LockGuard;
@@ -16,6 +17,7 @@ use voting_core::seams::LockManager;
 
 use super::authorities::Authorities;
 use super::builder::ServerBuilder;
+use super::clock::{GatewayClock, keep_watch};
 use super::duties::Duties;
 use super::error::{Notice, StartError};
 use super::running::Server;
@@ -51,8 +53,9 @@ impl ServerBuilder {
     pub async fn start(mut self) -> Result<Server, StartError> {
         // First, because a port that is in use is the most common failure, and the cheapest to find.
         let listener = self.bind().await?;
+        let guard = self.guard_clock();
         let authorities = self.start_authorities().await?;
-        match self.start_gateway(&authorities, listener).await {
+        match self.start_gateway(&authorities, guard, listener).await {
             Ok(server) => Ok(server.owning(authorities)),
             Err(error) => {
                 let _ = authorities.shutdown().await; // frees their files; the first error matters
@@ -80,7 +83,7 @@ impl ServerBuilder {
             };
             let EmbeddedSeams { clock, store, queue, transport, .. } = &self.seams;
             let own = [
-                ("clock", clock.is_some()),
+                ("clock", clock.is_some() || self.machine_clock.is_some()),
                 ("store", store.is_some()),
                 ("queue", queue.is_some()),
                 ("transport", transport.is_some()),
@@ -96,6 +99,7 @@ impl ServerBuilder {
     fn start_gateway(
         mut self,
         authorities: &Authorities,
+        guard: Option<Arc<GuardedClock>>,
         listener: Option<TcpListener>,
     ) -> BoxFuture<'_, Result<Server, StartError>> {
         Box::pin(async move {
@@ -110,6 +114,9 @@ impl ServerBuilder {
                 }
             }
             let mut backend = authorities.backend(&self.config.name, self.audit_log().as_deref())?;
+            if let Some(guard) = guard.clone() {
+                backend.clock = Arc::new(GatewayClock { agreed: Arc::clone(&backend.clock), guard });
+            }
             let (is_embedded, is_demo) = (self.deployed.is_none(), self.config.is_demo);
             let source = is_embedded.then(|| Source::attach(&mut backend));
             let copier = match source.clone().zip(self.copy.take()) {
@@ -133,6 +140,11 @@ impl ServerBuilder {
             let build = Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: self.config.commit.map(str::to_owned) };
             let announcement = Announcement { name: self.config.name.clone(), build };
             let state = GatewayState::with_sign_in(backend, self.config, self.post, self.sign_in);
+            let watched = guard.map(|guard| {
+                state.auth.set_machine_clock(Arc::clone(guard.machine()));
+                state.ledgers.set_guard(Arc::clone(&guard));
+                (state.clone(), guard)
+            });
             if let Some(copier) = &copier {
                 state.watch_copy(copier.monitor());
             } else if let (Some(source), Some(data), Some(file)) = (source.clone(), self.network.data.clone(), self.server_file) {
@@ -153,6 +165,9 @@ impl ServerBuilder {
                 simulates_trustees: is_demo,
             };
             let mut server = Server::launch(state, listener, duties, self.locks, copier);
+            if let Some((state, guard)) = watched {
+                server.spawn(|stop| keep_watch(state, guard, stop));
+            }
             #[cfg(feature = "openid")]
             if let Some(provider) = provider {
                 server.spawn(|stop| provider.run(stop));

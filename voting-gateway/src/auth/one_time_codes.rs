@@ -59,7 +59,7 @@ impl Auth {
             return Err(Code::InvalidTicket.into());
         }
         let now = self.clock.now();
-        let last_step = matching_step(&pending.secret, &typed_code(code), now).ok_or(Code::WrongCode)?;
+        let last_step = matching_step(&pending.secret, &typed_code(code), self.machine_clock().now()).ok_or(Code::WrongCode)?;
         self.spend_ticket(ticket).await?;
         Ok(Authenticator { secret: self.encrypt(&key_purpose(account), &pending.secret)?, last_step, failures: 0, retry_at: now })
     }
@@ -76,7 +76,7 @@ impl Auth {
             let purpose = key_purpose(account);
             let authenticator = account.factors.authenticator.as_mut().ok_or(Code::WrongCode)?;
             let secret = self.decrypt(&purpose, &authenticator.secret).ok_or(Code::WrongCode)?;
-            record_attempt(authenticator, matching_step(&secret, &code, now), now)
+            record_attempt(authenticator, matching_step(&secret, &code, self.machine_clock().now()), now)
         };
         match self.people.update(&account.email, attempt).await? {
             0 => return Ok(()),

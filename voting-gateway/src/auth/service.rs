@@ -1,6 +1,6 @@
 //! The service that signs people in.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Clock, Store};
@@ -17,6 +17,8 @@ use crate::problem::Problem;
 pub(crate) struct Auth {
     pub(super) store: Arc<dyn Store>,
     pub(super) clock: Arc<dyn Clock>,
+    /// The machine's own clock, if `clock` does not always follow it.
+    machine_clock: OnceLock<Arc<dyn Clock>>,
     /// The keys of tickets and of stored secrets are derived from it.
     pub(super) secret: [u8; 32],
     pub(super) site: Site,
@@ -45,7 +47,19 @@ impl Auth {
         people: Arc<People>,
         mail: Arc<Mail>,
     ) -> Self {
-        Self { rate_limiters: RateLimiters::new(&site.limits), store, clock, secret, site, sign_in, people, mail }
+        let rate_limiters = RateLimiters::new(&site.limits);
+        Self { rate_limiters, store, clock, machine_clock: OnceLock::new(), secret, site, sign_in, people, mail }
+    }
+
+    /// Names the machine's own clock. Call it once, before serving.
+    pub(crate) fn set_machine_clock(&self, clock: Arc<dyn Clock>) {
+        self.machine_clock.get_or_init(|| clock);
+    }
+
+    /// The clock for what authenticator apps and providers have dated. If a doubted date is right, an administrator must be able to
+    /// sign in and confirm it.
+    pub(super) fn machine_clock(&self) -> &dyn Clock {
+        self.machine_clock.get().unwrap_or(&self.clock).as_ref()
     }
 
     /// Returns the configured ways of signing in.

@@ -9,6 +9,7 @@ use std::{fs, io};
 
 use tokio::sync::watch;
 use tracing::{info, warn};
+use voting_cluster::clock::Doubt;
 use voting_cluster::{private, shutdown};
 use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
@@ -107,7 +108,8 @@ impl Schedule {
     /// Makes a backup if one is due, then deletes the oldest surplus ones. Returns `None` if none was due.
     pub async fn run_if_due(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
         let clock = &state.backend().clock;
-        if clock.monotonic() < self.not_before {
+        // Backups are named and deleted by their dates, so they wait for a doubt that ends within minutes.
+        if clock.monotonic() < self.not_before || matches!(state.ledgers.doubt(), Some(Doubt::Restarted | Doubt::Jumped)) {
             return None;
         }
         let done = self.make_if_due(state, clock.now()).await;
@@ -146,7 +148,8 @@ impl Schedule {
         let ends = || erasures.iter().map(|at| at.saturating_add(ERASURE_TAKES));
         // Files are named after their second.
         let predates_erasure = |newest| ends().any(|end| newest < end && now.since(end) >= Duration::from_secs(1));
-        if let Some(expiry) = ends().filter(|end| now.since(*end) >= ERASED_DATA_STAYS && newest >= Some(*end)).max() {
+        let surely = state.ledgers.earliest_now().min(now);
+        if let Some(expiry) = ends().filter(|end| surely.since(*end) >= ERASED_DATA_STAYS && newest >= Some(*end)).max() {
             let expired: Vec<_> = present.iter().filter(|(at, _)| *at < expiry).map(|(_, path)| path.clone()).collect();
             let remove = move || expired.iter().try_for_each(|path| fs::remove_file(path).map_err(BackupError::file(path)));
             if let Err(error) = blocking(&self.plan.folder, remove).await {
@@ -162,6 +165,9 @@ impl Schedule {
             None => back_up_store(state, now, &path).await?,
         };
         report_last_success(now);
+        if state.ledgers.doubt().is_some() {
+            return Ok(Some(made)); // the older backups may be the way back
+        }
         let (folder, keep) = (self.plan.folder.clone(), self.plan.keep);
         let pruned = blocking(&self.plan.folder, move || prune(&folder, genesis, keep, &path).map_err(BackupError::file(&folder)));
         if let Err(error) = pruned.await {

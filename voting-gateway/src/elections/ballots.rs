@@ -40,6 +40,7 @@ impl Elections {
             Some(position) => (Cast::AlreadyRecorded(position), position),
             None if self.opened_ballots.contains(hash) => return Err(Code::BallotVoided.into()),
             None => {
+                self.ledgers.check_deadline(election)?;
                 let certification = self.first_key(election, &signed.ballot, voter).await?;
                 let election = match certification {
                     Some(_) => Arc::clone(election),

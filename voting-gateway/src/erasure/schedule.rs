@@ -57,7 +57,7 @@ impl Erasures {
     /// Carries out all that is due. One election's trouble holds up no other.
     async fn look(&self) -> Result<(), Problem> {
         let _one_at_a_time = self.lock.lock().await;
-        let (all, now) = (self.ledgers.chains().snapshot(), self.clock.now());
+        let (all, now) = (self.ledgers.chains().snapshot(), self.ledgers.earliest_now());
         let (stages, period) = (storage::stages(self.store.as_ref()).await?, self.period().await?);
         let has_own_data =
             |one: &ElectionState| one.meeting_id().is_none() && is_visible(one, true) && self.ledgers.is_concluded(one);

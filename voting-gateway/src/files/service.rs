@@ -118,7 +118,7 @@ impl Files {
     /// The replica may lag, and so miss that a draft names a file. A file therefore stays until every election that ever named it
     /// is known to have a final definition.
     async fn sweep(&self) -> Result<Vec<Listed>, Problem> {
-        let (files, now) = (storage::list(&*self.store).await?, self.clock.now());
+        let (files, now) = (storage::list(&*self.store).await?, self.ledgers.earliest_now());
         let ledger = self.ledgers.chains().snapshot();
         let shown = ledger.elections().filter(|election| is_visible(election, true));
         let named: BTreeSet<Digest> = shown.flat_map(|election| named_in(election.terms())).map(|named| named.hash).collect();

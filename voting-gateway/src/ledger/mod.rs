@@ -6,6 +6,7 @@ mod caches;
 pub(crate) mod chains;
 mod copied;
 pub(crate) mod cursor;
+mod dates;
 mod epochs;
 pub(crate) mod events;
 pub(crate) mod markers;

@@ -1,11 +1,12 @@
 //! The service through which all others read the chains and write to them.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use voting_cluster::Chain;
+use voting_cluster::clock::GuardedClock;
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::Phase;
 use voting_core::epoch::Genesis;
@@ -25,6 +26,8 @@ pub(crate) struct Ledgers {
     pub(super) chains: Chains,
     pub(super) genesis: Arc<Genesis>,
     pub(super) clock: Arc<dyn Clock>,
+    /// What `clock` is derived from, if the authorities share this machine.
+    pub(super) guard: OnceLock<Arc<GuardedClock>>,
     pub(super) signers: Signers,
     pub(super) waits: Waits,
     /// Entries of ballots that were submitted here and may not be final yet.
@@ -66,6 +69,7 @@ impl Ledgers {
             chains: Chains::new(main),
             genesis,
             clock,
+            guard: OnceLock::new(),
             signers,
             waits,
             submitted_ballots: SubmittedBallots::new(),

@@ -76,6 +76,7 @@ impl Ledgers {
         check: &'a ActCheck<'a>,
     ) -> BoxFuture<'a, Result<(), Problem>> {
         Box::pin(async move {
+            self.check_date_for(&act)?;
             let chain = self.chains.of(election);
             let lock = Arc::clone(self.act_locks.lock().entry(chain.partition).or_default());
             let _one_at_a_time = lock.lock().await;

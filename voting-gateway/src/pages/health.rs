@@ -44,7 +44,9 @@ pub(crate) async fn readyz(state: Data<&GatewayState>) -> Response {
         ("store", tokio::time::timeout(patience, store).await.unwrap_or_else(|_| late())),
         ("queue", tokio::time::timeout(patience, queue).await.unwrap_or_else(|_| late())),
     ];
-    checks.push(("clock", clock::readiness(&backend.network)));
+    // A doubted date leaves the server ready: voting goes on, and an administrator must reach it to confirm the date.
+    let doubt = state.ledgers.date_status().detail.map(|detail| format!(". {detail}")).unwrap_or_default();
+    checks.push(("clock", clock::readiness(&backend.network).map(|agreement| agreement + &doubt)));
     checks.extend(backend.checks.iter().map(|(name, check)| (*name, check())));
     let ready = checks.iter().all(|(_, result)| result.is_ok());
     let checks = checks

@@ -20,6 +20,7 @@ mod audiences;
 mod auth;
 mod ballots;
 mod charters;
+mod clock;
 #[cfg(feature = "cluster")]
 mod cluster;
 mod contests;
@@ -74,6 +75,7 @@ pub use audiences::*;
 pub use auth::*;
 pub use ballots::*;
 pub use charters::*;
+pub use clock::{DateConfirmation, DateState, DateStatus};
 pub use contests::*;
 pub use copy::{CopyState, CopyStatus};
 pub use credentials::*;

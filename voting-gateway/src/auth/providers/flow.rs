@@ -19,7 +19,7 @@ impl Ticket for Attempt {
 impl Auth {
     /// Returns the provider's URL, the state in that URL, and the ticket.
     pub(crate) async fn start_at_provider(&self, id: &str, reauthenticate: bool) -> Result<(String, String, String), Problem> {
-        let begun = self.sign_in.provider(id)?.begin(reauthenticate, self.clock.as_ref()).await;
+        let begun = self.sign_in.provider(id)?.begin(reauthenticate, self.machine_clock()).await;
         let (url, attempt) = begun.map_err(|error| error.report(id))?;
         Ok((url.into(), attempt.state.secret().clone(), self.issue_ticket(&attempt)?))
     }
@@ -33,7 +33,7 @@ impl Auth {
         let attempt: Attempt = self.read_ticket(ticket)?;
         let provider = self.sign_in.provider(&attempt.provider)?;
         let Authentication { identity, name, sid, id_token, is_fresh } =
-            provider.authenticate(attempt, query, self.clock.as_ref()).await.map_err(|error| error.report(&provider.id))?;
+            provider.authenticate(attempt, query, self.machine_clock()).await.map_err(|error| error.report(&provider.id))?;
         self.spend_ticket(ticket).await?;
 
         let found = self.people.find_or_create(&identity, &name).await;

@@ -37,7 +37,7 @@ impl Auth {
     /// Returns the provider's page for signing out, unless it has none or is down.
     pub(crate) async fn provider_logout_url(&self, session: &ProviderSession) -> Option<String> {
         let provider = self.sign_in.provider_of(&session.identity)?;
-        let metadata = provider.discovery.get(self.clock.as_ref()).await.ok()?;
+        let metadata = provider.discovery.get(self.machine_clock()).await.ok()?;
         let mut url = metadata.end_session_endpoint.as_ref()?.url().clone();
         let hint = session.logout_hint.as_ref().and_then(|hint| String::from_utf8(self.decrypt(HINT_PURPOSE, hint)?).ok());
         url.query_pairs_mut()
@@ -50,7 +50,7 @@ impl Auth {
     /// Ends the sessions that a provider's logout token names.
     pub(crate) async fn accept_logout_token(&self, id: &str, token: &str) -> Result<(), Problem> {
         let (provider, store) = (self.sign_in.provider(id)?, self.store.as_ref());
-        let logout = provider.verify_logout_token(token, self.clock.as_ref()).await.map_err(|error| match error.code {
+        let logout = provider.verify_logout_token(token, self.machine_clock()).await.map_err(|error| match error.code {
             Code::ProviderUnavailable => error.report(id),
             _ => Problem::new(Code::InvalidLogoutToken, error.to_string()),
         })?;

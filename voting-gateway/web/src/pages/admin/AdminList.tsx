@@ -18,6 +18,7 @@ import { Grouped } from '../elections/Grouped';
 import { PhaseChip } from '../elections/PhaseChip';
 import { Turnout } from '../elections/Turnout';
 import { BackupLink, Reminder } from '../start/Reminder';
+import { ClockNotice } from './ClockNotice';
 import { CopyNotice } from './CopyNotice';
 import { MeetingList } from './meetings/MeetingList';
 
@@ -39,6 +40,7 @@ export default function AdminList() {
   const isAdmin = useAccount()?.roles.includes('admin') === true;
   return (
     <Page title={t('title')} lead={t('lead')} guide="organiser">
+      {isAdmin && <ClockNotice />}
       {isAdmin && <CopyNotice />}
       {isAdmin && <Reminder />}
       <div className="row">
