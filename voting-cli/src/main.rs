@@ -46,6 +46,7 @@ mod result;
 mod rules;
 mod selection;
 mod server;
+mod service;
 mod session;
 mod sign_in;
 mod signals;

@@ -25,17 +25,9 @@ pub(crate) enum Settings<'a> {
 }
 
 /// Returns the commands that run a server under systemd, each on a line that begins with `indent`.
-///
-/// The unit is copied out before the folder changes hands: a service that can edit its own unit can make itself root.
 pub(crate) fn service_commands(files: &ServerFiles, indent: &str) -> String {
-    let folder = files.config.parent().unwrap_or(Path::new("."));
-    let commands = [
-        "useradd --system voting".to_owned(),
-        format!("cp {} /etc/systemd/system/", files.service.display()),
-        format!("chown -R voting {}", folder.display()),
-        "systemctl enable --now voting".to_owned(),
-    ];
-    commands.map(|command| format!("{indent}sudo {command}")).join("\n")
+    let commands = crate::service::commands(files);
+    commands.iter().map(|words| format!("{indent}sudo {}", words.join(" "))).collect::<Vec<_>>().join("\n")
 }
 
 /// Starts a server, and shows what it has started without.
@@ -81,6 +73,11 @@ pub(crate) fn start_error(error: StartError, settings: Settings<'_>) -> CliError
         (error @ StartError::Listen { .. }, _) => {
             CliError::failure(error, format!("stop what is using it, or choose another with {address}"))
         }
+        (error @ StartError::HttpsPort { .. }, _) => CliError::failure(
+            error,
+            "stop any other web server on this machine. Ports below 1024 need root, or a service with \
+             AmbientCapabilities=CAP_NET_BIND_SERVICE. Behind a proxy, remove the section [https]",
+        ),
         (error @ StartError::NoRecoveryKey, Settings::File(config)) => CliError::failure(
             error,
             format!(

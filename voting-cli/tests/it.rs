@@ -24,6 +24,7 @@ mod faults;
 mod first_run;
 mod former_results;
 mod generate;
+mod https;
 mod kill;
 mod late;
 mod ledgers;

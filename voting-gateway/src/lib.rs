@@ -46,7 +46,7 @@
 //! | layer, from the top | modules |
 //! |---|---|
 //! | start and shutdown | `assembly` |
-//! | transport | `server`, `router`, `middleware` |
+//! | transport | `server`, `https`, `router`, `middleware` |
 //! | handlers and background tasks | `api`, `live`, `pages`, `minutes`, `scheduler`, `backup`, `demo` |
 //! | composition | `state`, `config` |
 //! | services | `access`, `auth`, `mail`, `attendance`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
@@ -56,7 +56,14 @@
 #![allow(clippy::result_large_err)]
 // A build with all features finds the code that is really dead.
 #![cfg_attr(
-    not(all(feature = "minutes", feature = "openid", feature = "passkeys", feature = "photos", feature = "smtp")),
+    not(all(
+        feature = "https",
+        feature = "minutes",
+        feature = "openid",
+        feature = "passkeys",
+        feature = "photos",
+        feature = "smtp"
+    )),
     allow(dead_code)
 )]
 
@@ -77,6 +84,8 @@ mod deprecated;
 mod elections;
 mod erasure;
 mod files;
+#[cfg(feature = "https")]
+pub mod https;
 mod jobs;
 mod keyring;
 mod ledger;

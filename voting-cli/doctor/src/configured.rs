@@ -102,8 +102,12 @@ impl Settings {
         if let Some(settings) = self.redis() {
             findings.push(redis(settings).await);
         }
+        let has_https = matches!(self, Self::Serve(settings) if settings.https.is_some());
+        if has_https {
+            findings.push(crate::certificate::check(self.data()));
+        }
         if let Some(url) = public_url {
-            findings.push(check_public_url(url).await);
+            findings.push(check_public_url(url, has_https).await);
         }
         findings.extend(self.check_mail(path).await);
         if let Some(settings) = backup {
@@ -210,8 +214,12 @@ async fn redis(settings: &RedisSettings) -> Finding {
 }
 
 /// Checks that the public URL responds and that its certificate does not expire soon.
-async fn check_public_url(url: &str) -> Finding {
-    let fix = "look at the proxy and at the name's entry in DNS; docs/operating/deployment.md has settings for proxies";
+async fn check_public_url(url: &str, has_https: bool) -> Finding {
+    let fix = if has_https {
+        "once there is a certificate, look at the name's entry in DNS, and open port 443 in the firewall"
+    } else {
+        "look at the proxy and at the name's entry in DNS; docs/operating/deployment.md has settings for proxies"
+    };
     let Ok(address) = Url::parse(&format!("{}/version", url.trim_end_matches('/'))) else {
         return Finding::bad("public_url", format!("`{url}` is no address"), "correct it");
     };
@@ -225,7 +233,8 @@ async fn check_public_url(url: &str) -> Finding {
     match response {
         Err(error) => Finding::bad("public_url", format!("{url} does not lead here: {}", root_cause(&error)), fix),
         Ok(response) => match days_left(&response) {
-            Some(days) if days < MIN_CERTIFICATE_DAYS => {
+            // The check `certificate` knows when the server's own is due, however short its life is.
+            Some(days) if days < MIN_CERTIFICATE_DAYS && !has_https => {
                 let found = format!("the certificate of {url} ends in {days} days");
                 Finding::bad("public_url", found, "renew it, and find out why that does not happen by itself")
             }

@@ -10,7 +10,7 @@ use syn::{Attribute, Expr, ExprLit, Field, GenericArgument, Item, ItemEnum, Item
 use voting_cluster::clock::ClockConfig;
 use voting_cluster::deploy::{AuthorityLinks, ChainSettings, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings};
 use voting_gateway_settings::{
-    BackupSettings, CopySettings, ImapSettings, MailAccountSettings, OAuthSettings, ProviderSettings, ServeSettings,
+    BackupSettings, CopySettings, HttpsSettings, ImapSettings, MailAccountSettings, OAuthSettings, ProviderSettings, ServeSettings,
     SignInSettings, SmtpSettings, TrusteesSettings,
 };
 
@@ -42,6 +42,7 @@ fn sections() -> Vec<Section> {
         section::<ServeSettings>("One server", "", "The settings of `voting serve`."),
         section::<GatewaySettings>("Gateways", "", "The settings of `voting gateway`."),
         section::<NodeSettings>("Authorities", "", "The settings of `voting node`."),
+        section::<HttpsSettings>("HTTPS", "https.", "For one server; see [HTTPS](../operating/https.md)."),
         section::<SmtpSettings>("Mail", "mail.", "For servers and gateways; see [Mail](../operating/mail.md)."),
         section::<MailAccountSettings>("The mail account", "mail.", "More settings of the same section."),
         section::<ImapSettings>("The mailbox", "mail.imap.", "See [Bounces](../operating/mail.md#bounces)."),

@@ -9,6 +9,7 @@ pub(crate) mod office;
 #[path = "../../../voting-gateway/tests/support/passkey.rs"]
 #[expect(dead_code, reason = "the passkey of the gateway's own suite")]
 mod passkey;
+pub(crate) mod pebble;
 pub(crate) mod rollback;
 pub(crate) mod running;
 pub(crate) mod server;

@@ -264,6 +264,7 @@ pub(super) fn write_settings<T: serde::Serialize>(
         command: ["/usr/local/bin/voting", command, "--config", &format!("/etc/voting/{name}.toml")].map(str::to_owned).into(),
         folder: "/etc/voting".to_owned(),
         writes: "/etc/voting/data".to_owned(),
+        more: "",
     };
     fs::write(&service, unit.to_string()).map_err(|source| refuse(&service, source))?;
     Ok(path)

@@ -13,10 +13,10 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use voting_config::ConfigError;
-use voting_gateway_settings::check_public_url;
+use voting_gateway_settings::{HttpsSettings, check_public_url};
 
 use super::error::PlanError;
-use super::systemd::Service;
+use super::systemd::{SERVER_RULES, Service};
 
 /// The name of the settings file.
 const CONFIG_FILE: &str = "voting.toml";
@@ -25,6 +25,8 @@ const SERVICE_FILE: &str = "voting.service";
 const DATA_FOLDER: &str = "data";
 /// `packaging/debian/rules` fills in the same placeholders.
 const TEMPLATE: &str = include_str!("serve.toml");
+/// The section of the template that a server with its own HTTPS has without the comment signs.
+const HTTPS_SECTION: &str = "# [https]\n# accept_terms = true\n";
 
 /// A server to be set up.
 #[derive(Debug, Clone)]
@@ -52,6 +54,24 @@ impl NewServer {
     /// # Errors
     /// [`PlanError`] naming the file or the setting.
     pub fn write(&self, dir: &Path, program: &Path) -> Result<ServerFiles, PlanError> {
+        self.write_files(dir, program, None)
+    }
+
+    /// Like [`Self::write`], for a server that obtains its own certificate from the ACME `directory`, or else from Let's Encrypt.
+    /// The settings say that the authority's terms are accepted.
+    ///
+    /// # Errors
+    /// [`PlanError`] naming the file or the setting.
+    pub fn write_with_acme(&self, dir: &Path, program: &Path, directory: Option<&str>) -> Result<ServerFiles, PlanError> {
+        let mut https = HttpsSettings::default();
+        https.accept_terms = true;
+        if let Some(directory) = directory {
+            directory.clone_into(&mut https.directory);
+        }
+        self.write_files(dir, program, Some(&https))
+    }
+
+    fn write_files(&self, dir: &Path, program: &Path, https: Option<&HttpsSettings>) -> Result<ServerFiles, PlanError> {
         fs::create_dir_all(dir).map_err(PlanError::file(dir))?;
         let dir = fs::canonicalize(dir).map_err(PlanError::file(dir))?;
         let files = ServerFiles::within(&dir);
@@ -60,7 +80,13 @@ impl NewServer {
         check_public_url(&public_url)
             .map_err(|reason| ConfigError::Setting { path: config.clone(), reason: format!("public_url {reason}") })?;
         let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();
+        let mut section = HTTPS_SECTION.to_owned();
+        if let Some(https) = https {
+            https.check(&public_url).map_err(|reason| ConfigError::Setting { path: config.clone(), reason })?;
+            section = format!("{}directory = {}\n", section.replace("# ", ""), quoted(&https.directory));
+        }
         let text = TEMPLATE
+            .replace(HTTPS_SECTION, &section)
             .replace("@LISTEN@", &quoted(&self.listen.to_string()))
             .replace("@PUBLIC_URL@", &quoted(public_url.trim_end_matches('/')))
             .replace("@CONFIG@", &config.display().to_string())
@@ -93,6 +119,7 @@ impl ServerFiles {
             command: vec![program.display().to_string(), "serve".to_owned(), "--config".to_owned(), config],
             folder: dir.clone(),
             writes: dir,
+            more: SERVER_RULES,
         }
     }
 }
@@ -135,5 +162,23 @@ mod tests {
         let before = fs::read(&files.config).unwrap();
         assert!(matches!(new("Other", None).write(&folder, Path::new("voting")), Err(PlanError::Exists(_))));
         assert_eq!(fs::read(&files.config).unwrap(), before, "nothing is overwritten");
+    }
+
+    #[test]
+    fn a_server_with_a_domain_keeps_its_https_and_its_low_ports_on_another_machine() {
+        let [old, moved] = [(); 2].map(|()| tempfile::tempdir().unwrap());
+        let (server, program) = (new("Club", Some("https://vote.example.org")), Path::new("/usr/bin/voting"));
+        let files = server.write_with_acme(old.path(), program, Some("https://127.0.0.1:1/dir")).unwrap();
+        fs::write(old.path().join("roots.pem"), "roots").unwrap();
+        let overrides = Overrides::parse(["https.directory_ca_file=roots.pem"]).unwrap();
+        let portable = crate::deploy::PortableSettings::collect(&files.config, &overrides).unwrap();
+        drop(old);
+
+        let files = ServerFiles::within(moved.path());
+        portable.write(&files, program, &voting_gateway_settings::CopySettings::to("/mnt/copy")).unwrap();
+        let https = ServeSettings::load(&files.config, &Overrides::default()).unwrap().https.unwrap();
+        assert_eq!((https.accept_terms, https.directory.as_str(), https.listen.port()), (true, "https://127.0.0.1:1/dir", 443));
+        assert_eq!(fs::read_to_string(https.directory_ca_file.unwrap()).unwrap(), "roots");
+        assert!(fs::read_to_string(&files.service).unwrap().contains("\nAmbientCapabilities=CAP_NET_BIND_SERVICE\n"));
     }
 }

@@ -3,6 +3,28 @@
 use std::fmt;
 use std::path::Path;
 
+/// Lets a server open ports 80 and 443. Its unit takes the place of the Debian package's, so it has the same restrictions.
+pub(super) const SERVER_RULES: &str = "\
+AmbientCapabilities=CAP_NET_BIND_SERVICE
+CapabilityBoundingSet=CAP_NET_BIND_SERVICE
+UMask=0077
+PrivateDevices=yes
+ProtectClock=yes
+ProtectControlGroups=yes
+ProtectHostname=yes
+ProtectKernelLogs=yes
+ProtectKernelModules=yes
+ProtectKernelTunables=yes
+RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX AF_NETLINK
+RestrictNamespaces=yes
+RestrictRealtime=yes
+RestrictSUIDSGID=yes
+LockPersonality=yes
+MemoryDenyWriteExecute=yes
+SystemCallArchitectures=native
+SystemCallFilter=@system-service
+";
+
 /// An unprivileged systemd service that restarts after every crash.
 ///
 /// Its writable folder must exist before it starts (systemd.exec, `ReadWritePaths=`), so privileged `ExecStartPre` steps create
@@ -14,6 +36,8 @@ pub(super) struct Service {
     pub(super) folder: String,
     /// The only folder that it may write to.
     pub(super) writes: String,
+    /// Further lines of the section `[Service]`.
+    pub(super) more: &'static str,
 }
 
 /// Quotes a word for a unit file (systemd.syntax, "Quoting"). `%%` is a literal `%`.
@@ -42,7 +66,7 @@ impl Service {
 
 impl fmt::Display for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { description, command, folder, writes } = self;
+        let Self { description, command, folder, writes, more } = self;
         // A backslash at its end would join the next line to it.
         let description = description.replace('\\', "/");
         let program = command.iter().take(1).map(|word| unit_word(word));
@@ -74,6 +98,7 @@ impl fmt::Display for Service {
              ProtectHome={protect_home}\n\
              PrivateTmp={private_tmp}\n\
              ReadWritePaths={writes}\n\
+             {more}\
              \n\
              [Install]\n\
              WantedBy=multi-user.target\n"
@@ -89,7 +114,14 @@ mod tests {
 
     fn unit(program: &str, folder: &str) -> String {
         let command = vec![program.to_owned(), format!("{folder}/voting.toml")];
-        Service { description: r"Club\".to_owned(), command, folder: folder.to_owned(), writes: folder.to_owned() }.to_string()
+        Service {
+            description: r"Club\".to_owned(),
+            command,
+            folder: folder.to_owned(),
+            writes: folder.to_owned(),
+            more: SERVER_RULES,
+        }
+        .to_string()
     }
 
     #[test]

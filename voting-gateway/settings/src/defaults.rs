@@ -2,7 +2,7 @@
 //!
 //! A test compares them with `docs/reference/configuration.md`.
 
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 
 /// The HTTP port of a gateway or a single server.
 pub const PORT: u16 = 8000;
@@ -25,6 +25,13 @@ pub const CONNECTIONS_PER_ADDRESS: usize = 1_000;
 pub const SOCKETS: usize = 10_000;
 /// `sockets_per_address`: enough for a hall of voters behind one address.
 pub const SOCKETS_PER_ADDRESS: usize = 1_000;
+
+/// `https.listen`: all interfaces.
+pub const HTTPS_LISTEN: SocketAddr = SocketAddr::new(IpAddr::V6(Ipv6Addr::UNSPECIFIED), 443);
+/// `https.redirect`: all interfaces.
+pub const HTTPS_REDIRECT: SocketAddr = SocketAddr::new(IpAddr::V6(Ipv6Addr::UNSPECIFIED), 80);
+/// `https.directory`: Let's Encrypt.
+pub const ACME_DIRECTORY: &str = "https://acme-v02.api.letsencrypt.org/directory";
 
 /// `backup.every_hours`: one backup a day.
 pub const BACKUP_EVERY_HOURS: u32 = 24;

@@ -3,6 +3,7 @@
 mod backup;
 mod copy;
 pub mod defaults;
+mod https;
 mod mail;
 mod mail_account;
 mod mail_providers;
@@ -15,6 +16,7 @@ mod trustees;
 
 pub use backup::BackupSettings;
 pub use copy::{BucketAddress, CopySettings};
+pub use https::HttpsSettings;
 pub use mail::{Security, SmtpSettings};
 pub use mail_account::{ImapSettings, MailAccountSettings, OAuthSettings};
 pub use mail_providers::{MAIL_PROVIDERS, MailProvider};

@@ -13,7 +13,8 @@ pub fn check_public_url(url: &str) -> Result<(), String> {
         (_, Some(place)) if is_loopback(place) => place,
         (_, Some(_)) => {
             return Err(format!(
-                "begins with http://, and browsers make ballots on secure pages only: give one with https://, {example}"
+                "begins with http://, and browsers make ballots on secure pages only: give one with https://, {example}. \
+                 For a hall without internet, see docs/operating/https.md"
             ));
         }
         _ => return Err(format!("is `{url}`; give the whole address, {example}")),

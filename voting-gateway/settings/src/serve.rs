@@ -10,6 +10,7 @@ use voting_core::board::VerifierKey;
 use crate::backup::BackupSettings;
 use crate::copy::CopySettings;
 use crate::defaults::functions as defaults;
+use crate::https::HttpsSettings;
 use crate::mail::SmtpSettings;
 use crate::mail_account::MailAccountSettings;
 use crate::shared::{LISTS, check_and_resolve};
@@ -24,7 +25,7 @@ pub struct ServeSettings {
     pub organisation: String,
     /// The public URL of the server, optionally with a path. Voting links and links in mails start with it.
     pub public_url: String,
-    /// The address to listen on.
+    /// The address to listen on, for plain HTTP.
     pub listen: SocketAddr,
     /// The folder for ledgers, accounts, rolls and keys.
     pub data: PathBuf,
@@ -46,6 +47,9 @@ pub struct ServeSettings {
     /// The office's trustees: they decrypt elections that name none of their own.
     #[serde(default)]
     pub trustees: Option<TrusteesSettings>,
+    /// HTTPS without a proxy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub https: Option<HttpsSettings>,
     /// The outgoing mail server.
     #[serde(default)]
     pub mail: Option<SmtpSettings>,
@@ -71,6 +75,9 @@ impl ServeSettings {
         resolve(path, &mut [&mut settings.data]);
         let Self { public_url, trustees, mail, backup, .. } = &mut settings;
         check_and_resolve(path, Some(public_url), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;
+        if let Some(https) = &mut settings.https {
+            https.check_and_resolve(path, &settings.public_url)?;
+        }
         Ok(settings)
     }
 

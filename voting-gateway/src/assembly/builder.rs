@@ -32,6 +32,8 @@ pub struct ServerBuilder {
     pub(super) machine_clock: Option<Arc<dyn Clock>>,
     pub(super) locks: Option<Arc<dyn LockManager>>,
     pub(super) listen: Option<SocketAddr>,
+    #[cfg(feature = "https")]
+    pub(super) https: Option<crate::https::Https>,
     pub(super) config: Config,
     pub(super) post: Post,
     pub(super) sign_in: SignIn,
@@ -51,6 +53,8 @@ impl Default for ServerBuilder {
             machine_clock: None,
             locks: None,
             listen: None,
+            #[cfg(feature = "https")]
+            https: None,
             config: Config { name: AUDIT_NAME.to_owned(), ..Config::default() },
             post: Post::default(),
             sign_in: SignIn::default(),

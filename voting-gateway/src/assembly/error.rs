@@ -45,6 +45,14 @@ pub enum StartError {
         /// The I/O error.
         source: io::Error,
     },
+    /// A port of the section `[https]` is in use, or needs a privilege.
+    #[error("port {} is needed for HTTPS, but cannot be listened on: {source}", address.port())]
+    HttpsPort {
+        /// The address.
+        address: SocketAddr,
+        /// The I/O error.
+        source: io::Error,
+    },
     /// The authorities in this process did not start.
     #[error(transparent)]
     Embedded(#[from] EmbeddedError),

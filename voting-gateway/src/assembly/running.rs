@@ -23,7 +23,8 @@ use super::error::{Notice, StopError};
 use super::in_process::InProcess;
 use crate::backup::copy::{Copier, CopyError, CopyMonitor};
 use crate::config::Config;
-use crate::server::listener::{serve, serve_without_listener};
+use crate::server::door::Door;
+use crate::server::listener::{serve_doors, serve_without_listener};
 use crate::state::GatewayState;
 use crate::{office, router};
 
@@ -72,17 +73,17 @@ impl Server {
     /// runtime.
     #[must_use]
     pub fn run(state: GatewayState, listener: Option<TcpListener>) -> Self {
-        Self::launch(state, listener, Duties::default(), None, None)
+        Self::launch(state, listener.map(Door::plain).into_iter().collect(), Duties::default(), None, None)
     }
 
     pub(super) fn launch(
         state: GatewayState,
-        listener: Option<TcpListener>,
+        doors: Vec<Door>,
         duties: Duties,
         locks: Option<Arc<dyn LockManager>>,
         copier: Option<Copier>,
     ) -> Self {
-        let address = listener.as_ref().and_then(|listener| listener.local_addr().ok());
+        let address = doors.first().and_then(|door| door.listener.local_addr().ok());
         let copying = copier.map(|copier| {
             let (stop, stopping) = watch::channel(false);
             Copying { stop, monitor: copier.monitor(), task: tokio::spawn(copier.run(stopping)) }
@@ -101,8 +102,10 @@ impl Server {
         };
         server.spawn(|stop| duties.run(state.clone(), locks, stop));
         server.spawn(|stop| async move {
-            let Some(listener) = listener else { return serve_without_listener(state, stop).await };
-            if let Err(error) = serve(listener, state, stop).await {
+            if doors.is_empty() {
+                return serve_without_listener(state, stop).await;
+            }
+            if let Err(error) = serve_doors(doors, state, stop).await {
                 warn!(%error, "the server does not listen");
             }
         });

@@ -25,10 +25,16 @@ impl ServerBuilder {
     pub fn from_server_file(path: &Path, overrides: &Overrides) -> Result<Self, StartError> {
         let settings = ServeSettings::load(path, overrides)?;
         let builder = Self::default().organisation(&settings.organisation).data(&settings.data).listen(settings.listen);
-        // Unless the proxy is configured as trusted, all clients appear to come from its address.
+        #[cfg(not(feature = "https"))]
+        if settings.https.is_some() {
+            return Err(StartError::Setting { name: "https", source: "this gateway was built without the feature `https`".into() });
+        }
+        // Unless the proxy is configured as trusted, all clients appear to come from its address. Without a proxy, one address
+        // must not be able to take every connection.
+        let per_address = if settings.https.is_some() { settings.connections.div_ceil(2) } else { settings.connections };
         let limits = Limits {
             connections: settings.connections,
-            connections_per_address: settings.connections,
+            connections_per_address: per_address,
             sockets: settings.sockets,
             sockets_per_address: settings.sockets,
             ..Limits::default()
@@ -43,6 +49,8 @@ impl ServerBuilder {
         };
         Ok(Self {
             config,
+            #[cfg(feature = "https")]
+            https: https(&settings)?,
             sign_in: SignIn::from_file(path, overrides, Some(&settings.public_url))?,
             post: post(Some(&settings.public_url), settings.mail.as_ref(), &MailAccountSettings::load(path, overrides)?)?,
             backups: settings.backup.as_ref().map(backup_plan),
@@ -126,6 +134,12 @@ fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>, account: &Mail
         (Some(url), Some(mail)) => Post::by_account(mail, account, url.clone()).map_err(StartError::setting("mail")),
         _ => Ok(Post::new(public_url.cloned(), None, 0)),
     }
+}
+
+#[cfg(feature = "https")]
+fn https(server: &ServeSettings) -> Result<Option<crate::https::Https>, StartError> {
+    let https = server.https.as_ref().map(|settings| crate::https::Https::new(settings, &server.public_url, &server.data));
+    https.transpose().map_err(|reason| StartError::Setting { name: "https", source: reason.into() })
 }
 
 fn proxies(trusted: &[String], begin_with_address: bool) -> Result<Proxies, StartError> {

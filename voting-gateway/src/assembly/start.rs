@@ -27,6 +27,7 @@ use crate::backup::copy::setup::Keeper;
 use crate::backup::{AUDIT_FILE, Source};
 use crate::demo;
 use crate::mail::Post;
+use crate::server::door::Door;
 use crate::state::GatewayState;
 
 /// Time to wait for deployed authorities. After it, the gateway serves requests anyway.
@@ -52,16 +53,27 @@ impl ServerBuilder {
     /// [`StartError`] naming the part that failed.
     pub async fn start(mut self) -> Result<Server, StartError> {
         // First, because a port that is in use is the most common failure, and the cheapest to find.
-        let listener = self.bind().await?;
+        let doors = self.open_doors().await?;
         let guard = self.guard_clock();
         let authorities = self.start_authorities().await?;
-        match self.start_gateway(&authorities, guard, listener).await {
+        match self.start_gateway(&authorities, guard, doors).await {
             Ok(server) => Ok(server.owning(authorities)),
             Err(error) => {
                 let _ = authorities.shutdown().await; // frees their files; the first error matters
                 Err(error)
             }
         }
+    }
+
+    /// Opens all ports. The first is that of [`Self::listen`].
+    async fn open_doors(&mut self) -> Result<Vec<Door>, StartError> {
+        let mut doors = Vec::new();
+        doors.extend(self.bind().await?.map(Door::plain));
+        #[cfg(feature = "https")]
+        if let Some(https) = &self.https {
+            doors.extend(https.open().await.map_err(|(address, source)| StartError::HttpsPort { address, source })?);
+        }
+        Ok(doors)
     }
 
     async fn bind(&mut self) -> Result<Option<TcpListener>, StartError> {
@@ -100,7 +112,7 @@ impl ServerBuilder {
         mut self,
         authorities: &Authorities,
         guard: Option<Arc<GuardedClock>>,
-        listener: Option<TcpListener>,
+        doors: Vec<Door>,
     ) -> BoxFuture<'_, Result<Server, StartError>> {
         Box::pin(async move {
             let mut notices = Vec::new();
@@ -164,7 +176,12 @@ impl ServerBuilder {
                 data: self.network.data.clone(),
                 simulates_trustees: is_demo,
             };
-            let mut server = Server::launch(state, listener, duties, self.locks, copier);
+            let mut server = Server::launch(state, doors, duties, self.locks, copier);
+            #[cfg(feature = "https")]
+            if let Some(https) = self.https {
+                let troubles = Arc::clone(&server.gateway().troubles);
+                server.spawn(|stop| https.keep(troubles, stop));
+            }
             if let Some((state, guard)) = watched {
                 server.spawn(|stop| keep_watch(state, guard, stop));
             }

@@ -22,6 +22,7 @@ use tokio::task::JoinSet;
 use tracing::debug;
 use voting_cluster::shutdown;
 
+use super::door::{self, Door, Handshake, Stream};
 use super::proxies::{self, Proxies};
 use super::slots::{Seat, Slot, SlotPool};
 use super::stream::{RequestCounters, TimeoutStream};
@@ -43,9 +44,16 @@ const EARLY_STATUSES: [StatusCode; 3] =
 ///
 /// # Errors
 /// If the listener has no local address. A failed connection does not stop the server.
-pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::Receiver<bool>) -> io::Result<()> {
-    let local = listener.local_addr()?;
-    lengthen_backlog(&listener);
+pub async fn serve(listener: TcpListener, state: GatewayState, stop: watch::Receiver<bool>) -> io::Result<()> {
+    serve_doors(vec![Door::plain(listener)], state, stop).await
+}
+
+/// Does what [`serve`] does, on several ports.
+pub(crate) async fn serve_doors(doors: Vec<Door>, state: GatewayState, mut stop: watch::Receiver<bool>) -> io::Result<()> {
+    for door in &doors {
+        door.listener.local_addr()?;
+        lengthen_backlog(&door.listener);
+    }
     let limits = state.config.limits;
     let endpoint: Arc<BoxEndpoint<'static>> = Arc::new(router::build(&state));
     let proxies = Arc::new(state.config.proxies.clone());
@@ -53,10 +61,10 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
     let hall = SlotPool::new("meeting_connections", limits.sockets, limits.sockets);
     let mut connections = JoinSet::new();
     let audit = tokio::spawn(network::watch(Arc::clone(&state.monitor), Arc::clone(&state.audit), stop.clone()));
-    loop {
+    for first in (0..doors.len()).cycle() {
         while connections.try_join_next().is_some() {}
-        let accepted = tokio::select! {
-            accepted = listener.accept() => accepted,
+        let (door, accepted) = tokio::select! {
+            accepted = door::accept(&doors, first) => accepted,
             () = shutdown::requested(&mut stop) => break,
         };
         let (stream, remote) = match accepted {
@@ -67,6 +75,9 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
                 continue;
             }
         };
+        // A port for both protocols reports IPv4 addresses in the form of IPv6.
+        let remote = SocketAddr::new(remote.ip().to_canonical(), remote.port());
+        let Ok(local) = stream.local_addr() else { continue };
         // Close a connection over the limit at once: a response would use the resources that the limit protects. A proxy serves
         // many clients, so it has no per-address limit.
         let caller = Some(remote.ip()).filter(|address| !state.config.proxies.include(*address));
@@ -74,7 +85,8 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
         let Some(slot) = pool.acquire(caller).or_else(|| hall.acquire_another(caller)) else { continue };
         let _ = stream.set_nodelay(true); // a failure only adds latency
         let server = Server {
-            endpoint: Arc::clone(&endpoint),
+            endpoint: Arc::clone(door.endpoint.as_ref().unwrap_or(&endpoint)),
+            handshake: door.handshake.clone(),
             proxies: Arc::clone(&proxies),
             hall: Arc::clone(&hall),
             local,
@@ -82,7 +94,7 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
         };
         connections.spawn(server.connection(stream, remote, stop.clone(), slot));
     }
-    drop(listener);
+    drop(doors);
     let requests = async { while connections.join_next().await.is_some() {} };
     let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, async { tokio::join!(requests, state.live.stop()) }).await;
     let _ = audit.await; // it writes the last refusals before it ends
@@ -104,6 +116,7 @@ pub(crate) async fn serve_without_listener(state: GatewayState, stop: watch::Rec
 /// The settings that all connections share.
 struct Server {
     endpoint: Arc<BoxEndpoint<'static>>,
+    handshake: Option<Arc<dyn Handshake>>,
     proxies: Arc<Proxies>,
     /// The pool of the connections that follow a meeting.
     hall: Arc<SlotPool>,
@@ -136,6 +149,20 @@ impl Server {
             }
         }
         let Some(slot) = slot else { return };
+        let stream: Box<dyn Stream> = match &self.handshake {
+            None => Box::new(stream),
+            Some(handshake) => {
+                let securing = handshake.accept(Box::new(TimeoutStream::below_tls(stream, std::mem::take(&mut read))));
+                let secured = tokio::select! {
+                    secured = tokio::time::timeout(self.header_timeout, securing) => secured,
+                    () = shutdown::requested(&mut stop) => return,
+                };
+                match secured.unwrap_or_else(|late| Err(late.into())) {
+                    Ok(secured) => secured,
+                    Err(error) => return debug!(%error, "a TLS handshake failed"),
+                }
+            }
+        };
         if let Err(error) = self.requests(stream, slot, remote, read, &mut stop).await {
             debug!(%error, "a connection ended");
         }
@@ -143,13 +170,14 @@ impl Server {
 
     async fn requests(
         self,
-        stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
+        stream: Box<dyn Stream>,
         slot: Slot,
         peer: SocketAddr,
         read: Vec<u8>,
         stop: &mut watch::Receiver<bool>,
     ) -> hyper::Result<()> {
-        let Self { endpoint, proxies, hall, local, header_timeout } = self;
+        let Self { endpoint, handshake, proxies, hall, local, header_timeout } = self;
+        let is_secure = handshake.is_some();
         let (requests, seat) = (Arc::new(RequestCounters::default()), Seat::new(slot, hall));
         let stream = TimeoutStream::new(stream, read, header_timeout, Arc::clone(&requests));
         let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
@@ -158,7 +186,8 @@ impl Server {
             let addresses = (LocalAddr(Addr::SocketAddr(local)), RemoteAddr(Addr::SocketAddr(caller)));
             let (endpoint, requests, seat) = (Arc::clone(&endpoint), Arc::clone(&requests), seat.clone());
             async move {
-                let mut request = Request::from((request, addresses.0, addresses.1, Scheme::HTTP));
+                let scheme = if is_secure { Scheme::HTTPS } else { Scheme::HTTP };
+                let mut request = Request::from((request, addresses.0, addresses.1, scheme));
                 request.extensions_mut().insert(seat.clone());
                 // A separate task confines a panic to this request.
                 let mut response = match tokio::spawn(async move { endpoint.call(request).await }).await {
@@ -209,11 +238,15 @@ mod tests {
 
     /// Connects in memory, so that time can be simulated, to a server whose responses have `bytes` bytes.
     fn connect(pool: &Arc<SlotPool>, bytes: usize) -> DuplexStream {
+        connect_through(None, pool, bytes)
+    }
+
+    fn connect_through(handshake: Option<Arc<dyn Handshake>>, pool: &Arc<SlotPool>, bytes: usize) -> DuplexStream {
         let (ours, theirs) = tokio::io::duplex(WINDOW);
         let endpoint = Arc::new(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed());
         let local = SocketAddr::from(([127, 0, 0, 1], 1));
         let hall = SlotPool::new("hall", 0, 0);
-        let server = Server { endpoint, proxies: Arc::default(), hall, local, header_timeout: Duration::from_secs(10) };
+        let server = Server { endpoint, handshake, proxies: Arc::default(), hall, local, header_timeout: Duration::from_secs(10) };
         let slot = pool.acquire(Some(local.ip())).unwrap();
         tokio::spawn(async move {
             let (_running, stop) = watch::channel(false);
@@ -237,6 +270,32 @@ mod tests {
             sleep(Duration::from_secs(121)).await;
         }
         assert_eq!(timeout(Duration::from_secs(11), ask(&mut stream, &REQUEST[..20])).await.unwrap(), "");
+    }
+
+    /// Waits for one byte. Then it buffers what is written until it is flushed, as TLS does.
+    struct Buffering;
+
+    impl Handshake for Buffering {
+        fn accept(&self, mut stream: Box<dyn Stream>) -> futures_util::future::BoxFuture<'static, io::Result<Box<dyn Stream>>> {
+            Box::pin(async move {
+                stream.read_u8().await?;
+                let buffered: Box<dyn Stream> = Box::new(tokio::io::BufWriter::with_capacity(64 * WINDOW, stream));
+                Ok(buffered)
+            })
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn neither_an_unfinished_handshake_nor_an_unread_answer_keeps_its_place() {
+        for (sent, seconds) in [(Vec::new(), 11), ([b"!".as_slice(), REQUEST].concat(), 121)] {
+            let pool = SlotPool::new("places", 1, 1);
+            let mut stream = connect_through(Some(Arc::new(Buffering)), &pool, 10 * WINDOW);
+            stream.write_all(&sent).await.unwrap();
+            sleep(Duration::from_secs(seconds - 2)).await;
+            assert_eq!(*pool.in_use().borrow(), 1);
+            sleep(Duration::from_secs(2)).await;
+            assert_eq!(*pool.in_use().borrow(), 0);
+        }
     }
 
     #[tokio::test(start_paused = true)]

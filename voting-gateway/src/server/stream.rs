@@ -54,6 +54,13 @@ impl<S> TimeoutStream<S> {
         Self { stream, read, header_timeout, requests, begun: None, stalled: None, lingering: None }
     }
 
+    /// Returns a stream that limits only writes, for use below TLS. TLS also writes when it is flushed or closed.
+    pub(crate) fn below_tls(stream: S, read: Vec<u8>) -> Self {
+        let requests = RequestCounters::default();
+        requests.received(); // while a request is open, no header is expected
+        Self::new(stream, read, Duration::ZERO, Arc::new(requests))
+    }
+
     /// Whether the current header has missed its deadline. `more` means that bytes have just arrived.
     fn is_late(&mut self, cx: &mut Context<'_>, more: bool) -> bool {
         let (received, responded) =

@@ -8,7 +8,7 @@ use crate::configured::Settings;
 const ALLOWED: &str = "name listen public_url data audit_log secure_cookies allowed_origins trusted_proxies proxy_protocol demo \
     connections connections_per_address sockets sockets_per_address clock clock_offset_ms redis.namespace redis.patience_ms \
     links.listen links.addresses trustees.threshold trustees.min_ballots backup.folder backup.every_hours backup.keep \
-    mail.port mail.security mail.retry_seconds mail.per_minute mail.time_zone mail.language";
+    https.listen https.redirect https.accept_terms mail.port mail.security mail.retry_seconds mail.per_minute mail.time_zone mail.language";
 
 /// Returns the effective settings, with all values outside the allowlist masked.
 pub(super) fn allowed(settings: &Settings) -> Value {
