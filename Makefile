@@ -115,7 +115,7 @@ NEEDS_cluster := redis-server systemd-analyze:systemd
 NEEDS_gateway := /usr/lib/dovecot/imap:dovecot-imapd promtool:prometheus pdftotext:poppler-utils
 NEEDS_minutes := pdftotext:poppler-utils
 NEEDS_bench := etcd:etcd-server
-NEEDS_cli := caddy curl haproxy jq nginx:nginx-light openssl pdftotext:poppler-utils python3 redis-server
+NEEDS_cli := caddy curl haproxy jq nginx:nginx-light openssl pdftotext:poppler-utils pebble python3 redis-server
 NEEDS_examples := redis-server
 
 .PHONY: $(CRATE_TESTS)
@@ -202,7 +202,7 @@ features: lint-lean ## Run a gateway without any feature, and lint an authority 
 	$(CARGO) run --locked --package voting-lean
 	$(CARGO) clippy --locked --package voting-cluster --no-default-features -- -D warnings
 
-GATEWAY_FEATURES := minutes openid passkeys photos redis s3 smtp web
+GATEWAY_FEATURES := https minutes openid passkeys photos redis s3 smtp web
 
 .PHONY: each-feature
 each-feature: features ## Also lint the gateway with each feature alone
@@ -355,18 +355,26 @@ soak: test-tools web-tools program features model ## Slow campaigns: the model; 
 
 PACKAGE_TOOLS := dh:debhelper dpkg-buildpackage:dpkg-dev jq mmdebstrap newuidmap:uidmap umoci
 
+# Packs the program $(1) into the folder $(2). A release and the tests take the same steps.
+define pack
+	packaging/package $(1) $(2)
+	packaging/image $(2)/voting_*.deb $(2)/voting-image.tar
+	packaging/assets $(2)/voting_*.deb $(2)/voting-image.tar $(2)/assets
+	packaging/test-assets $(2)/assets
+endef
+
 .PHONY: packages
-packages: release ## A Debian package and an OCI image, in target/packages
+packages: release ## A Debian package, an OCI image, a plain archive and their checksums, in target/packages/assets
 	$(call install,$(PACKAGE_TOOLS))
-	packaging/package target/release/voting target/packages
-	packaging/image target/packages/voting_*.deb target/packages/voting-image.tar
+	$(call pack,target/release/voting,target/packages)
 
 # Uses the tests' debug build, uncompressed: optimising and compressing would take too long.
 .PHONY: packages-test
+packages-test: export DPKG_DEB_COMPRESSOR_TYPE = none
+packages-test: export GZIP_LEVEL = 1
 packages-test: deploy-tools container-tools program ## Elections held with the Debian package, the image, the Compose file and the Helm chart
-	DPKG_DEB_COMPRESSOR_TYPE=none packaging/package target/debug/voting target/packages-test
+	$(call pack,target/debug/voting,target/packages-test)
 	packaging/test-package target/packages-test/voting_*.deb
-	packaging/image target/packages-test/voting_*.deb target/packages-test/voting-image.tar
 	packaging/test-image target/packages-test/voting-image.tar
 	packaging/compose/check target/packages-test/voting-image.tar
 	packaging/helm/check target/packages-test/voting-image.tar

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use crate::support::network::Network;
+use crate::support::pebble::Pebble;
 use crate::support::{Person, nobody};
 
 /// Set this variable to update the documents instead of checking them.
@@ -42,23 +43,26 @@ fn the_lines_of_the_auditors_guide_work() {
 }
 
 #[test]
-fn the_tutorial_sets_up_a_server_and_restores_its_backup() {
-    const TUTORIAL: &str = "docs/start/club-server.md";
-    let root = tempfile::tempdir().unwrap();
+fn the_tutorial_sets_up_a_server_and_rehearses_its_loss() {
+    let (root, pebble) = (tempfile::tempdir().unwrap(), Pebble::up());
     let within = |name: &str| root.path().canonicalize().unwrap().join(name).display().to_string();
-    std::fs::create_dir(within("units")).unwrap();
-    let listen = format!("127.0.0.1:{}", voting_cluster::local::free_ports(1));
-    let url = format!("http://{listen}");
+    let variables: Vec<_> = pebble.environment().iter().map(|(name, value)| format!("{name}='{value}'")).collect();
     let words = vec![
-        ("serve --init", format!("serve --listen {listen} --init")),
-        ("https://vote.example.org", url.clone()),
+        ("--domain vote.example.org", pebble.options()),
+        ("https://vote.example.org", pebble.public_url()),
         ("/srv/voting", within("voting")),
-        ("/etc/systemd/system", within("units")),
+        ("/mnt/nas/voting", within("copy")),
+        ("AUTHORITY_VARIABLES", variables.join(" ")),
     ];
-    check_on(&Machine { url, words, prelude: include_str!("docs/server.sh") }, TUTORIAL);
-
-    let tested_with_caddy = read("packaging/proxy/Caddyfile");
-    assert!(read(TUTORIAL).contains(tested_with_caddy.split_once("\n\n").unwrap().1));
+    let (tutorial, machine) =
+        ("docs/start/club-server.md", Machine { url: pebble.public_url(), words, prelude: include_str!("docs/server.sh") });
+    // Any other spelling of the name would stay as it is, and lead out of this machine.
+    for Example { command, .. } in parse(&read(tutorial)) {
+        let command = machine.localize(&command);
+        assert!(!command.contains("vote.example.org") && command.contains("--domain") == command.contains("--acme-directory"));
+    }
+    check_on(&machine, tutorial);
+    assert_eq!(pebble.accounts_and_orders(), (1, 1), "the rehearsal orders no certificate");
 }
 
 #[test]
