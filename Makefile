@@ -22,6 +22,8 @@ SOAK_SEEDS ?= 200000
 NODE_SEEDS ?= 500
 # Runs of ledger and store on a disk whose power is cut.
 POWER_SEEDS ?= 5000
+# Simulated runs of servers that share a copy, for each kind of provider.
+COPY_SEEDS ?= 20000
 # Damaged variants of each file in the fuzz corpus.
 FUZZ_VARIANTS ?= 5000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
@@ -344,6 +346,7 @@ soak: test-tools web-tools program features model ## Slow campaigns: the model; 
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
+	VOTING_COPY_SEEDS=$(COPY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --lib -- copy::simulation
 	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives

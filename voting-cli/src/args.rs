@@ -6,7 +6,7 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
-    generate, import, keys, login, logout, mail, man, meetings, members, node, organisation, paper, people, receipt, serve,
+    generate, import, keys, login, logout, mail, man, meetings, members, moving, node, organisation, paper, people, receipt, serve,
     simulate, tokens, trust, trustee, verify, vote, voters, whoami, witness,
 };
 use crate::context::Context;
@@ -76,6 +76,7 @@ pub(crate) enum Command {
     Gateway(gateway::Args),
     Audit(audit::Args),
     Backup(backup::Args),
+    Move(moving::Args),
     Clock(clock::Args),
     Keys(keys::Args),
     #[cfg(feature = "bench")]
@@ -123,6 +124,7 @@ impl Command {
         match self {
             Self::Audit(args) => audit::run(args, context).await,
             Self::Backup(args) => backup::run(args, context).await,
+            Self::Move(args) => moving::run(args, context).await,
             #[cfg(feature = "bench")]
             Self::Bench(args) => bench::run(args, context).await,
             Self::Dev(args) => dev::run(args, context).await,

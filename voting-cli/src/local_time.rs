@@ -60,6 +60,27 @@ pub(crate) fn parse_time(text: &str) -> Result<Timestamp, String> {
     Ok(now().saturating_add(Duration::from_secs(u64::from(number) * seconds)))
 }
 
+/// Parses a time that has passed: in RFC 3339, as a local date and time, or as an offset such as `2h ago`.
+pub(crate) fn parse_past_time(text: &str) -> Result<Timestamp, String> {
+    let (text, present) = (text.trim(), now());
+    let local = ["%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%dT%H:%M:%S", "%Y-%m-%dT%H:%M"];
+    let local = local.iter().find_map(|format| chrono::NaiveDateTime::parse_from_str(text, format).ok());
+    let time = match (text.strip_suffix("ago"), local) {
+        (Some(span), _) => {
+            parse_time(&format!("+{}", span.replace(' ', ""))).ok().map(|later| present.saturating_sub(later.since(present)))
+        }
+        (None, Some(local)) => {
+            let moment = Local.from_local_datetime(&local).single();
+            let moment = moment.ok_or_else(|| format!("the clocks changed around `{text}`; give the time in UTC, ending in Z"))?;
+            u64::try_from(moment.timestamp_millis()).ok().and_then(Timestamp::from_millis)
+        }
+        (None, None) => text.parse().ok(),
+    };
+    let time = time
+        .ok_or_else(|| format!("`{text}` is not a time: write it like 2025-05-09T18:00:00Z, \"2025-05-09 18:00\" or \"2h ago\""))?;
+    if time <= present { Ok(time) } else { Err(format!("`{text}` is in the future")) }
+}
+
 fn in_zone<Z: TimeZone>(moment: Timestamp, zone: &Z) -> Option<DateTime<Z>> {
     zone.timestamp_millis_opt(i64::try_from(moment.as_millis()).ok()?).single()
 }

@@ -52,7 +52,12 @@ pub(crate) async fn run(server: Server, context: &Context) -> Result<()> {
         () = server.failed() => {}
     }
     context.out.note("stopping …");
-    server.shutdown().await.map_err(|error| match error {
+    let stopped = server.shutdown().await;
+    if let Err(moved @ StopError::Moved) = &stopped {
+        context.out.note(moved.to_string());
+        return Ok(());
+    }
+    stopped.map_err(|error| match error {
         StopError::Copy(fork) => copy::explain(fork),
         StopError::Authority(_) => CliError::failure(
             error,
@@ -85,6 +90,11 @@ pub(crate) fn start_error(error: StartError, settings: Settings<'_>) -> CliError
                  voting backup recover --help",
                 config.display()
             ),
+        ),
+        (error @ StartError::Moved, _) => CliError::failure(
+            error,
+            "leave it off here: sudo systemctl disable --now voting\nIf it has never run on the new machine, `voting move cancel` \
+             keeps it on this one",
         ),
         (StartError::RecoveryKey(error), _) => copy::unreadable_key(error),
         (StartError::Embedded(error), _) => embedded_error(&error, data),

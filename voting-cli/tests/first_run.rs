@@ -98,6 +98,7 @@ fn a_copy_that_an_administrator_sets_up_outlasts_a_restart_and_rebuilds_the_serv
         assert_eq!(session.ask("GET /network/copy/setup")["source"], "nowhere");
     }
     let key = set_up(SECRET_KEY)["recovery_key"].as_str().unwrap().to_owned();
+    assert_eq!(set_up("")["source"], "stored", "the same place keeps its secret key");
     assert_eq!(session.copied(), PLACE, "without a restart");
     let (shown, log) = (session.ask("GET /network/copy/setup").to_string(), server.config.with_file_name("data/audit.jsonl"));
     let log = std::fs::read_to_string(log).unwrap();
@@ -148,5 +149,8 @@ fn a_copy_moves_and_ends_and_its_key_is_shown_once() {
     let session = Session::at(&server);
     let state = session.ask("GET /network/copy/setup");
     assert_eq!((&state["source"], &state["place"]["to"]), (&json!("nowhere"), &json!(first.path())));
+    let finding = server.home.finding("copy", &["--config", text(&server.config)]);
+    assert!(finding["ok"] == false && finding.to_string().contains("copying has stopped"), "{finding}");
     assert!(session.copy_to(first.path())["recovery_key"].is_string());
+    assert_eq!(session.copied(), text(first.path()));
 }

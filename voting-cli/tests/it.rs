@@ -38,6 +38,8 @@ mod meetings;
 mod members;
 mod members_only;
 mod methods;
+mod moving;
+mod one_owner;
 mod order;
 mod organisation;
 mod paper;

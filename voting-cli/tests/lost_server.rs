@@ -1,150 +1,18 @@
 //! A server in one process loses its disk, and comes back from a backup or from its continuous copy.
 
-use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::path::Path;
 
 use serde_json::Value;
 use voting_cluster::testing::history::Notes;
-use voting_cluster::testing::http::{get, request};
+use voting_cluster::testing::http::get;
 use voting_cluster::testing::schedule::seed_of_run;
 
-use crate::support::bucket::{ACCESS_KEY, Bucket, Condition, PLACE};
+use crate::support::Person;
+use crate::support::bucket::{Bucket, Condition, PLACE};
+use crate::support::club::{Ashes, Club, MEMBERS, SECRETARY, copy_folder, eventually, text};
 use crate::support::history::{Arriving, acknowledged, finished, holds, wait_until};
 use crate::support::running::Running;
 use crate::support::server::{PASSWORD, Server};
-use crate::support::{Ended, PATIENCE, Person};
-
-const SECRETARY: &str = "secretary@example.org";
-const MEMBERS: usize = 6;
-
-fn text(path: &Path) -> &str {
-    path.to_str().unwrap()
-}
-
-fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
-    let since = Instant::now();
-    while !holds() {
-        assert!(since.elapsed() < PATIENCE, "{what}");
-        std::thread::sleep(Duration::from_millis(50)); // poll interval
-    }
-}
-
-/// A club's server, its secretary, and the recovery key on paper.
-struct Club {
-    server: Server,
-    secretary: Person,
-    key: String,
-}
-
-/// An open election, and a link and a device for each member.
-struct Election {
-    id: String,
-    members: Vec<(Person, String)>,
-}
-
-impl Election {
-    fn vote(&self, member: usize) -> Value {
-        let (person, link) = &self.members[member];
-        person.json(&["vote", link, "--choice", "Ada", "--yes"])
-    }
-}
-
-impl Club {
-    fn start(backup_settings: &str) -> Self {
-        let server = Server::start(backup_settings);
-        let key = server.home.json(&["backup", "key", "--config", text(&server.config)]);
-        assert_eq!(key["created"], false, "`--init` has made it");
-        Self { secretary: server.administrator(SECRETARY), key: key["recovery_key"].as_str().unwrap().to_owned(), server }
-    }
-
-    fn ask(&self, line: &str) -> Value {
-        let login = serde_json::json!({"email": SECRETARY, "password": PASSWORD}).to_string();
-        let session = request(&self.server.url, "POST /auth/login", &[], &login).unwrap().json();
-        let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
-        request(&self.server.url, line, &[("authorization", &bearer)], "").unwrap().json()
-    }
-
-    fn draft(&self, title: &str, rules: &[&str]) -> String {
-        let create = ["elections", "create", "--title", title, "--candidate", "Ada", "--candidate", "Bob"];
-        let id = self.secretary.json(&[&create, rules].concat())["id"].as_str().unwrap().to_owned();
-        let roll: String = (0..MEMBERS).map(|number| format!("member{number}@example.org\n")).collect();
-        self.secretary.with_stdin(&format!("email\n{roll}"), &["voters", "import", "-", "--election", &id]).exits(0);
-        self.secretary.json(&["elections", "publish", &id]);
-        id
-    }
-
-    fn with_members(&self, id: String) -> Election {
-        let links = self.ask(&format!("GET /elections/{id}/links"));
-        let member = |link: &Value| {
-            let link = link["url"].as_str().unwrap();
-            (Person::at(link.split_once("/vote/").unwrap().0), link.to_owned())
-        };
-        Election { members: links["links"].as_array().unwrap().iter().map(member).collect(), id }
-    }
-
-    fn open(&self, title: &str) -> Election {
-        let id = self.draft(title, &["--open"]);
-        self.secretary.json(&["elections", "open", &id]);
-        self.with_members(id)
-    }
-
-    fn voted(&self, election: &Election) -> Value {
-        get(&self.server.url, &format!("/elections/{}", election.id)).unwrap().json()["voted"].clone()
-    }
-
-    fn copy_finding(&self) -> Value {
-        self.server.home.finding("copy", &["--config", text(&self.server.config)])
-    }
-
-    /// Waits until the copy has everything that has happened.
-    fn copied(&self) {
-        let now = voting_core::seams::Clock::now(&voting_cluster::clock::SystemClock::new());
-        let office = voting_cluster::embedded::Identity::load(&self.server.config.with_file_name("data")).unwrap();
-        let bearer = format!("Bearer {}", voting_gateway::office::token(&office.genesis, &office.officer, now));
-        eventually("the copy catches up", || {
-            let status = request(&self.server.url, "GET /network/copy", &[("authorization", &bearer)], "").unwrap().json();
-            status["complete_at"].as_str().is_some_and(|at| at.parse::<voting_core::Timestamp>().unwrap() > now)
-        });
-    }
-
-    /// Kills the server, and deletes everything on its machine.
-    fn burn(self) -> Ashes {
-        let Self { server, secretary, key } = self;
-        let url = server.url.clone();
-        drop(server);
-        Ashes { new_machine: Person::at(&url), secretary, key }
-    }
-}
-
-/// What is left of a club whose server has burnt.
-struct Ashes {
-    new_machine: Person,
-    secretary: Person,
-    key: String,
-}
-
-impl Ashes {
-    fn folder(&self) -> PathBuf {
-        self.new_machine.path("rebuilt")
-    }
-
-    fn recover(&self, bucket: &Bucket, more: &[&str]) -> Ended {
-        let (secret, into) = (bucket.secret_file(), self.folder());
-        let place = ["--endpoint", &bucket.endpoint, "--access-key-id", ACCESS_KEY, "--secret-key-file", text(&secret)];
-        let args = [&["backup", "recover", PLACE, "--into", text(&into)][..], &place, more].concat();
-        let ended = self.new_machine.with_stdin(&self.key, &args);
-        assert!(!ended.stderr.contains("no accounts and rolls"), "a false alarm: {ended:?}");
-        ended
-    }
-
-    fn start(self) -> Club {
-        let config = self.folder().join("voting.toml");
-        let Self { new_machine, secretary, key } = self;
-        let server = Server::of(new_machine, config);
-        secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", SECRETARY]).exits(0);
-        Club { server, secretary, key }
-    }
-}
 
 /// Returns what `voting verify` says about an election.
 fn verified(club: &Club, election: &str) -> String {
@@ -319,10 +187,6 @@ fn a_damaged_or_missing_piece_is_named_and_never_skipped_in_silence() {
     let club = ashes.start();
     assert_eq!(club.voted(&election), 1);
     election.vote(2);
-}
-
-fn copy_folder(from: &Path, to: &Path) {
-    assert!(std::process::Command::new("cp").arg("-a").args([from, to]).status().unwrap().success());
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -17,6 +18,7 @@ use tokio::task::JoinHandle;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
 use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus};
+use voting_core::Timestamp;
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::Entry;
@@ -24,7 +26,7 @@ use voting_core::epoch::Epoch;
 use voting_core::epoch::change::{ApprovedChange, EpochChange};
 use voting_core::ids::PartitionId;
 use voting_core::seams::{KeyClass, Store};
-use voting_gateway::backup::copy::{Copier, CopyError, CopyPlan, Download, Place, PlaceError, RecoveryKey};
+use voting_gateway::backup::copy::{Copier, CopyError, CopyPlan, Download, Place, PlaceError, RecoveryKey, allow_claim};
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{Metadata, Moment, Options, Rebuild, Rebuilt, ServerSummary, Source, create, verify_server};
 use voting_gateway::{Backend, Config, GatewayState};
@@ -46,6 +48,8 @@ enum Fault {
 struct Shelf {
     objects: Mutex<BTreeMap<String, Vec<u8>>>,
     fault: Mutex<Fault>,
+    reads: AtomicUsize,
+    listings: AtomicUsize,
 }
 
 impl Shelf {
@@ -79,10 +83,12 @@ impl Place for Shelf {
     }
 
     async fn get(&self, name: &str, _: usize) -> Result<Option<Vec<u8>>, PlaceError> {
+        self.reads.fetch_add(1, Ordering::Relaxed);
         self.unless(Fault::Down).map(|()| self.objects.lock().get(name).cloned())
     }
 
     async fn list(&self) -> Result<Vec<String>, PlaceError> {
+        self.listings.fetch_add(1, Ordering::Relaxed);
         self.unless(Fault::Down).map(|()| self.objects.lock().keys().cloned().collect())
     }
 
@@ -141,7 +147,7 @@ impl Server {
     /// Waits until the copy has everything that has happened.
     async fn copied(&self) {
         let now = self.gateway.network.clock().now();
-        let is_later = |at: &str| at.parse::<voting_core::Timestamp>().unwrap() > now;
+        let is_later = |at: &str| at.parse::<Timestamp>().unwrap() > now;
         eventually("the copy catches up", async || self.status().await["complete_at"].as_str().is_some_and(is_later)).await;
     }
 
@@ -323,6 +329,88 @@ async fn a_running_server_stops_when_another_has_taken_its_place() {
     tokio::spawn(copier.run(stopping));
     let ended = tokio::time::timeout(PATIENCE, copy.task).await.unwrap().unwrap();
     assert!(matches!(ended, Err(CopyError::Replaced { .. })), "{ended:?}");
+}
+
+impl Server {
+    /// Makes a change that the copier must write down, and returns how the copier ends.
+    async fn end_after_a_change(&self, copy: Copy) -> Result<(), CopyError> {
+        self.gateway.draft(&self.admin, |_| {}).await;
+        tokio::time::timeout(PATIENCE, copy.task).await.unwrap().unwrap()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_machine_that_was_cloned_with_its_memory_notices_the_others_piece() {
+    let server = Server::start(roomy()).await;
+    let copy = server.copy(|plan| plan.check_every = Duration::from_hours(1)).await;
+    server.copied().await;
+    let (shelf, own) = (Arc::clone(&copy.shelf), copy.shelf.ends().pop().unwrap());
+    eventually("its end is noted", async || shelf.objects.lock().get("newest") == Some(&own.clone().into_bytes())).await;
+    let number: u64 = own[17..33].parse().unwrap();
+    shelf.objects.lock().insert("newest".to_owned(), format!("{}{:016}{}", &own[..17], number + 1, &own[33..]).into_bytes());
+    let ended = server.end_after_a_change(copy).await;
+    assert!(matches!(ended, Err(CopyError::Twin)), "{ended:?}");
+    assert_eq!(shelf.ends().pop(), Some(own), "its own piece would mislead a recovery");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_copy_that_vanishes_confirms_nothing_until_it_is_back_or_claimed() {
+    let server = Server::start(roomy()).await;
+    let copy = server.copy(|plan| plan.wait = true).await;
+    for is_claimed in [false, true] {
+        server.copied().await;
+        let kept = std::mem::take(&mut *copy.shelf.objects.lock());
+        server.gateway.draft(&server.admin, |_| {}).await;
+        let has_vanished = async || server.status().await["error"].as_str().is_some_and(|error| error.contains("has vanished"));
+        eventually("it is a fault", has_vanished).await;
+        if is_claimed {
+            allow_claim(&server.path("data")).unwrap();
+        } else {
+            *copy.shelf.objects.lock() = kept;
+        }
+        server.copied().await;
+        let (download, height) = (copy.download(&server).await, server.gateway.network.replica().head().unwrap().height);
+        assert_eq!((download.summary().chains[0].height, download.has_all_confirmed()), (height, true));
+    }
+    assert!(!server.path("data/claim-copy").exists(), "the consent holds once");
+    copy.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_recovery_goes_back_to_a_chosen_time_and_a_drill_only_reads() {
+    let server = Server::start(roomy()).await;
+    let before = server.gateway.network.clock().now().saturating_sub(Duration::from_secs(1));
+    let copy = server.copy(|plan| plan.wait = true).await;
+    let (draft, mut times) = (server.gateway.draft(&server.admin, |_| {}).await, Vec::new());
+    for round in 0..2 {
+        server.add_voters(&draft, round..round + 1).await;
+        server.copied().await;
+        times.push(server.gateway.network.clock().now());
+        server.copied().await;
+    }
+    let (shelf, key) = (Arc::clone(&copy.shelf), copy.key.clone());
+    copy.stop().await;
+    let fetch = async |time| Download::fetch_as_of(Arc::clone(&shelf) as _, &key, server.folder.path(), time).await;
+    let (early, late) = (fetch(times[0]).await.unwrap(), fetch(Timestamp::MAX).await.unwrap());
+    assert_eq!([&early, &late].map(|it| (it.summary().store.voters, it.has_all_confirmed())), [(1, false), (2, true)]);
+    assert!(matches!(fetch(before).await, Err(CopyError::TooEarly { .. })));
+
+    let objects = shelf.objects.lock().clone();
+    late.rehearse().await.unwrap();
+    assert!(*shelf.objects.lock() == objects);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_idle_server_lists_its_copy_only_now_and_then() {
+    let server = Server::start(roomy()).await;
+    let copy = server.copy(|plan| plan.check_every = Duration::from_millis(5)).await;
+    server.copied().await;
+    let requests = || [&copy.shelf.reads, &copy.shelf.listings].map(|count| count.load(Ordering::Relaxed));
+    let [reads, listings] = requests();
+    eventually("it checks", async || requests()[0] >= reads + 60).await;
+    let [reads, listings] = [requests()[0] - reads, requests()[1] - listings];
+    assert!((1..=reads / 10).contains(&listings), "{listings} listings for {reads} reads");
+    copy.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

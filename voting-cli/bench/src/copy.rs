@@ -7,7 +7,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use voting_cluster::deploy::CopySettings;
 use voting_gateway::Server;
-use voting_gateway::backup::copy::{CopyPlan, Place, PlaceError, RecoveryKey, open_place};
+use voting_gateway::backup::copy::{CopyPlan, Creation, Place, PlaceError, RecoveryKey, open_place};
 
 use crate::bench::Bench;
 use crate::error::{Result, failed};
@@ -17,7 +17,7 @@ use crate::testbed::{LIGHT_VOTES, Testbed};
 
 /// The name of the part that measures a server without a copy at full load.
 pub const NO_COPY_PART: &str = "no copy";
-/// The time of one write to a bucket in a nearby data centre.
+/// The time of one request to a bucket in a nearby data centre.
 const DISTANCE: Duration = Duration::from_millis(50);
 
 /// One way of running a server, and the names of its two parts.
@@ -25,13 +25,23 @@ struct Variant {
     names: [&'static str; 2],
     /// Whether voters wait for the copy, and how long a write to it takes on top of the disk's time.
     copy: Option<(bool, Duration)>,
+    /// How long a read takes. Only the fence reads, so without this time it costs nothing.
+    read: Duration,
 }
 
-const VARIANTS: [Variant; 4] = [
-    Variant { names: ["no copy, one at a time", NO_COPY_PART], copy: None },
-    Variant { names: ["copy 50 ms away, one at a time", "copy 50 ms away, full load"], copy: Some((false, DISTANCE)) },
-    Variant { names: ["wait for a folder, one at a time", "wait for a folder, full load"], copy: Some((true, Duration::ZERO)) },
-    Variant { names: ["wait for 50 ms away, one at a time", "wait for 50 ms away, full load"], copy: Some((true, DISTANCE)) },
+impl Variant {
+    const fn new(names: [&'static str; 2], copy: Option<(bool, Duration)>, read: Duration) -> Self {
+        Self { names, copy, read }
+    }
+}
+
+const NEAR: Duration = Duration::ZERO;
+const VARIANTS: [Variant; 5] = [
+    Variant::new(["no copy, one at a time", NO_COPY_PART], None, NEAR),
+    Variant::new(["copy 50 ms away, one at a time", "copy 50 ms away, full load"], Some((false, DISTANCE)), DISTANCE),
+    Variant::new(["wait for a folder, one at a time", "wait for a folder, full load"], Some((true, NEAR)), NEAR),
+    Variant::new(["wait for 50 ms away, one at a time", "wait for 50 ms away, full load"], Some((true, DISTANCE)), DISTANCE),
+    Variant::new(["the same, fence free, one at a time", "the same, fence free, full load"], Some((true, DISTANCE)), NEAR),
 ];
 
 impl Bench {
@@ -56,7 +66,7 @@ async fn measure(variant: &Variant, bench: &Bench, folder: &Path) -> Result<[Mea
     if let Some((wait, distance)) = variant.copy {
         let key = RecoveryKey::generate().map_err(failed)?;
         let place = open_place(&CopySettings::to(folder.display().to_string()), &key).map_err(failed)?;
-        let mut plan = CopyPlan::new(&data, Arc::new(Distant { place, distance }), key);
+        let mut plan = CopyPlan::new(&data, Arc::new(Distant { place, distance, read: variant.read }), key);
         plan.wait = wait;
         builder = builder.copy(plan);
     }
@@ -73,10 +83,11 @@ async fn measure(variant: &Variant, bench: &Bench, folder: &Path) -> Result<[Mea
     Ok([light, full])
 }
 
-/// A place whose writes take longer.
+/// A place whose writes and reads take longer.
 struct Distant {
     place: Arc<dyn Place>,
     distance: Duration,
+    read: Duration,
 }
 
 #[async_trait]
@@ -93,7 +104,14 @@ impl Place for Distant {
     }
 
     async fn get(&self, name: &str, limit: usize) -> Result<Option<Vec<u8>>, PlaceError> {
+        if !self.read.is_zero() {
+            tokio::time::sleep(self.read).await;
+        }
         self.place.get(name, limit).await
+    }
+
+    async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<Creation, PlaceError> {
+        self.place.create(name, bytes).await
     }
 
     async fn list(&self) -> Result<Vec<String>, PlaceError> {

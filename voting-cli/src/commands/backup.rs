@@ -1,7 +1,10 @@
 //! `voting backup`: backs up a server, and brings it back.
 
+mod claim;
 mod create;
+mod drill;
 mod key;
+mod place;
 mod rebuild;
 mod recover;
 mod restore;
@@ -34,7 +37,9 @@ enum Command {
     Verify(create::Verify),
     Restore(restore::Args),
     Key(key::Args),
+    Drill(drill::Args),
     Recover(recover::Args),
+    Claim(claim::Args),
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -43,7 +48,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Verify(args) => create::verify(&args, context),
         Command::Restore(args) => restore::run(args, context).await,
         Command::Key(args) => key::run(&args, context),
+        Command::Drill(args) => drill::run(args, context).await,
         Command::Recover(args) => recover::run(args, context).await,
+        Command::Claim(args) => claim::run(&args, context),
     }
 }
 

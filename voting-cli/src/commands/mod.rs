@@ -25,6 +25,7 @@ pub(crate) mod mail;
 pub(crate) mod man;
 pub(crate) mod meetings;
 pub(crate) mod members;
+pub(crate) mod moving;
 pub(crate) mod node;
 pub(crate) mod organisation;
 pub(crate) mod paper;

@@ -2,6 +2,7 @@
 
 pub(crate) mod browser;
 pub(crate) mod bucket;
+pub(crate) mod club;
 pub(crate) mod deployment;
 pub(crate) mod history;
 pub(crate) mod network;

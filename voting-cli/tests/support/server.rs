@@ -55,6 +55,11 @@ impl Server {
         self.home
     }
 
+    /// Waits until the process ends by itself.
+    pub(crate) fn end(self) -> (Person, super::Ended) {
+        (self.home, self.running.end())
+    }
+
     /// Waits for a line of the log that contains `text`, and returns the rest of that line.
     pub(crate) fn logged(&mut self, text: &str) -> String {
         self.running.wait_for(text)

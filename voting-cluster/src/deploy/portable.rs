@@ -66,35 +66,54 @@ impl PortableSettings {
     /// [`PlanError`] naming the file.
     pub fn write(&self, to: &ServerFiles, program: &Path, found: &CopySettings) -> Result<(), PlanError> {
         let (mut document, mut files) = (parse(&to.config, &self.text)?, self.files.clone());
+        let used_bucket = setting(&document, CopySettings::SECTION, "to").is_some_and(|to| CopySettings::to(to).bucket().is_some());
+        if found.bucket().is_some() || !used_bucket {
+            point_at(found, &mut document, &mut files)?;
+        }
+        let copy_folder = (found.bucket().is_none() && !used_bucket).then_some(found.to.as_str());
+        Self { text: document.to_string(), files }.write_unchanged(to, program, copy_folder)
+    }
+
+    /// Like [`Self::write`], and leaves the settings of the copy as they are. The service may write to `copy_folder`.
+    ///
+    /// # Errors
+    /// [`PlanError`] naming the file.
+    pub fn write_unchanged(&self, to: &ServerFiles, program: &Path, copy_folder: Option<&str>) -> Result<(), PlanError> {
+        let mut document = parse(&to.config, &self.text)?;
         let beside = |name: &str| to.config.with_file_name(name);
         let text_of = |path: PathBuf| Some(path.display().to_string().into());
         set(&mut document, &["data"], text_of(to.data()));
         if setting(&document, CopySettings::SECTION, "folder").is_some() {
             set(&mut document, &[CopySettings::SECTION, "folder"], text_of(beside("backups")));
         }
-        let used_bucket = setting(&document, CopySettings::SECTION, "to").is_some_and(|to| CopySettings::to(to).bucket().is_some());
-        if found.bucket().is_some() || !used_bucket {
-            point_at(found, &mut document, &mut files)?;
-        }
-        for (keys, content) in &files {
+        for (keys, content) in &self.files {
             let path = beside(&file_name(keys));
             private::write(&path, content).map_err(PlanError::file(&path))?;
             set(&mut document, keys, text_of(path));
         }
         let mut unit = to.unit(document.get("organisation").and_then(Item::as_str).unwrap_or_default(), program).to_string();
-        if found.bucket().is_none() && !used_bucket {
-            unit = super::systemd::with_writable(&unit, &found.to);
+        if let Some(folder) = copy_folder {
+            unit = super::systemd::with_writable(&unit, folder);
         }
         fs::write(&to.service, unit).map_err(PlanError::file(&to.service))?;
         create(&to.config, &document.to_string())
     }
+
+    /// Returns the server's public address.
+    #[must_use]
+    pub fn public_url(&self) -> Option<String> {
+        Some(self.text.parse::<DocumentMut>().ok()?.get("public_url")?.as_str()?.to_owned())
+    }
 }
 
-/// Replaces the place of the copy. Credentials that `found` does not name stay as they were.
+/// Replaces the place of the copy. Credentials that `found` does not name stay as they were, and `wait` is never turned off.
 fn point_at(found: &CopySettings, document: &mut DocumentMut, files: &mut Vec<(Vec<String>, Vec<u8>)>) -> Result<(), PlanError> {
     let CopySettings { to, endpoint, region, access_key_id, secret_key_file, .. } = found;
     for (key, value) in [("to", Some(to)), ("endpoint", endpoint.as_ref()), ("region", region.as_ref())] {
         set(document, &[CopySettings::SECTION, key], value.map(Into::into));
+    }
+    if found.wait {
+        set(document, &[CopySettings::SECTION, "wait"], Some(true.into()));
     }
     if let Some((id, file)) = access_key_id.as_ref().zip(secret_key_file.as_ref()) {
         set(document, &[CopySettings::SECTION, "access_key_id"], Some(id.into()));

@@ -6,7 +6,9 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 
-use super::models::{CopySetupSource, CopySetupState, FirstAdministrator, NewCopySetup, NewFirstAdministrator};
+use super::models::{
+    CopySetupNotes, CopySetupSource, CopySetupState, FirstAdministrator, NewCopySetup, NewFirstAdministrator, Noted, WithWait,
+};
 use crate::accounts::Role;
 use crate::audit;
 use crate::codes::Code;
@@ -34,14 +36,17 @@ impl FirstRunApi {
     ///
     /// For administrators. Returns the stored place without its secret key.
     #[oai(path = "/network/copy/setup", method = "get", operation_id = "getCopySetup")]
-    async fn copy(&self, headers: &HeaderMap) -> Result<Json<CopySetupState>, Problem> {
+    async fn copy(&self, headers: &HeaderMap) -> Result<Json<WithWait<CopySetupState>>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
         if let Some(control) = self.0.copy_control.get() {
-            return control.state().await.map(Json);
+            return control.state().await.map(|(state, notes)| Json(Noted(state, notes)));
         }
         let is_configured = self.0.ledgers.copy_report().is_some();
         let source = if is_configured { CopySetupSource::Configuration } else { CopySetupSource::Unavailable };
-        Ok(Json(CopySetupState { source, place: None, is_on_same_disk: false, recovery_key: None }))
+        Ok(Json(Noted(
+            CopySetupState { source, place: None, is_on_same_disk: false, recovery_key: None },
+            CopySetupNotes::default(),
+        )))
     }
 
     /// Set up the continuous copy
@@ -49,7 +54,11 @@ impl FirstRunApi {
     /// For administrators of `voting serve`, unless its configuration has `backup.to`. The place is stored only if it can be
     /// written, read, listed and deleted from. Copying begins at once. Only the first response has the recovery key.
     #[oai(path = "/network/copy/setup", method = "put", operation_id = "setCopySetup")]
-    async fn set_copy(&self, headers: &HeaderMap, body: Json<NewCopySetup>) -> Result<Json<CopySetupState>, Problem> {
+    async fn set_copy(
+        &self,
+        headers: &HeaderMap,
+        body: Json<WithWait<NewCopySetup>>,
+    ) -> Result<Json<WithWait<CopySetupState>>, Problem> {
         self.change_copy(headers, Some(body.0)).await
     }
 
@@ -57,19 +66,24 @@ impl FirstRunApi {
     ///
     /// For administrators. Deletes the stored place and its secret key. What has been copied stays where it is.
     #[oai(path = "/network/copy/setup", method = "delete", operation_id = "removeCopySetup")]
-    async fn remove_copy(&self, headers: &HeaderMap) -> Result<Json<CopySetupState>, Problem> {
+    async fn remove_copy(&self, headers: &HeaderMap) -> Result<Json<WithWait<CopySetupState>>, Problem> {
         self.change_copy(headers, None).await
     }
 }
 
 impl FirstRunApi {
     /// Whoever chooses the place and has the recovery key has the whole server, so the caller must have confirmed who they are.
-    async fn change_copy(&self, headers: &HeaderMap, setup: Option<NewCopySetup>) -> Result<Json<CopySetupState>, Problem> {
+    async fn change_copy(
+        &self,
+        headers: &HeaderMap,
+        setup: Option<WithWait<NewCopySetup>>,
+    ) -> Result<Json<WithWait<CopySetupState>>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
-        let state = Arc::clone(self.0.copy_control.get().ok_or(Code::CopySetupFixed)?).change(setup).await?;
+        let control = Arc::clone(self.0.copy_control.get().ok_or(Code::CopySetupFixed)?);
+        let (state, notes) = control.change(setup.map(|Noted(setup, notes)| (setup, notes))).await?;
         if let Some(place) = &state.place {
             audit::note_about(&place.endpoint.as_ref().map_or_else(|| place.to.clone(), |url| format!("{} at {url}", place.to)));
         }
-        Ok(Json(state))
+        Ok(Json(Noted(state, notes)))
     }
 }

@@ -41,6 +41,7 @@ pub(crate) type NotedErasure = Noted<ErasureStatus, ErasureNotes>;
 pub(crate) type NotedReceipt = Noted<ReceiptModel, BallotNotes>;
 pub(crate) type NotedStatus = Noted<BallotStatus, BallotNotes>;
 pub(crate) type NotedEvents = Noted<Events, EventNotes>;
+pub(crate) type WithWait<Model> = Noted<Model, CopySetupNotes>;
 pub(crate) type Warned<Model> = Noted<Model, ProxyNotes>;
 
 /// The notes on each event of a page.
@@ -114,6 +115,8 @@ impl Notes for UnopenedNotes {}
 
 impl Notes for ProxyNotes {}
 
+impl Notes for CopySetupNotes {}
+
 impl Notes for BallotNotes {}
 
 impl Notes for EventNotes {
@@ -131,6 +134,14 @@ impl ParseFromJSON for NotedNewElection {
 impl ParseFromJSON for NotedNewVote {
     fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
         Self::parse_parts(NewVoteCharter::split(value.unwrap_or_default()))
+    }
+}
+
+impl ParseFromJSON for WithWait<NewCopySetup> {
+    fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
+        let mut setup = value.unwrap_or_default();
+        let wait = setup.as_object_mut().and_then(|fields| fields.remove_entry("wait"));
+        Self::parse_parts((setup, Value::Object(wait.into_iter().collect())))
     }
 }
 

@@ -65,6 +65,9 @@ pub enum StartError {
     /// The continuous copy shows that this server must not run, or cannot be prepared.
     #[error(transparent)]
     Copy(#[from] CopyError),
+    /// The data folder is that of a server which has moved away.
+    #[error("this server has been moved to another machine")]
+    Moved,
     /// The demonstration's accounts, elections or provider cannot be set up.
     #[error("the demonstration cannot be set up: {0}")]
     Demo(String),
@@ -83,6 +86,9 @@ pub enum StopError {
     /// The continuous copy shows that this server was replaced, or has lost blocks.
     #[error(transparent)]
     Copy(CopyError),
+    /// The server is being moved to another machine.
+    #[error("this server is being moved to another machine")]
+    Moved,
     /// An authority in this process failed.
     #[error("an authority stopped: {0}")]
     Authority(EmbeddedError),

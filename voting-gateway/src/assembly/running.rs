@@ -22,6 +22,7 @@ use super::duties::Duties;
 use super::error::{Notice, StopError};
 use super::in_process::InProcess;
 use crate::backup::copy::{Copier, CopyError, CopyMonitor};
+use crate::backup::moving;
 use crate::config::Config;
 use crate::server::door::Door;
 use crate::server::listener::{serve_doors, serve_without_listener};
@@ -215,11 +216,15 @@ impl Server {
         &self.notices
     }
 
-    /// Waits until a part of the server has stopped by itself. Then call [`Server::shutdown`], which says why.
+    /// Waits until a part of the server has stopped by itself, or a [move](moving) has begun. Then call [`Server::shutdown`], which says why.
     pub async fn failed(&self) {
-        while self.ended().is_none() {
+        while self.ended().is_none() && !self.is_moving() {
             tokio::time::sleep(WATCH_INTERVAL).await;
         }
+    }
+
+    fn is_moving(&self) -> bool {
+        self.data.as_deref().is_some_and(moving::has_left)
     }
 
     fn ended(&self) -> Option<String> {
@@ -234,7 +239,7 @@ impl Server {
     /// # Errors
     /// [`StopError`] if a part had failed, or fails now. Everything is stopped all the same.
     pub async fn shutdown(self) -> Result<(), StopError> {
-        let mut ended = self.ended();
+        let (mut ended, is_moving) = (self.ended(), self.is_moving());
         self.stop.send_replace(true);
         let finished = tokio::time::timeout(SHUTDOWN_TIMEOUT, futures_util::future::join_all(self.tasks)).await;
         if finished.is_ok_and(|tasks| tasks.iter().any(Result::is_err)) {
@@ -251,7 +256,8 @@ impl Server {
             Some(authorities) => authorities.shutdown().await,
             None => Ok(()),
         };
-        fork.map(StopError::Copy).or(stopped.err()).or(ended.map(|part| StopError::Ended { part })).map_or(Ok(()), Err)
+        let failure = fork.map(StopError::Copy).or(stopped.err()).or(ended.map(|part| StopError::Ended { part }));
+        failure.or(is_moving.then_some(StopError::Moved)).map_or(Ok(()), Err)
     }
 }
 

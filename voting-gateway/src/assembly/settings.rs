@@ -119,7 +119,12 @@ impl CopyPlan {
         let key = RecoveryKey::load(&settings.data).map_err(StartError::RecoveryKey)?.ok_or(StartError::NoRecoveryKey)?;
         let place = open_place(copy, &key).map_err(StartError::setting("backup.to"))?;
         let settings_of_copy = Some(PortableSettings::collect(path, overrides)?);
-        Ok(Some(Self { wait: copy.wait, settings: settings_of_copy, ..Self::new(&settings.data, place, key) }))
+        Ok(Some(Self {
+            wait: copy.wait,
+            settings: settings_of_copy,
+            address: Some(copy.clone()),
+            ..Self::new(&settings.data, place, key)
+        }))
     }
 }
 

@@ -52,6 +52,9 @@ impl ServerBuilder {
     /// # Errors
     /// [`StartError`] naming the part that failed.
     pub async fn start(mut self) -> Result<Server, StartError> {
+        if self.network.data.as_deref().is_some_and(crate::backup::moving::has_left) {
+            return Err(StartError::Moved);
+        }
         // First, because a port that is in use is the most common failure, and the cheapest to find.
         let doors = self.open_doors().await?;
         let guard = self.guard_clock();

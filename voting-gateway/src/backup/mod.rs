@@ -9,6 +9,7 @@
 //!  restore:        FILE ──▶ verify all of it ──▶ write missing values ──▶ recompute the rolls' totals
 //!  Moment::write:  store, chains and audit log at one moment ──▶ FILE
 //!  Rebuild:        FILE ──▶ ledgers, audit log, store ──▶ record the restore
+//!  moving:         a stopped server's folder and settings ──▶ FILE ──▶ another machine
 //!  schedule:       write a FILE at each interval, then delete the oldest
 //! ```
 //!
@@ -43,6 +44,7 @@ pub(crate) mod erased;
 mod file;
 mod item;
 mod moment;
+pub mod moving;
 mod note;
 mod rebuild;
 mod records;
@@ -95,6 +97,8 @@ pub const AUDIT_FILE: &str = "audit.jsonl";
 pub const AUDIT_NAME: &str = "gateway";
 /// That server's genesis and keys.
 pub(crate) const IDENTITY_FILE: &str = "identity.json";
+/// The file of a data folder that holds accounts, rolls and sessions.
+const STORE_FILE: &str = "store.redb";
 
 /// The network and the time that a backup belongs to.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -62,9 +62,25 @@ pub(super) struct Restored {
     pub(super) from: Origin,
     /// What was restored.
     pub(super) extent: Extent,
+    /// Present after a recovery from the copy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) seen: Option<Seen>,
+}
+
+/// The state of a copy when a server was recovered from it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Seen {
+    pub(super) term: u64,
+    /// The name of its newest end, even if the recovery went back to an earlier one.
+    pub(super) end: String,
 }
 
 impl Restored {
+    /// Whether the ledger says that no confirmed ballot is missing.
+    pub(super) fn waited(&self) -> bool {
+        self.from == Origin::Copy { waited: true }
+    }
+
     pub(super) fn read(data: &Path) -> Result<Option<Self>, BackupError> {
         let path = data.join(RESTORED_FILE);
         match fs::read(&path) {
@@ -91,6 +107,7 @@ pub struct Rebuild {
     summary: ServerSummary,
     extent: Extent,
     origin: Origin,
+    seen: Option<Seen>,
     identity: Identity,
     erased: Erased,
     // Before `staging`, so that its files are closed before they are deleted.
@@ -140,12 +157,18 @@ impl Rebuild {
                 summary,
                 extent,
                 origin,
+                seen: None,
                 identity,
                 erased,
                 scribe,
                 staging,
             }))
         })
+    }
+
+    pub(super) fn having_seen(mut self, seen: Seen) -> Self {
+        self.seen = Some(seen);
+        self
     }
 
     /// The contents of the backup.
@@ -196,7 +219,8 @@ impl Rebuild {
         let store = restore_verified(store, &self.file, &self.summary.store, options, Scope::Server, self.erased).await?;
         if !options.dry_run {
             let line = Record::new(at, "restored", format!("as of {copied_at}"));
-            self.staging.move_into(&self.data, &self.identity, &Restored { at, from: self.origin, extent: self.extent }, line)?;
+            let restored = Restored { at, from: self.origin, extent: self.extent, seen: self.seen };
+            self.staging.move_into(&self.data, &self.identity, &restored, line)?;
         }
         Ok(Rebuilt { store, elections })
     }

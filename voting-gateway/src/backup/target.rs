@@ -90,7 +90,7 @@ impl NetworkStore {
     }
 
     fn in_folder(folder: &Path, must_exist: bool) -> Result<Self, OpenError> {
-        let (identity, path) = (folder.join(IDENTITY_FILE), folder.join("store.redb"));
+        let (identity, path) = (folder.join(IDENTITY_FILE), folder.join(super::STORE_FILE));
         if let Some(missing) = [&identity].into_iter().chain(must_exist.then_some(&path)).find(|path| !path.exists()) {
             return Err(OpenError::NoNetwork { folder: folder.to_owned(), missing: missing.clone() });
         }

@@ -105,6 +105,7 @@ pub fn bounce(data: &[u8]) {
 /// Checks that the checksum of an accepted backup covers all its bytes, and the readers of the continuous copy.
 pub fn backup_file(data: &[u8]) {
     backup::copy::fuzz(data);
+    backup::moving::fuzz(data);
     match backup::verify_bytes(data) {
         Ok(summary) => {
             assert_eq!(summary.bytes, data.len() as u64, "a backup is read to its end");

@@ -1,27 +1,23 @@
 //! `voting backup recover`: rebuilds a lost server from its continuous copy.
 
-use std::io::{self, IsTerminal as _, Read as _};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use serde::Serialize;
 use voting_cluster::deploy::{CopySettings, ServerFiles};
-use voting_gateway::backup::copy::{Download, RecoveryKey, open_place};
+use voting_core::Timestamp;
+use voting_gateway::backup::copy::Download;
 use voting_gateway::backup::{Location, NetworkStore, Options, ServerSummary};
-use zeroize::Zeroizing;
 
 use super::create::contents;
+use super::place::{PlaceArgs, Running, running_server};
 use super::rebuild::{Outcome, RebuildArgs};
 use super::target::close;
 use crate::context::Context;
-use crate::copy::explain;
+use crate::copy::{explain, make_folder, this_program};
 use crate::exit::{CliError, Result};
-use crate::local_time::format_relative;
+use crate::local_time::{format_relative, parse_past_time};
 use crate::output::fields;
 use crate::server::service_commands;
-use crate::state;
-
-/// Far more than a key with any separators takes.
-const MAX_KEY_BYTES: u64 = 4_096;
 
 /// Rebuild a lost server from its continuous copy
 ///
@@ -29,39 +25,29 @@ const MAX_KEY_BYTES: u64 = 4_096;
 /// verifies the copy, and writes the settings, the keys, a service for systemd and all data into a folder. Settings that are there
 /// already stay.
 ///
-/// The restore is recorded publicly in each unfinished election. Once the new server has started, the old one refuses to run, so
-/// rehearse only with --dry-run.
+/// The restore is recorded publicly in each unfinished election. Once the new server has started, the old one refuses to run. To
+/// rehearse, use `voting backup drill`. To take a working server to another machine, use `voting move`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting backup recover /mnt/nas/voting --into /srv/voting
   voting backup recover s3://our-bucket/voting --endpoint https://s3.example.org --into /srv/voting
-  voting backup recover /mnt/nas/voting --dry-run
+  voting backup recover /mnt/nas/voting --into /srv/voting --at '3h ago'
 
 A bucket's access key comes from --access-key-id and --secret-key-file, or from the variables
 AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")]
 pub(super) struct Args {
-    /// The place that the setting backup.to named: a folder, or s3://BUCKET/PATH
-    #[arg(value_name = "COPY")]
-    from: String,
+    #[command(flatten)]
+    place: PlaceArgs,
     /// The folder for the new server
     #[arg(long, value_name = "DIR", required_unless_present = "dry_run")]
     into: Option<PathBuf>,
-    /// Read the recovery key from this file
-    #[arg(long, value_name = "FILE")]
-    key_file: Option<PathBuf>,
-    /// The URL of the bucket's provider [default: Amazon's]
-    #[arg(long, value_name = "URL")]
-    endpoint: Option<String>,
-    /// The bucket's region [default: us-east-1]
-    #[arg(long, value_name = "REGION")]
-    region: Option<String>,
-    /// The id of the bucket's access key
-    #[arg(long, value_name = "ID", requires = "secret_key_file")]
-    access_key_id: Option<String>,
-    /// A file that contains only the bucket's secret key
-    #[arg(long, value_name = "FILE", requires = "access_key_id")]
-    secret_key_file: Option<PathBuf>,
+    /// Go back to this time, and lose what came after it: 2025-05-09T18:00:00Z, "2025-05-09 18:00" in local time, or "90m ago"
+    #[arg(long, value_name = "TIME", value_parser = parse_past_time)]
+    at: Option<Timestamp>,
+    /// Recover although the old server still answers; it stops once the new one starts
+    #[arg(long)]
+    replace_running: bool,
     /// Record that confirmed ballots may be missing: if a piece is damaged, or the server went on without waiting for its copy
     #[arg(long)]
     accept_loss: bool,
@@ -85,11 +71,22 @@ struct RecoverOutput<'a> {
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
-    let (found, key) = (args.place()?, read_key(args.key_file.as_deref())?);
-    let place = open_place(&found, &key).map_err(|error| CliError::usage(error, "see `voting backup recover --help`"))?;
+    let found = args.place.read()?;
     let into = args.into.as_deref().filter(|_| !args.dry_run).map(make_folder).transpose()?;
-    context.out.note(format!("fetching the copy from {} …", found.to));
-    let mut download = Download::fetch(place, &key, &into.clone().unwrap_or_else(std::env::temp_dir)).await.map_err(explain)?;
+    let mut download = found.fetch(&into.clone().unwrap_or_else(std::env::temp_dir), args.at, context).await?;
+    if into.is_some()
+        && !args.replace_running
+        && let Some(Running { url, .. }) = running_server(&download).await
+    {
+        let next = "to rehearse, use `voting backup drill`. To take it to another machine, use `voting move`. To replace it, stop it \
+                    first, or add --replace-running";
+        return Err(CliError::usage(format!("the server is still running at {url}"), next));
+    }
+    if download.is_abandoned() {
+        context
+            .out
+            .warn("the server stopped using this copy, and went on without it; if it had a later copy, recover from that one");
+    }
     if args.accept_loss {
         download.assume_loss();
     } else if let Some(damage) = download.damage() {
@@ -107,7 +104,9 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     let files = ServerFiles::within(&into);
     let prepared = download.rebuild(&files.data()).await.map_err(explain)?;
-    write_settings(&download, &files, &found, context)?;
+    let mut place = found.place;
+    place.wait = download.waits();
+    write_settings(&download, &files, &place, context)?;
     let target = NetworkStore::open(&Location::Folder(files.data()), false).await?;
     let ledger = args.rebuild.finish(prepared, target.store.as_ref(), Options::default(), context).await?;
     close(&target).await?;
@@ -123,50 +122,12 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     })
 }
 
-impl Args {
-    fn place(&self) -> Result<CopySettings> {
-        let mut place = CopySettings::to(&self.from);
-        (place.endpoint, place.region) = (self.endpoint.clone(), self.region.clone());
-        (place.access_key_id, place.secret_key_file) = (self.access_key_id.clone(), self.secret_key_file.clone());
-        let wrong =
-            |reason: String| CliError::usage(reason.replacen("to is", "the copy is", 1), "see `voting backup recover --help`");
-        place.check().map_err(wrong)?;
-        if place.bucket().is_none() {
-            let folder = std::path::absolute(&self.from).map_err(|error| state::io_error("read", self.from.as_ref(), &error))?;
-            place.to = folder.display().to_string();
-        }
-        Ok(place)
-    }
-}
-
-/// Creates a folder if it is missing, and returns its absolute path.
-fn make_folder(folder: &Path) -> Result<PathBuf> {
-    std::fs::create_dir_all(folder).and_then(|()| folder.canonicalize()).map_err(|error| state::io_error("create", folder, &error))
-}
-
 fn write_settings(download: &Download, files: &ServerFiles, found: &CopySettings, context: &Context) -> Result<()> {
     let (config, data) = (files.config.display(), files.data());
     match download.settings() {
         _ if files.config.exists() => context.out.note(format!("{config} stays as it is; its `data` must be {}", data.display())),
         None => context.out.warn(format!("the copy has no settings; write {config} yourself, with `data` as {}", data.display())),
-        Some(settings) => {
-            let program = std::env::current_exe().map_err(|error| CliError::failure(error, "start `voting` with its full path"))?;
-            settings.write(files, &program, found).map_err(|error| explain(error.into()))?;
-        }
+        Some(settings) => settings.write(files, &this_program()?, found).map_err(|error| explain(error.into()))?,
     }
     Ok(())
-}
-
-/// Reads the key from `file`, else from the terminal, else from standard input.
-fn read_key(file: Option<&Path>) -> Result<RecoveryKey> {
-    let mut bytes = Zeroizing::new(Vec::new());
-    let read = match file {
-        Some(path) => std::fs::File::open(path).and_then(|file| file.take(MAX_KEY_BYTES).read_to_end(&mut bytes)).map(drop),
-        None if io::stdin().is_terminal() => rpassword::prompt_password("Recovery key: ").map(|typed| *bytes = typed.into_bytes()),
-        None => io::stdin().take(MAX_KEY_BYTES).read_to_end(&mut bytes).map(drop),
-    };
-    read.map_err(|error| state::io_error("read", file.unwrap_or(Path::new("standard input")), &error))?;
-    // The key is ASCII, and what is no letter or digit does not count, so this also reads a file that was saved as UTF-16.
-    let next = "give the key that `voting serve --init` or `voting backup key` showed: nine groups of four letters and digits";
-    String::from_utf8_lossy(&bytes).parse().map_err(|error| CliError::usage(error, next))
 }

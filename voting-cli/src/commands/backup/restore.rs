@@ -78,6 +78,12 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         Some(prepared) => ledger.insert(rebuild.finish(prepared, target.store.as_ref(), options, context).await?).store,
         None => target.restore(&file, options).await.map_err(broke_off)?,
     };
+    if ledger.is_some() && backup::copy::is_set_up_in(target.store.as_ref()).await.unwrap_or(false) {
+        context.out.warn(
+            "this server had a continuous copy. Check it under Administration → Backup: it may stay off until you save it again, and \
+             then has a new recovery key",
+        );
+    }
     close(&target).await?;
     if summary.chains.is_empty() && matches!(location, Location::Folder(_)) {
         context.out.warn("this backup has no ledger, so it brings back no election, ballot or result");

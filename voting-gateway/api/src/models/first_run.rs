@@ -42,8 +42,27 @@ pub struct CopyPlace {
 pub struct NewCopySetup {
     /// Where it goes.
     pub place: CopyPlace,
-    /// The bucket's secret key. No response contains it.
+    /// The bucket's secret key. No response contains it. It can be left out while the place stays the same.
     pub secret_key: Option<String>,
+}
+
+/// The fields that [`NewCopySetup`] and [`CopySetupState`] lack. In JSON, they are part of those objects.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct CopySetupNotes {
+    /// Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait: Option<bool>,
+}
+
+impl CopySetupNotes {
+    /// Creates the notes.
+    #[must_use]
+    pub const fn new(wait: Option<bool>) -> Self {
+        Self { wait }
+    }
 }
 
 /// Who has said where the continuous copy goes.

@@ -139,4 +139,12 @@ impl Place for Bucket {
             Err(error) => Err(self.failed(&error)),
         }
     }
+
+    async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<super::Creation, PlaceError> {
+        match self.store.put_opts(&self.path(name), bytes.into(), object_store::PutMode::Create.into()).await {
+            Ok(_) => Ok(super::Creation::Created),
+            Err(object_store::Error::AlreadyExists { .. }) => Ok(super::Creation::Exists),
+            Err(error) => Err(self.failed(&error)),
+        }
+    }
 }

@@ -1,32 +1,35 @@
-//! Keeps the copy up to date, and makes sure that only one history of the ledger is ever written to it.
+//! Keeps the copy up to date, as its only owner.
 //!
 //! ```text
-//!  follow:  each second, or at once when a voter waits ─▶ extend the generation
-//!  check:   each minute ─▶ has another server taken over? is a piece gone, an election erased, or a day over? ─▶ prepare a generation ─▶ follow
+//!  follow:  each second, or at once when a voter waits ─▶ extend the generation ─▶ still the owner? ─▶ confirm
+//!  check:   each minute ─▶ still the owner? ─▶ is a piece gone, an election erased, or a day over? ─▶ prepare a generation ─▶ follow
 //! ```
 
-use std::path::{Path, PathBuf};
+use std::convert::Infallible;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use data_encoding::HEXLOWER;
 use parking_lot::Mutex;
-use serde::{Deserialize, Serialize};
-use tokio::sync::{Notify, watch};
+use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 use tracing::{info, warn};
-use voting_cluster::deploy::PortableSettings;
-use voting_cluster::{private, shutdown};
+use voting_cluster::shutdown;
 use voting_core::time::Timestamp;
 
+use super::custody::Custody;
 use super::generation::{Generation, Sender};
-use super::listing::{Listing, Pieces};
-use super::piece::{End, PieceName, Setup};
-use super::status::{Progress, Shared};
-use super::{CopyError, CopyMonitor, Place, RecoveryKey};
-use crate::backup::item::Extent;
-use crate::backup::rebuild::{Origin, Restored};
+use super::home::{DataFolder, Remembered, at_host, location_of, note_place};
+use super::listing::Pieces;
+use super::marks::Claim;
+use super::memory::Consent;
+use super::piece::{PieceName, Setup};
+use super::tidying::{Chore, Survey};
+use super::{CopyError, CopyMonitor, CopyPlan, Place};
+use crate::backup::rebuild::Restored;
 use crate::backup::{BackupError, IDENTITY_FILE, Source, erased};
-use crate::erasure::copies;
+use crate::secrets::random_bytes;
 
 /// The time between two looks for changes, and before the first repetition of a failed write.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -34,63 +37,21 @@ const FOLLOW_EVERY: Duration = Duration::from_secs(1);
 const RETRY_MAX: Duration = Duration::from_secs(8);
 /// How long a start waits to learn whether the server may run, and a stop for the last piece.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// The file in which a server remembers how far its copy had got.
-const PROGRESS_FILE: &str = "copied.json";
-
-/// How a server is copied.
-#[derive(Clone)]
-#[non_exhaustive]
-pub struct CopyPlan {
-    /// The server's data folder.
-    pub data: PathBuf,
-    /// Where the copy goes.
-    pub place: Arc<dyn Place>,
-    /// The key that encrypts it.
-    pub key: RecoveryKey,
-    /// Whether ballots are confirmed only once they are in the copy. The default is `false`.
-    pub wait: bool,
-    /// The settings that a recovery brings back, if the server has a file of them.
-    pub settings: Option<PortableSettings>,
-    /// The time between checks of the place. The default is a minute.
-    pub check_every: Duration,
-    /// The time after which changes are replaced by a new generation. The default is a day.
-    pub renew_after: Duration,
-}
-
-impl CopyPlan {
-    /// Creates a plan with the defaults.
-    #[must_use]
-    pub fn new(data: &Path, place: Arc<dyn Place>, key: RecoveryKey) -> Self {
-        let (check_every, renew_after) = (Duration::from_secs(60), Duration::from_secs(24 * 3_600));
-        Self { data: data.to_owned(), place, key, wait: false, settings: None, check_every, renew_after }
-    }
-}
-
-impl std::fmt::Debug for CopyPlan {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("CopyPlan").field("place", &self.place.name()).field("wait", &self.wait).finish_non_exhaustive()
-    }
-}
-
-/// What a copy was known to have. With it, a server that starts while the place is away still hands out the older receipts.
-#[derive(Serialize, Deserialize)]
-struct Remembered {
-    /// The place, the key's folder in it, and the last restore. The rest holds only while these stay the same.
-    about: (String, String, Option<Timestamp>),
-    extent: Extent,
-    complete_at: Option<Timestamp>,
-}
+/// The same for a recovered server, which does not run without the answer.
+const LONG_PATIENCE: Duration = Duration::from_secs(120);
+/// Providers charge most for listings, so only every so many checks has one, unless there is a reason.
+const CHECKS_PER_LISTING: u64 = 15;
 
 /// Writes the continuous copy of a running server.
 pub struct Copier {
     plan: CopyPlan,
     sender: Sender,
-    restored: Option<Restored>,
+    custody: Custody,
     monitor: CopyMonitor,
     /// A generation to go on with, which the start or a check has prepared.
     prepared: Mutex<Option<Generation>>,
-    /// The newest end that this process has written.
-    newest: Mutex<Option<PieceName>>,
+    /// Whether the copy must be taken again, because it was found to have vanished.
+    has_lost_hold: AtomicBool,
 }
 
 impl std::fmt::Debug for Copier {
@@ -99,30 +60,69 @@ impl std::fmt::Debug for Copier {
     }
 }
 
+/// What one check of the place tells the next.
+#[derive(Default)]
+struct Rounds {
+    count: u64,
+    /// The end that the data folder knows of.
+    remembered: Option<PieceName>,
+    /// The generation and the erasure for which nothing is left to delete.
+    tidied: Option<(u64, Option<Timestamp>)>,
+    /// The generation that was last prepared.
+    prepared: Option<u64>,
+}
+
 impl Copier {
-    /// Compares the server with its copy. Call it before the server takes requests. A place that cannot be reached is no error:
-    /// [`Copier::run`] keeps trying.
+    /// Takes the copy, if this server is the one that it belongs to. Call it before the server takes requests. A place that cannot be
+    /// reached is no error: [`Copier::run`] keeps trying.
     ///
     /// # Errors
-    /// An error that [is a fork](CopyError::is_fork), or [`CopyError::Server`].
+    /// An error that [is a fork](CopyError::is_fork), [`CopyError::Unchecked`], or [`CopyError::Server`].
     pub async fn start(source: Source, plan: CopyPlan) -> Result<Self, CopyError> {
-        let path = plan.data.join(IDENTITY_FILE);
-        let setup = Setup { identity: std::fs::read(&path).map_err(BackupError::file(&path))?, settings: plan.settings.clone() };
-        let restored = Restored::read(&plan.data)?;
-        let (pieces, restored_at) =
-            (Pieces::new(Arc::clone(&plan.place), &plan.key), restored.as_ref().map(|restored| restored.at));
-        let sender = Sender { source, pieces, setup, waits: plan.wait, restored_at };
-        let (place, progress) = (plan.place.name().to_owned(), watch::Sender::new(recall(&plan, restored_at).unwrap_or_default()));
-        let monitor = CopyMonitor(Arc::new(Shared { place, waits: plan.wait, progress, wanted: Notify::new() }));
-        let copier = Self { plan, sender, restored, monitor, prepared: Mutex::default(), newest: Mutex::default() };
-        match timeout(PATIENCE, copier.connect()).await {
+        let copier = Self::start_with(source, plan, Consent::None).await?;
+        copier.note_place(None).await?;
+        Ok(copier)
+    }
+
+    pub(super) async fn start_with(source: Source, plan: CopyPlan, consent: Consent) -> Result<Self, CopyError> {
+        let copier = Self::new(source, plan)?;
+        let owes_proof = copier.custody.owes_proof()?;
+        match timeout(if owes_proof { LONG_PATIENCE } else { PATIENCE }, copier.connect(consent)).await {
             Ok(Ok(generation)) => *copier.prepared.lock() = Some(generation),
             Ok(Err(error)) if error.is_fork() => return Err(error),
+            Ok(Err(error)) if owes_proof => return Err(CopyError::Unchecked { reason: error.to_string() }),
             Ok(Err(error)) => copier.note_write(Some(&error)),
+            Err(_) if owes_proof => return Err(CopyError::Unchecked { reason: "the place does not answer".to_owned() }),
             Err(_) => {}
         }
-        note_place(&copier.sender.source, &copier.plan.data, Some(&copier.plan)).await?;
         Ok(copier)
+    }
+
+    fn new(source: Source, plan: CopyPlan) -> Result<Self, BackupError> {
+        let path = plan.data.join(IDENTITY_FILE);
+        let setup = Setup { identity: std::fs::read(&path).map_err(BackupError::file(&path))?, settings: plan.settings.clone() };
+        let token = random_bytes::<16>().map_err(std::io::Error::other).map_err(BackupError::file(&plan.data))?;
+        let (pieces, restored) = (Arc::new(Pieces::new(Arc::clone(&plan.place), &plan.key)), Restored::read(&plan.data)?);
+        let restored_at = restored.as_ref().map(|restored| restored.at);
+        let claim = Claim { token: HEXLOWER.encode(&token), at: source.backend.clock.now(), restored_at };
+        let home = Arc::new(DataFolder { data: plan.data.clone(), source: source.clone(), at_host: at_host(&plan) });
+        Ok(Self {
+            custody: Custody::new(Arc::clone(&pieces), home, location_of(&plan), claim, restored),
+            monitor: CopyMonitor::new(plan.place.name(), plan.wait, Remembered::recall(&plan, restored_at).unwrap_or_default()),
+            sender: Sender { source, pieces, setup, waits: plan.wait, restored_at },
+            plan,
+            prepared: Mutex::default(),
+            has_lost_hold: AtomicBool::new(false),
+        })
+    }
+
+    /// Notes that the server copies to this place from now on, and no longer to `former`.
+    pub(super) async fn note_place(&self, former: Option<&dyn Place>) -> Result<(), BackupError> {
+        note_place(&self.sender.source, &self.plan.data, Some(&self.plan), former).await
+    }
+
+    pub(super) fn place(&self) -> Arc<dyn Place> {
+        Arc::clone(&self.plan.place)
     }
 
     /// Returns a view for [`GatewayState::watch_copy`](crate::GatewayState::watch_copy).
@@ -144,6 +144,7 @@ impl Copier {
         tokio::select! {
             followed = self.follow(stop) => followed,
             fork = self.check_regularly() => Err(fork),
+            never = self.note_regularly() => match never {},
             () = overdue => {
                 warn!("the last changes did not reach the copy in time; they will after the next start");
                 Ok(())
@@ -154,14 +155,15 @@ impl Copier {
     async fn follow(&self, mut stop: watch::Receiver<bool>) -> Result<(), CopyError> {
         let (mut generation, mut pause, mut is_last) = (None, FOLLOW_EVERY, false);
         loop {
-            let written = self.write(&mut generation).await;
-            self.note_write(written.as_ref().err());
-            let is_sound = match written {
+            let is_sound = match self.write(&mut generation).await {
                 Err(error) if error.is_fork() => return Err(error),
-                written => written.is_ok(),
+                written => {
+                    self.note_write(written.as_ref().err());
+                    written.is_ok()
+                }
             };
             if is_last {
-                if let Err(error) = self.note_newest().await {
+                if let Err(error) = self.note_last().await {
                     warn!(%error, "the copy's newest piece could not be noted");
                 }
                 return Ok(());
@@ -177,91 +179,110 @@ impl Copier {
 
     async fn write(&self, current: &mut Option<Generation>) -> Result<(), CopyError> {
         let known = self.prepared.lock().take().or(current.take());
-        let generation = current.insert(match known {
+        let generation = current.insert(match known.filter(|_| !self.has_lost_hold.load(Ordering::Relaxed)) {
             Some(generation) => generation,
-            None => self.connect().await?,
+            None => self.connect(Consent::None).await?,
         });
         let complete_at = generation.extend(&self.sender, true).await?;
-        *self.newest.lock() = generation.last;
+        self.custody.fence.confirm(generation.last).await.inspect_err(|error| self.heed(error))?;
         self.monitor.0.progress.send_modify(|progress| {
             (progress.extent, progress.complete_at) = (generation.extent.clone(), Some(complete_at));
         });
         Ok(())
     }
 
-    /// Finds the generation to go on with. A copy that is not whole, or is that of the server before a restore, gets a new one.
-    async fn connect(&self) -> Result<Generation, CopyError> {
-        let listing = self.sender.pieces.list().await?;
-        let found = self.compare(&listing, None).await?;
-        let whole = found.filter(|(name, _)| listing.ends().next() == Some(*name) && listing.path_to(*name).is_ok());
-        let extent = whole.as_ref().map(|(_, extent)| extent.clone()).unwrap_or_default();
-        self.monitor.0.progress.send_modify(|progress| progress.extent = extent);
-        Ok(Generation::after(whole, &self.sender.source))
+    fn heed(&self, error: &CopyError) {
+        self.has_lost_hold.fetch_or(matches!(error, CopyError::Vanished { .. }), Ordering::Relaxed);
     }
 
-    /// Compares this server with the newest readable end after `own`. Returns that end if this server can go on from it.
-    async fn compare(&self, listing: &Listing, own: Option<PieceName>) -> Result<Option<(PieceName, Extent)>, CopyError> {
-        for name in listing.ends().take_while(|name| Some(*name) > own) {
-            let Ok(End { at, extent, restored_at, .. }) = self.sender.pieces.read_end(name).await? else { continue };
-            if let Some(at) = restored_at.filter(|_| restored_at > self.sender.restored_at) {
-                return Err(CopyError::Replaced { at });
-            }
-            if let Some(restored) = self.restored.as_ref().filter(|restored| Some(restored.at) > restored_at) {
-                // The copy is that of the lost server. Restoring an older file instead was most likely a mistake.
-                let is_better = restored.from == Origin::Backup && extent.exceeds(&restored.extent);
-                return if is_better { Err(CopyError::Behind { at }) } else { Ok(None) };
-            }
-            let moment = self.sender.source.moment().await?;
-            if !moment.has_blocks_of(&extent).await.map_err(BackupError::Ledger)? {
-                return Err(CopyError::Behind { at });
-            }
-            return Ok(moment.has_audit_log_of(&extent).await?.then_some((name, extent)));
+    /// Takes the copy, and finds the generation to go on with.
+    async fn connect(&self, consent: Consent) -> Result<Generation, CopyError> {
+        let (Sender { source, .. }, data) = (&self.sender, &self.plan.data);
+        let taken = self.custody.take(consent.max(Consent::given_in(data))).await;
+        if taken.as_ref().err().is_none_or(CopyError::is_fork) {
+            Consent::use_up(data);
         }
-        Ok(None)
+        let mut found = taken?;
+        // An operator may have begun a new audit log.
+        if let Some((_, extent)) = &found
+            && !source.moment().await?.has_audit_log_of(extent).await?
+        {
+            found = None;
+        }
+        self.has_lost_hold.store(false, Ordering::Relaxed);
+        let extent = found.as_ref().map(|(_, extent)| extent.clone()).unwrap_or_default();
+        self.monitor.0.progress.send_modify(|progress| (progress.extent, progress.check_error) = (extent, None));
+        Ok(Generation::after(found, source))
+    }
+
+    /// Keeps the place's note of the newest end up to date. Voters don't wait for it, and some providers allow only one write of an
+    /// object per second.
+    async fn note_regularly(&self) -> Infallible {
+        let mut confirmed = self.custody.fence.watch_confirmed();
+        loop {
+            let newest = *confirmed.borrow_and_update();
+            if let Some(newest) = newest
+                && self.sender.pieces.note_newest(newest).await.is_err()
+            {
+                sleep(RETRY_MAX).await; // the next piece or check reports the cause
+                continue;
+            }
+            sleep(newest.map_or(Duration::ZERO, |_| FOLLOW_EVERY)).await;
+            let _ = confirmed.changed().await; // the sender lives in `self`
+        }
     }
 
     /// Checks the place until it finds a fork.
     async fn check_regularly(&self) -> CopyError {
-        let mut noted = None;
+        let mut rounds = Rounds::default();
         loop {
             sleep(self.plan.check_every).await;
-            let Some(newest) = *self.newest.lock() else { continue };
-            let error = match self.check(newest, noted != Some(newest)).await {
-                Err(error) if error.is_fork() => return error,
-                checked => checked.err().map(|error| error.to_string()),
+            let Some(newest) = self.custody.fence.confirmed().filter(|_| !self.has_lost_hold.load(Ordering::Relaxed)) else {
+                continue;
             };
-            match &error {
-                Some(error) => warn!(error, "the copy could not be checked"),
-                None => noted = Some(newest),
+            let error = match self.check(newest, &mut rounds).await {
+                Err(error) if error.is_fork() => return error,
+                checked => checked.err().inspect(|error| self.heed(error)).map(|error| error.to_string()),
+            };
+            if let Some(error) = &error {
+                warn!(error, "the copy could not be checked");
             }
             self.monitor.0.progress.send_modify(|progress| progress.check_error = error);
         }
     }
 
-    async fn check(&self, newest: PieceName, has_moved: bool) -> Result<(), CopyError> {
-        let Sender { pieces, source, .. } = &self.sender;
-        let listing = pieces.list().await?;
-        self.compare(&listing, Some(PieceName { number: u64::MAX, ..newest })).await?;
-        if has_moved {
-            self.note_newest().await?;
+    async fn check(&self, newest: PieceName, rounds: &mut Rounds) -> Result<(), CopyError> {
+        let (Sender { pieces, source, .. }, fence) = (&self.sender, &self.custody.fence);
+        if rounds.remembered != Some(newest) {
+            self.remember()?;
+            rounds.remembered = Some(newest);
         }
-        let path = listing.path_to(newest).inspect_err(|damage| warn!(%damage, "the copy is being written again"));
-        let age = source.backend.clock.now().since(PieceName { number: newest.generation, ..newest }.time());
-        let has_changes = |path: &[PieceName]| path.iter().filter(|name| name.is_end).nth(1).is_some();
-        // The server that this one replaced may have begun a generation before it noticed. A recovery would take that one.
-        let is_overtaken = listing.ends().next().map(|end| end.generation) > self.newest.lock().map(|own| own.generation);
-        let clean_from = self.end_of_last_erasure();
-        let is_clean = |generation| clean_from.is_none_or(|from| PieceName { number: generation, ..newest }.time() >= from);
-        if !is_overtaken && is_clean(newest.generation) && path.is_ok_and(|path| age < self.plan.renew_after || !has_changes(&path))
-        {
-            for name in listing.outdated(newest.generation, is_clean) {
-                pieces.place.delete(&name.to_string()).await?;
+        rounds.count += 1;
+        let (now, clean_from) = (source.backend.clock.now(), self.end_of_last_erasure());
+        let is_tidy = rounds.tidied == Some((newest.generation, clean_from)) && self.monitor.report(now).error.is_none();
+        if is_tidy && !rounds.count.is_multiple_of(CHECKS_PER_LISTING) && Consent::given_in(&self.plan.data) == Consent::None {
+            return fence.check_successor().await;
+        }
+        rounds.tidied = None;
+        let listing = pieces.list().await?;
+        // After the listing, so that nothing in it can be a successor's.
+        fence.check().await?;
+        Consent::use_up(&self.plan.data);
+        match (Survey { now, newest, prepared: rounds.prepared, clean_from, renew_after: self.plan.renew_after }).chore(&listing) {
+            Chore::Delete(outdated) => {
+                for name in outdated {
+                    pieces.place.delete(&name.to_string()).await?;
+                }
+                rounds.tidied = Some((newest.generation, clean_from));
             }
-        } else if self.prepared.lock().is_none() {
-            let mut next = Generation::after(None, source);
-            next.extend(&self.sender, false).await?;
-            *self.prepared.lock() = Some(next);
-            self.monitor.0.wanted.notify_one();
+            Chore::Renew if self.prepared.lock().is_some() => {}
+            Chore::Renew => {
+                let mut next = Generation::after(None, source);
+                next.extend(&self.sender, false).await?;
+                rounds.prepared = next.last.map(|last| last.generation);
+                *self.prepared.lock() = Some(next);
+                self.monitor.0.wanted.notify_one();
+            }
         }
         Ok(())
     }
@@ -275,17 +296,16 @@ impl Copier {
         ends.filter(|end| *end <= backend.clock.now()).max()
     }
 
+    fn remember(&self) -> Result<(), BackupError> {
+        let progress = self.monitor.0.progress.borrow().clone();
+        Remembered::write(&self.plan, self.sender.restored_at, progress)
+    }
+
     /// Notes how far the copy has got, both here and in the place.
-    async fn note_newest(&self) -> Result<(), CopyError> {
-        let Some(newest) = *self.newest.lock() else { return Ok(()) };
-        let Progress { extent, complete_at, .. } = self.monitor.0.progress.borrow().clone();
-        let (path, remembered) = (
-            self.plan.data.join(PROGRESS_FILE),
-            Remembered { about: about(&self.plan, self.sender.restored_at), extent, complete_at },
-        );
-        let written = serde_json::to_vec(&remembered).map_err(Into::into).and_then(|json| private::write(&path, &json));
-        written.map_err(BackupError::file(&path))?;
-        Ok(self.sender.pieces.set_latest(newest).await?)
+    async fn note_last(&self) -> Result<(), CopyError> {
+        let Some(newest) = self.custody.fence.confirmed() else { return Ok(()) };
+        self.remember()?;
+        Ok(self.sender.pieces.note_newest(newest).await?)
     }
 
     /// Publishes the outcome of a write, and logs it if it differs from the last.
@@ -300,30 +320,4 @@ impl Copier {
             std::mem::replace(&mut progress.write_error, error) != progress.write_error
         });
     }
-}
-
-/// Notes that the server with the data folder `data` copies by this plan from now on, or not at all.
-pub(super) async fn note_place(source: &Source, data: &Path, plan: Option<&CopyPlan>) -> Result<(), BackupError> {
-    let own_folder = |place: &str, folder: &str| format!("{}/{folder}", place.trim_end_matches('/'));
-    let present = plan.map(|plan| own_folder(plan.place.name(), &plan.key.folder()));
-    // A server that has only just been upgraded knows its last place from here.
-    let before = remembered(data).map(|known| own_folder(&known.about.0, &known.about.1));
-    let before = before.filter(|before| Some(before) != present.as_ref());
-    let host = plan.and_then(|plan| plan.place.host()).map(|host| format!(" at {host}")).unwrap_or_default();
-    let backend = &source.backend;
-    Ok(copies::note(backend.store.as_ref(), present.map(|folder| folder + &host), before, backend.clock.now()).await?)
-}
-
-fn remembered(data: &Path) -> Option<Remembered> {
-    serde_json::from_slice(&std::fs::read(data.join(PROGRESS_FILE)).ok()?).ok()
-}
-
-fn about(plan: &CopyPlan, restored_at: Option<Timestamp>) -> (String, String, Option<Timestamp>) {
-    (plan.place.name().to_owned(), plan.key.folder(), restored_at)
-}
-
-fn recall(plan: &CopyPlan, restored_at: Option<Timestamp>) -> Option<Progress> {
-    let known = remembered(&plan.data)?;
-    let progress = Progress { extent: known.extent, complete_at: known.complete_at, ..Progress::default() };
-    (known.about == about(plan, restored_at)).then_some(progress)
 }

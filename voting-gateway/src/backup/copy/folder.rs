@@ -1,26 +1,29 @@
 //! A copy in a folder, such as a mounted share or a second disk.
 //!
-//! The folder itself is never created. If a share is not mounted, its folder is missing, and a copy that quietly went to this
-//! machine's own disk would protect nothing.
+//! If a share is not mounted, its folder is missing or empty, and a copy that quietly went to this machine's own disk would protect
+//! nothing. So the folder itself is never created, and the server's own folder in it only for a new copy.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read as _, Write as _};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use async_trait::async_trait;
+use tempfile::NamedTempFile;
 use voting_cluster::private;
 
-use super::{Place, PlaceError};
+use super::{Creation, Place, PlaceError};
 
 pub(super) struct Folder {
     root: String,
     /// This server's folder within the root.
     own: PathBuf,
+    has_written: AtomicBool,
 }
 
 impl Folder {
     pub(super) fn new(root: &str, own: &str) -> Self {
-        Self { root: root.to_owned(), own: Path::new(root).join(own) }
+        Self { root: root.to_owned(), own: Path::new(root).join(own), has_written: AtomicBool::new(false) }
     }
 
     /// Runs disk I/O in this server's folder on a blocking thread.
@@ -50,6 +53,21 @@ fn sync(folder: &Path) -> io::Result<()> {
     }
 }
 
+/// Writes an object under a temporary name.
+fn draft(own: &Path, bytes: &[u8], may_begin: bool) -> io::Result<NamedTempFile> {
+    if !own.is_dir() {
+        if !may_begin {
+            return Err(io::Error::other("the copy is no longer in this folder; is its disk or share mounted?"));
+        }
+        private::create_folder(own)?;
+        sync(&own.with_file_name(""))?;
+    }
+    let mut file = NamedTempFile::new_in(own)?;
+    file.write_all(bytes)?;
+    file.as_file().sync_all()?;
+    Ok(file)
+}
+
 #[async_trait]
 impl Place for Folder {
     fn name(&self) -> &str {
@@ -57,19 +75,24 @@ impl Place for Folder {
     }
 
     async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<(), PlaceError> {
-        let name = name.to_owned();
+        let (name, may_begin) = (name.to_owned(), !self.has_written.load(Ordering::Relaxed));
         self.run(move |own| {
-            if !own.is_dir() {
-                private::create_folder(own)?;
-                sync(&own.with_file_name(""))?;
-            }
-            let mut file = tempfile::NamedTempFile::new_in(own)?;
-            file.write_all(&bytes)?;
-            file.as_file().sync_all()?;
-            file.persist(own.join(name))?;
+            draft(own, &bytes, may_begin)?.persist(own.join(name))?;
             sync(own)
         })
-        .await
+        .await?;
+        self.has_written.store(true, Ordering::Relaxed);
+        Ok(())
+    }
+
+    async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<Creation, PlaceError> {
+        let name = name.to_owned();
+        let creating = self.run(move |own| match draft(own, &bytes, true)?.persist_noclobber(own.join(name)) {
+            Ok(_) => sync(own).map(|()| Creation::Created),
+            Err(refused) if refused.error.kind() == ErrorKind::AlreadyExists => Ok(Creation::Exists),
+            Err(refused) => Err(refused.error),
+        });
+        creating.await.inspect(|_| self.has_written.store(true, Ordering::Relaxed))
     }
 
     async fn get(&self, name: &str, limit: usize) -> Result<Option<Vec<u8>>, PlaceError> {

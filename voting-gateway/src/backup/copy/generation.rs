@@ -20,7 +20,7 @@ const READS_AT_ONCE: usize = 16;
 /// What all generations of a running server share.
 pub(super) struct Sender {
     pub(super) source: Source,
-    pub(super) pieces: Pieces,
+    pub(super) pieces: Arc<Pieces>,
     pub(super) setup: Setup,
     pub(super) waits: bool,
     pub(super) restored_at: Option<Timestamp>,

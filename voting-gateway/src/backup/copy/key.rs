@@ -52,6 +52,21 @@ impl RecoveryKey {
         Ok(Self(Zeroizing::new(typed_code(&code))))
     }
 
+    /// Finds the key in a file that may say other things too, such as the one that the browser downloads.
+    ///
+    /// # Errors
+    /// [`ParseKeyError`] for whatever looks most like a key.
+    pub fn find_in(file: &[u8]) -> Result<Self, ParseKeyError> {
+        const DIGITS: usize = SECRET_DIGITS + CHECK_DIGITS;
+        // The key is ASCII, so without the zeros this also reads a file that was saved as UTF-16.
+        let bytes = Zeroizing::new(file.iter().copied().filter(|byte| *byte != 0).collect::<Vec<_>>());
+        let words: Vec<_> = bytes.split(|byte| !byte.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        let grouped = words.windows(DIGITS / 4).filter(|groups| groups.iter().all(|group| group.len() == 4));
+        let likely = grouped.chain(words.chunks(1).filter(|word| word.iter().all(|word| word.len() == DIGITS)));
+        let parse = |words: &[&[u8]]| String::from_utf8_lossy(&Zeroizing::new(words.concat())).parse::<Self>();
+        likely.map(parse).reduce(Result::or).unwrap_or_else(|| parse(&words))
+    }
+
     /// Reads the key in a server's data folder, if it has one.
     ///
     /// # Errors
@@ -87,7 +102,7 @@ impl RecoveryKey {
         format!("voting-{}", HEXLOWER.encode(&self.derive("voting/copy-folder/v1")[..8]))
     }
 
-    pub(super) fn cipher(&self) -> XChaCha20Poly1305 {
+    pub(in crate::backup) fn cipher(&self) -> XChaCha20Poly1305 {
         XChaCha20Poly1305::new(&self.derive("voting/copy-key/v1").into())
     }
 
@@ -164,6 +179,19 @@ mod tests {
             slipped[at] = if slipped[at] == b'7' { b'8' } else { b'7' };
             prop_assert_eq!(String::from_utf8(slipped).unwrap().parse::<RecoveryKey>(), Err(ParseKeyError::Mistyped));
             prop_assert_eq!(printed[5..].parse::<RecoveryKey>(), Err(ParseKeyError::Length(32)));
+        }
+
+        #[test]
+        fn a_key_is_found_among_other_words(secret in "[0-9A-HJKMNP-TV-Z]{32}", label in "(Recovery key|Clé|keep this): ?") {
+            let key = RecoveryKey(Zeroizing::new(secret));
+            for printed in [key.to_string(), key.to_string().replace('-', ""), key.to_string().replace('-', " ")] {
+                let sheet = format!("{label}{printed}\r\nCopy: /mnt/nas\r\n\r\nRun “voting backup recover”.");
+                let wide: Vec<_> = format!("\u{feff}{sheet}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+                prop_assert_eq!(RecoveryKey::find_in(sheet.as_bytes()), Ok(key.clone()));
+                prop_assert_eq!(RecoveryKey::find_in(&wide), Ok(key.clone()));
+            }
+            let other = format!("{label}{}-UUUU, and more", &key.to_string()[..39]);
+            prop_assert_eq!(RecoveryKey::find_in(other.as_bytes()), Err(ParseKeyError::Mistyped));
         }
     }
 }

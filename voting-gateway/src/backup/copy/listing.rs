@@ -8,11 +8,16 @@ use chacha20poly1305::XChaCha20Poly1305;
 use thiserror::Error;
 use voting_core::time::Timestamp;
 
-use super::piece::{self, Change, End, PieceName};
+use super::marks::Mark;
+use super::piece::{self, Change, End, PieceName, time_of};
 use super::{Place, PlaceError, RecoveryKey};
 
 /// An object that names a recent end. Without it, nothing would show that the newest pieces are missing.
+const NEWEST: &str = "newest";
+/// The same, in a copy from before there were terms.
 const LATEST: &str = "latest";
+/// Programs from that time cannot see newer pieces. With this as its `latest`, they call a copy incomplete, which for them it is.
+const BEYOND_OLDER_PROGRAMS: &str = "0253402300799999-0253402300799999-0000000000000000.end";
 const MAX_NAME_BYTES: usize = 128;
 
 /// A piece of the copy that cannot be used.
@@ -26,16 +31,21 @@ pub struct Damage {
     pub written_at: Timestamp,
     /// Whether it is missing rather than changed.
     pub is_missing: bool,
+    name: PieceName,
 }
 
 impl Damage {
     pub(super) fn missing(name: PieceName) -> Self {
-        Self { piece: name.to_string(), written_at: name.time(), is_missing: true }
+        Self { piece: name.to_string(), written_at: time_of(name.number), is_missing: true, name }
     }
 
     fn missing_parent(child: PieceName) -> Self {
-        let piece = format!("{:016}-{:016}", child.generation, child.parent);
-        Self { piece, written_at: PieceName { number: child.parent, ..child }.time(), is_missing: true }
+        Self { piece: format!("{:016}-{:016}", child.generation, child.parent), ..Self::missing(child.least_parent()) }
+    }
+
+    /// Whether the way to an end leads through this piece, or may.
+    pub(super) fn blocks(&self, end: PieceName) -> bool {
+        end.generation == self.name.generation && end >= self.name
     }
 }
 
@@ -43,19 +53,31 @@ impl Damage {
 pub(super) struct Pieces {
     pub(super) place: Arc<dyn Place>,
     cipher: XChaCha20Poly1305,
-    /// The highest number that was seen or used.
+    /// The term in which this process writes.
+    term: AtomicU64,
+    /// The highest number that it has used.
     last_number: AtomicU64,
 }
 
 impl Pieces {
     pub(super) fn new(place: Arc<dyn Place>, key: &RecoveryKey) -> Self {
-        Self { place, cipher: key.cipher(), last_number: AtomicU64::new(0) }
+        Self { place, cipher: key.cipher(), term: AtomicU64::new(0), last_number: AtomicU64::new(0) }
     }
 
     pub(super) async fn list(&self) -> Result<Listing, PlaceError> {
-        let names: BTreeSet<PieceName> = self.place.list().await?.iter().filter_map(|name| name.parse().ok()).collect();
-        self.last_number.fetch_max(names.iter().map(|name| name.number).max().unwrap_or(0), Ordering::Relaxed);
-        Ok(Listing(names))
+        Ok(Listing::of(self.place.list().await?))
+    }
+
+    pub(super) fn term(&self) -> u64 {
+        self.term.load(Ordering::Relaxed)
+    }
+
+    pub(super) async fn begin_term(&self, term: u64, listing: &Listing) -> Result<(), PlaceError> {
+        self.term.store(term, Ordering::Relaxed);
+        if listing.pieces.first().is_some_and(|oldest| oldest.term == 0) {
+            self.place.put(LATEST, BEYOND_OLDER_PROGRAMS.into()).await?;
+        }
+        Ok(())
     }
 
     /// Writes the piece after `parent`, or the first of a new generation, and returns its name.
@@ -68,8 +90,8 @@ impl Pieces {
     ) -> Result<PieceName, PlaceError> {
         self.last_number.fetch_max(now.as_millis().saturating_sub(1), Ordering::Relaxed);
         let number = self.last_number.fetch_add(1, Ordering::Relaxed) + 1;
-        let (generation, parent) = parent.map_or((number, 0), |parent| (parent.generation, parent.number));
-        let name = PieceName { generation, number, parent, is_end };
+        let (generation, parent_term, parent) = parent.map_or((number, 0, 0), |it| (it.generation, it.term, it.number));
+        let name = PieceName { term: self.term(), generation, number, parent_term, parent, is_end };
         let failed = |error: std::io::Error| PlaceError { place: self.place.name().to_owned(), reason: error.to_string() };
         self.place.put(&name.to_string(), piece::seal(&self.cipher, name, changes).map_err(failed)?).await?;
         Ok(name)
@@ -88,47 +110,100 @@ impl Pieces {
         }))
     }
 
-    pub(super) async fn latest(&self) -> Result<Option<PieceName>, PlaceError> {
-        let bytes = self.place.get(LATEST, MAX_NAME_BYTES).await?;
+    /// Returns the end that an owner has last noted as its newest.
+    pub(super) async fn newest(&self) -> Result<Option<PieceName>, PlaceError> {
+        self.name_in(NEWEST).await
+    }
+
+    /// Like [`Self::newest`], for a copy of any age.
+    pub(super) async fn last_noted(&self) -> Result<Option<PieceName>, PlaceError> {
+        match self.newest().await? {
+            None => Ok(self.name_in(LATEST).await?.filter(|name| name.to_string() != BEYOND_OLDER_PROGRAMS)),
+            newest => Ok(newest),
+        }
+    }
+
+    async fn name_in(&self, object: &str) -> Result<Option<PieceName>, PlaceError> {
+        let bytes = self.place.get(object, MAX_NAME_BYTES).await?;
         Ok(bytes.and_then(|bytes| String::from_utf8(bytes).ok()?.parse().ok()))
     }
 
-    pub(super) async fn set_latest(&self, name: PieceName) -> Result<(), PlaceError> {
-        self.place.put(LATEST, name.to_string().into_bytes()).await
+    pub(super) async fn note_newest(&self, name: PieceName) -> Result<(), PlaceError> {
+        self.place.put(NEWEST, name.to_string().into_bytes()).await
     }
 }
 
-/// The names of all pieces.
+/// The names of all pieces and marks.
 #[derive(Debug)]
-pub(super) struct Listing(BTreeSet<PieceName>);
+pub(super) struct Listing {
+    pieces: BTreeSet<PieceName>,
+    marks: BTreeSet<Mark>,
+}
 
 impl Listing {
+    pub(super) fn of(names: impl IntoIterator<Item = String>) -> Self {
+        let mut listing = Self { pieces: BTreeSet::new(), marks: BTreeSet::new() };
+        for name in names {
+            listing.pieces.extend(name.parse::<PieceName>());
+            listing.marks.extend(name.parse::<Mark>());
+        }
+        listing
+    }
+
+    pub(super) fn marks(&self) -> impl Iterator<Item = &Mark> {
+        self.marks.iter()
+    }
+
+    /// The highest term that was taken, or 0.
+    pub(super) fn term(&self) -> u64 {
+        self.marks().filter(|mark| matches!(mark, Mark::Term(_))).map(Mark::term).max().unwrap_or(0)
+    }
+
+    /// The highest term that anything here mentions. Somebody may have kept the pieces of a copy, and not its marks.
+    pub(super) fn highest_mention(&self) -> u64 {
+        self.marks().map(Mark::term).chain(self.pieces.last().map(|newest| newest.term)).max().unwrap_or(0)
+    }
+
+    /// Whether the last owner has gone on without this copy.
+    pub(super) fn is_abandoned(&self) -> bool {
+        self.marks.contains(&Mark::Left(self.term()))
+    }
+
+    /// Returns the terms before `term` that nobody has taken, although the owner of the one before may still run.
+    pub(super) fn gaps_below(&self, term: u64) -> BTreeSet<u64> {
+        let following = self.marks().map(|mark| mark.term() + 1);
+        following.filter(|next| *next < term && !self.marks.contains(&Mark::Term(*next))).collect()
+    }
+
+    /// Returns the pieces, newest first.
+    pub(super) fn pieces(&self) -> impl Iterator<Item = PieceName> {
+        self.pieces.iter().rev().copied()
+    }
+
     /// Returns the ends, newest first.
     pub(super) fn ends(&self) -> impl Iterator<Item = PieceName> {
-        self.0.iter().rev().filter(|name| name.is_end).copied()
+        self.pieces().filter(|name| name.is_end)
+    }
+
+    /// Whether the end `last` has everything that the end `noted` has. A machine that was cloned with its memory may have written
+    /// beside it, in the same term.
+    pub(super) fn includes(&self, last: PieceName, noted: PieceName) -> bool {
+        let is_beside = (noted.term, noted.generation) == (last.term, last.generation);
+        noted <= last && (!is_beside || self.path_to(last).is_ok_and(|path| path.contains(&noted)))
     }
 
     /// Returns the pieces that lead up to `last`, oldest first.
     pub(super) fn path_to(&self, last: PieceName) -> Result<Vec<PieceName>, Damage> {
-        let (mut path, mut name) = (Vec::new(), *self.0.get(&last).ok_or_else(|| Damage::missing(last))?);
+        let (mut path, mut name) = (Vec::new(), *self.pieces.get(&last).ok_or_else(|| Damage::missing(last))?);
         loop {
             path.push(name);
             if name.parent == 0 {
                 path.reverse();
                 return Ok(path);
             }
-            let first = PieceName { generation: name.generation, number: name.parent, parent: 0, is_end: false };
-            let parent =
-                self.0.range(first..).next().filter(|found| (found.generation, found.number) == (first.generation, first.number));
+            let (least, place) = (name.least_parent(), |name: &PieceName| (name.term, name.generation, name.number));
+            let parent = self.pieces.range(least..).next().filter(|found| place(found) == place(&least));
             name = *parent.ok_or_else(|| Damage::missing_parent(name))?;
         }
-    }
-
-    /// Returns the pieces that are no longer needed while the generation `current` is written: those of all earlier generations,
-    /// except the newest that has an end, if it `may_stay`. They come newest first, so that what an interrupted deletion leaves is
-    /// still whole.
-    pub(super) fn outdated(&self, current: u64, may_stay: impl Fn(u64) -> bool) -> impl Iterator<Item = PieceName> {
-        let spare = self.ends().map(|end| end.generation).find(|generation| *generation < current).filter(|spare| may_stay(*spare));
-        self.0.iter().rev().filter(move |name| name.generation < current && Some(name.generation) != spare).copied()
     }
 }

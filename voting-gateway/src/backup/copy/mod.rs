@@ -8,7 +8,10 @@
 //! A *generation* begins with the whole server, its settings and keys included, and goes on with what changes. Each *piece* names
 //! the one before it, and is written once under a name that is never used again. A piece that completes a [moment](super::Moment)
 //! is an *end*: the copy is whatever leads up to its newest end. So a write that fails, arrives late or is repeated harms
-//! nothing, and the place needs no locks or conditional writes, which many providers lack.
+//! nothing.
+//!
+//! A copy has one owner, and a server confirms a ballot only while it is that owner. `fence` says how, and `custody` who may become
+//! it.
 //!
 //! A new generation begins each day, if anything has changed, and two are kept. That bounds the number of pieces, replaces damaged
 //! ones, and lets deleted data disappear from the copy too.
@@ -18,16 +21,26 @@
 #[cfg(feature = "s3")]
 mod bucket;
 mod copier;
+mod custody;
+mod drill;
+mod fence;
 mod folder;
 mod generation;
+pub(super) mod home;
 mod key;
 mod listing;
+mod marks;
+mod memory;
 mod piece;
 mod place;
+mod plan;
 mod recovery;
 pub(crate) mod setup;
+#[cfg(test)]
+mod simulation;
 mod sorter;
 mod status;
+mod tidying;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -36,15 +49,18 @@ use thiserror::Error;
 use voting_cluster::deploy::{CopySettings, PlanError};
 use voting_core::time::Timestamp;
 
-pub use copier::{Copier, CopyPlan};
+pub use copier::Copier;
 pub use key::{ParseKeyError, RecoveryKey};
 pub use listing::Damage;
+pub use memory::allow_claim;
 #[cfg(feature = "testing")]
 pub(crate) use piece::fuzz;
 #[cfg(feature = "testing")]
 pub(super) use piece::samples;
-pub use place::{Place, PlaceError};
+pub use place::{Creation, Place, PlaceError};
+pub use plan::CopyPlan;
 pub use recovery::Download;
+pub use setup::record::is_set_up_in;
 pub use status::{CopyMonitor, CopyReport};
 
 use self::folder::Folder;
@@ -106,6 +122,41 @@ pub enum CopyError {
         /// The time of the copy's newest moment.
         at: Timestamp,
     },
+    /// A clone of this server has started after it.
+    #[error("another server has been using this copy since {at}: a clone of this one, or the one that it was cloned from")]
+    TakenOver {
+        /// The time of that server's start.
+        at: Timestamp,
+    },
+    /// The running machine was cloned or set back, together with its memory.
+    #[error("the copy has pieces that this server did not write: its machine was cloned, or has gone back to a snapshot")]
+    Twin,
+    /// The server that was taken for lost has gone on after the recovery.
+    #[error("this recovery is out of date: the old server, or another recovered one, has used the copy since, on {at}")]
+    Stale {
+        /// When it did.
+        at: Timestamp,
+    },
+    /// The place no longer has the copy that the server has written there.
+    #[error(
+        "the copy has vanished from {place}; if its disk or share is not mounted, mount it, and if it was deleted, run `voting backup claim`"
+    )]
+    Vanished {
+        /// The folder or bucket.
+        place: String,
+    },
+    /// A recovered server says that no confirmed ballot is missing, and cannot see whether that is still true.
+    #[error("a recovered server must reach its copy once before it runs, to see that the old one has not gone on: {reason}")]
+    Unchecked {
+        /// Why it cannot.
+        reason: String,
+    },
+    /// The copy does not go back to the chosen time.
+    #[error("the copy goes back only to {oldest}")]
+    TooEarly {
+        /// Its earliest moment.
+        oldest: Timestamp,
+    },
     /// A recovery would overwrite a server.
     #[error("{path} already holds a server")]
     Occupied {
@@ -118,6 +169,6 @@ impl CopyError {
     /// Whether the server must stop, because going on would split the ledger's history.
     #[must_use]
     pub const fn is_fork(&self) -> bool {
-        matches!(self, Self::Replaced { .. } | Self::Behind { .. })
+        matches!(self, Self::Replaced { .. } | Self::Behind { .. } | Self::TakenOver { .. } | Self::Twin | Self::Stale { .. })
     }
 }

@@ -1,13 +1,15 @@
 //! The pieces of a copy: their names, their contents and their encryption.
 //!
 //! ```text
-//!  name:   GENERATION-NUMBER-PARENT.part, or .end        each number has 16 digits
+//!  name:   GENERATION-NUMBER-PARENT-TERM-PARENT_TERM.part, or .end        each number has 16 digits
 //!  bytes:  format 1 ‖ nonce (24) ‖ XChaCha20-Poly1305 of the changes, one after another in Borsh; the name is authenticated too
 //! ```
 //!
-//! A number is the time in milliseconds, or one more than the last number if that is higher. A generation has the number of its
-//! first piece, whose parent is 0.
+//! A number is the time in milliseconds, or one more than the last number of its term if that is higher. A generation has the number
+//! of its first piece, whose parent is 0. Pieces from before there were [terms](super::fence) have the term 0, and only three numbers
+//! in their names.
 
+use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
@@ -27,26 +29,59 @@ pub(super) const FULL_BYTES: usize = 1024 * 1024;
 /// The longest piece that is read: a full one, with the largest block or the settings and their files on top.
 pub(super) const MAX_BYTES: usize = 32 * 1024 * 1024;
 
-/// The name of a piece.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// The name of a piece. Newer ones are greater.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct PieceName {
+    pub(super) term: u64,
     pub(super) generation: u64,
     pub(super) number: u64,
+    pub(super) parent_term: u64,
     pub(super) parent: u64,
     pub(super) is_end: bool,
 }
 
+/// When the piece with this number was written, by the clock of its server.
+pub(super) fn time_of(number: u64) -> Timestamp {
+    Timestamp::from_millis(number).unwrap_or(Timestamp::MAX)
+}
+
 impl PieceName {
-    /// When the piece was written, by the clock of its server.
-    pub(super) fn time(&self) -> Timestamp {
-        Timestamp::from_millis(self.number).unwrap_or(Timestamp::MAX)
+    /// The least name that its parent can have.
+    pub(super) const fn least_parent(&self) -> Self {
+        Self { term: self.parent_term, generation: self.generation, number: self.parent, parent_term: 0, parent: 0, is_end: false }
+    }
+
+    /// Parents come earlier, so following them ends.
+    fn follows_parent(&self) -> bool {
+        (self.parent_term, self.parent) < (self.term, self.number)
+    }
+}
+
+impl Ord for PieceName {
+    fn cmp(&self, other: &Self) -> Ordering {
+        let key = |name: &Self| {
+            // Before there were terms, a new owner outranked the old one by beginning a generation.
+            let owner = (name.term, if name.term == 0 { name.generation } else { 0 });
+            (owner, name.number, name.generation, name.parent_term, name.parent, name.is_end)
+        };
+        key(self).cmp(&key(other))
+    }
+}
+
+impl PartialOrd for PieceName {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 
 impl fmt::Display for PieceName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { generation, number, parent, is_end } = self;
-        write!(f, "{generation:016}-{number:016}-{parent:016}.{}", if *is_end { "end" } else { "part" })
+        let Self { term, generation, number, parent_term, parent, is_end } = self;
+        write!(f, "{generation:016}-{number:016}-{parent:016}")?;
+        if *term > 0 {
+            write!(f, "-{term:016}-{parent_term:016}")?;
+        }
+        f.write_str(if *is_end { ".end" } else { ".part" })
     }
 }
 
@@ -56,10 +91,10 @@ impl FromStr for PieceName {
     fn from_str(text: &str) -> Result<Self, ()> {
         let (numbers, ending) = text.split_once('.').ok_or(())?;
         let mut numbers = numbers.split('-').map(|number| number.parse().ok().filter(|_| number.len() == 16));
-        let mut next = || numbers.next().flatten().ok_or(());
-        let name = Self { generation: next()?, number: next()?, parent: next()?, is_end: ending == "end" };
-        // Parents come earlier, so following them ends.
-        if name.parent < name.number && name.to_string() == text { Ok(name) } else { Err(()) }
+        let mut next = || numbers.next().unwrap_or(Some(0)).ok_or(());
+        let (generation, number, parent) = (next()?, next()?, next()?);
+        let name = Self { generation, number, parent, term: next()?, parent_term: next()?, is_end: ending == "end" };
+        if name.follows_parent() && name.to_string() == text { Ok(name) } else { Err(()) }
     }
 }
 
@@ -129,7 +164,9 @@ fn decode(mut bytes: &[u8]) -> Option<Vec<Change>> {
 #[cfg(feature = "testing")]
 pub(crate) fn fuzz(data: &[u8]) {
     let text = String::from_utf8_lossy(data);
-    assert!(text.parse::<PieceName>().ok().is_none_or(|name| name.to_string() == text && name.parent < name.number));
+    assert!(text.parse::<PieceName>().ok().is_none_or(|name| name.to_string() == text && name.follows_parent()));
+    assert!(text.parse::<super::marks::Mark>().ok().is_none_or(|mark| mark.to_string() == text));
+    assert!(super::RecoveryKey::find_in(data).ok().is_none_or(|key| key.to_string().parse() == Ok(key)));
     assert!(text.parse::<super::RecoveryKey>().ok().is_none_or(|key| key.to_string().parse() == Ok(key)));
     assert!(decode(data).map(encode).is_none_or(|bytes| bytes == data));
 }
@@ -139,7 +176,7 @@ pub(crate) fn fuzz(data: &[u8]) {
 pub(in crate::backup) fn samples(items: Vec<Item>, extent: Extent, at: Timestamp) -> [(&'static str, Vec<u8>); 2] {
     let end = Change::End(End { at, extent, waits: true, restored_at: Some(at) });
     let changes = [Change::Setup(Setup { identity: b"{}".to_vec(), settings: None }), Change::StoreCleared];
-    let name = PieceName { generation: 1, number: at.as_millis(), parent: 1, is_end: true };
+    let name = PieceName { term: 0, generation: 1, number: at.as_millis(), parent_term: 0, parent: 1, is_end: true };
     [
         ("piece-name", name.to_string().into_bytes()),
         ("piece", encode(changes.into_iter().chain(items.into_iter().map(Change::Item)).chain([end]))),
@@ -162,9 +199,11 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(39), ..ProptestConfig::default() })]
 
         #[test]
-        fn a_piece_opens_only_unchanged_under_its_own_name_and_key(line in "[a-z]{12,40}", number in 2..1u64 << 50, at: usize) {
+        fn a_piece_opens_only_unchanged_under_its_own_name_and_key(
+            line in "[a-z]{12,40}", number in 2..1u64 << 50, term in 0..3u64, at: usize
+        ) {
             let [cipher, other] = [(); 2].map(|()| RecoveryKey::generate().unwrap().cipher());
-            let name = PieceName { generation: 1, number, parent: number - 1, is_end: false };
+            let name = PieceName { term, generation: 1, number, parent_term: term / 2, parent: number - 1, is_end: false };
             prop_assert_eq!(name.to_string().parse(), Ok(name));
             let change = Change::Item(Item::Audit { line: line.clone() });
             let mut bytes = seal(&cipher, name, &borsh::to_vec(&change).unwrap()).unwrap();

@@ -13,10 +13,23 @@ pub struct PlaceError {
     pub reason: String,
 }
 
+/// The outcome of [`Place::create`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Creation {
+    /// The object is written.
+    Created,
+    /// There was one already, and it is unchanged.
+    Exists,
+    /// The place has no conditional writes, and nothing was written.
+    Unsupported,
+}
+
 /// Named objects on another machine, all of one server. Names consist of digits, letters, `-` and `.`.
 ///
 /// * **Durability**: when [`Place::put`] returns, the object survives the loss of this machine.
 /// * **Atomicity**: an object is there completely or not at all.
+/// * **Visibility**: once [`Place::put`] has returned, every read and listing shows the object, on every machine.
 /// * **Cancellation and errors**: after either, a write may or may not happen, even much later.
 #[async_trait]
 pub trait Place: Send + Sync + 'static {
@@ -33,6 +46,15 @@ pub trait Place: Send + Sync + 'static {
     /// # Errors
     /// [`PlaceError`].
     async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<(), PlaceError>;
+
+    /// Writes an object unless there is one, in a single step. A place that cannot do that needs two more requests at each start.
+    ///
+    /// # Errors
+    /// [`PlaceError`].
+    async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<Creation, PlaceError> {
+        let _ = (name, bytes);
+        Ok(Creation::Unsupported)
+    }
 
     /// Reads an object, or returns `None` if there is none. Of one that is longer than `limit`, it may return only a part.
     ///

@@ -9,14 +9,15 @@ use tempfile::TempDir;
 use voting_cluster::deploy::PortableSettings;
 use voting_cluster::embedded::Identity;
 use voting_cluster::private;
+use voting_core::time::Timestamp;
 
 use super::listing::{Damage, Listing, Pieces};
-use super::piece::{Change, End, PieceName, Setup};
+use super::piece::{Change, End, PieceName, Setup, time_of};
 use super::sorter::Sorter;
 use super::{CopyError, Place, RecoveryKey};
 use crate::backup::file::Writer;
 use crate::backup::item::Item;
-use crate::backup::rebuild::Origin;
+use crate::backup::rebuild::{Origin, Seen};
 use crate::backup::{BackupError, IDENTITY_FILE, Metadata, Rebuild, ServerSummary, blocking, verify_server};
 
 /// Pieces that are fetched at a time. Most are small, so the time goes into round trips.
@@ -30,7 +31,12 @@ pub struct Download {
     key: RecoveryKey,
     setup: Setup,
     summary: ServerSummary,
+    seen: Seen,
+    /// Whether the server confirmed ballots only once they were in the copy.
     waits: bool,
+    /// Whether the server is known to have gone on after this moment, or may have.
+    is_outrun: bool,
+    is_abandoned: bool,
     damage: Option<Damage>,
 }
 
@@ -42,25 +48,40 @@ impl Download {
     /// # Errors
     /// [`CopyError::NoCopy`], [`CopyError::Damaged`] if no moment at all is whole, or the error of the place or the disk.
     pub async fn fetch(place: Arc<dyn Place>, key: &RecoveryKey, scratch: &Path) -> Result<Self, CopyError> {
+        Self::fetch_as_of(place, key, scratch, Timestamp::MAX).await
+    }
+
+    /// Like [`Download::fetch`], for the newest moment that was in the copy at `time`, by its server's clock.
+    ///
+    /// # Errors
+    /// Also [`CopyError::TooEarly`].
+    pub async fn fetch_as_of(place: Arc<dyn Place>, key: &RecoveryKey, scratch: &Path, time: Timestamp) -> Result<Self, CopyError> {
         let pieces = Pieces::new(place, key);
-        let (latest, listing) = (pieces.latest().await?, pieces.list().await?);
-        let mut damage = latest.filter(|latest| Some(*latest) > listing.ends().next()).map(Damage::missing);
-        // No end can be reached at or after a bad piece in its generation.
-        let mut bad: Option<(u64, u64)> = None;
-        for last in listing.ends() {
-            if bad.is_some_and(|(generation, number)| last.generation == generation && last.number >= number) {
+        let (noted, listing) = (pieces.last_noted().await?, pieces.list().await?);
+        let (newest, is_wanted) = (listing.ends().next(), |end: &PieceName| time_of(end.number) <= time);
+        let mut damage = noted.filter(|noted| Some(*noted) > newest && is_wanted(noted)).map(Damage::missing);
+        let mut bad: Option<Damage> = None;
+        for last in listing.ends().filter(is_wanted) {
+            if bad.as_ref().is_some_and(|bad| bad.blocks(last)) {
                 continue;
             }
             match Self::up_to(last, &pieces, &listing, key, scratch).await {
-                Ok(download) => return Ok(Self { damage, ..download }),
+                Ok(download) => {
+                    let is_outrun = Some(last) != newest || noted.is_some_and(|noted| !listing.includes(last, noted));
+                    return Ok(Self { damage, is_outrun, ..download });
+                }
                 Err(CopyError::Damaged(found)) => {
-                    bad = Some((last.generation, found.written_at.as_millis()));
-                    damage = damage.or(Some(found));
+                    damage.get_or_insert_with(|| found.clone());
+                    bad = Some(found);
                 }
                 Err(error) => return Err(error),
             }
         }
-        Err(damage.map_or_else(|| CopyError::NoCopy { place: pieces.place.name().to_owned() }, CopyError::Damaged))
+        Err(match (damage, listing.ends().map(|end| time_of(end.number)).min()) {
+            (Some(damage), _) => damage.into(),
+            (None, Some(oldest)) => CopyError::TooEarly { oldest },
+            (None, None) => CopyError::NoCopy { place: pieces.place.name().to_owned() },
+        })
     }
 
     async fn up_to(
@@ -82,7 +103,9 @@ impl Download {
         }
         let (setup, file) = (assembly.finish().await?, folder.path().join(BACKUP_FILE));
         let summary = blocking(scratch, move || verify_server(&file)).await?;
-        Ok(Self { folder, key: key.clone(), setup, summary, waits: end.waits, damage: None })
+        let (seen, is_abandoned) =
+            (Seen { term: listing.term(), end: listing.ends().next().unwrap_or(last).to_string() }, listing.is_abandoned());
+        Ok(Self { folder, key: key.clone(), setup, summary, seen, waits: end.waits, is_outrun: false, is_abandoned, damage: None })
     }
 
     /// What the copy holds.
@@ -100,13 +123,29 @@ impl Download {
     /// Whether every ballot that the server confirmed is here.
     #[must_use]
     pub const fn has_all_confirmed(&self) -> bool {
-        self.waits && self.damage.is_none()
+        self.waits && !self.is_outrun && !self.is_abandoned && self.damage.is_none()
+    }
+
+    /// Whether the server confirmed ballots only once they were in the copy.
+    #[must_use]
+    pub const fn waits(&self) -> bool {
+        self.waits
+    }
+
+    /// Whether the server has gone on with another copy, or with none.
+    #[must_use]
+    pub const fn is_abandoned(&self) -> bool {
+        self.is_abandoned
+    }
+
+    pub(super) fn scratch(&self) -> &Path {
+        self.folder.path()
     }
 
     /// Treats confirmed ballots as possibly missing. The copy cannot know whether its server went on without it, as when `wait`
     /// was turned off during an outage.
     pub const fn assume_loss(&mut self) {
-        self.waits = false;
+        self.is_outrun = true;
     }
 
     /// The server's settings, if it had a file of them.
@@ -129,7 +168,7 @@ impl Download {
         let origin = Origin::Copy { waited: self.has_all_confirmed() };
         let rebuild = Rebuild::prepare_from(origin, &self.folder.path().join(BACKUP_FILE), data).await?.ok_or_else(occupied)?;
         self.key.save(data)?;
-        Ok(rebuild)
+        Ok(rebuild.having_seen(self.seen.clone()))
     }
 }
 

@@ -54,6 +54,10 @@ pub struct CopyReport {
 }
 
 impl CopyMonitor {
+    pub(super) fn new(place: &str, waits: bool, progress: Progress) -> Self {
+        Self(Arc::new(Shared { place: place.to_owned(), waits, progress: watch::Sender::new(progress), wanted: Notify::new() }))
+    }
+
     /// Returns the state of the copy at `now`.
     #[must_use]
     pub fn report(&self, now: Timestamp) -> CopyReport {

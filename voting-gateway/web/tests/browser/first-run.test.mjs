@@ -167,6 +167,8 @@ test('reminds the administrator of a step until it is done, and lets them skip i
   assert.equal(await page.getByRole('link', { name: 'Finish setting up' }).count(), 0);
   await follow('Backup');
   await shows(page, `This server is being copied to ${share}`);
+  await page.getByRole('checkbox', { name: 'Confirm a vote only once it is in the copy', checked: true }).waitFor();
+  assert.equal(await page.evaluate(async () => (await (await fetch('/network/copy')).json()).waits), true);
   await look('stored');
   await press(page, 'Stop copying');
   await press(page.getByRole('dialog'), 'Stop copying');

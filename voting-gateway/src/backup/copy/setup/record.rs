@@ -19,6 +19,17 @@ pub(super) struct Record {
     /// Names the recovery key that an administrator was given. A server that is restored from a backup file has another key,
     /// and a copy under a key that nobody has would protect nothing.
     pub(super) shown_key: String,
+    /// Whether ballots are confirmed only once they are in the copy.
+    #[serde(default)]
+    pub(super) wait: bool,
+}
+
+/// Whether an administrator has ever set up a copy for the server with this store.
+///
+/// # Errors
+/// The store's.
+pub async fn is_set_up_in(store: &dyn Store) -> Result<bool, StoreError> {
+    Ok(store.get(&key()?).await?.is_some())
 }
 
 fn key() -> Result<StoreKey, StoreError> {

@@ -25,19 +25,31 @@ pub(super) fn invalid(reason: impl ToString) -> Problem {
     Problem::new(Code::InvalidCopySetup, reason.to_string())
 }
 
-fn settings_of(place: &CopyPlace) -> CopySettings {
+pub(super) fn settings_of(place: &CopyPlace) -> CopySettings {
     let mut settings = CopySettings::to(&place.to);
     (settings.endpoint, settings.region) = (place.endpoint.clone(), place.region.clone());
     settings.access_key_id.clone_from(&place.access_key_id);
     settings
 }
 
+/// Fills in the stored secret key, if none is given and it would go to the same place as before.
+pub(super) fn keep_secret_of(stored: &NewCopySetup, setup: &mut NewCopySetup) {
+    if setup.secret_key.as_deref().is_none_or(str::is_empty) && tidied(setup.place.clone()) == stored.place {
+        setup.secret_key.clone_from(&stored.secret_key);
+    }
+}
+
+fn tidy(text: Option<String>) -> Option<String> {
+    text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
+}
+
+fn tidied(CopyPlace { to, endpoint, region, access_key_id }: CopyPlace) -> CopyPlace {
+    CopyPlace { to: to.trim().to_owned(), endpoint: tidy(endpoint), region: tidy(region), access_key_id: tidy(access_key_id) }
+}
+
 /// Returns the set-up without stray blanks, if it is fit for the server with the data folder `data`.
 pub(super) fn checked(NewCopySetup { place, secret_key }: NewCopySetup, data: &Path) -> Result<NewCopySetup, Problem> {
-    let tidy = |text: Option<String>| text.map(|text| text.trim().to_owned()).filter(|text| !text.is_empty());
-    let (to, secret_key) = (place.to.trim().to_owned(), tidy(secret_key));
-    let place =
-        CopyPlace { to, endpoint: tidy(place.endpoint), region: tidy(place.region), access_key_id: tidy(place.access_key_id) };
+    let (place, secret_key) = (tidied(place), tidy(secret_key));
     let optional = [&place.endpoint, &place.region, &place.access_key_id, &secret_key];
     if optional.into_iter().flatten().chain([&place.to]).any(|text| text.len() > MAX_FIELD_BYTES || text.contains(char::is_control))
     {

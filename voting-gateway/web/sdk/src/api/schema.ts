@@ -4541,6 +4541,8 @@ export interface components {
             recovery_key?: string;
             /** @description Who has set it up. */
             source: components["schemas"]["CopySetupSource"] & unknown;
+            /** @description Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off. */
+            wait?: boolean;
         };
         /**
          * @description Whether a continuous copy works.
@@ -7191,8 +7193,10 @@ export interface components {
         NewCopySetup: {
             /** @description Where it goes. */
             place: components["schemas"]["CopyPlace"] & unknown;
-            /** @description The bucket's secret key. No response contains it. */
+            /** @description The bucket's secret key. No response contains it. It can be left out while the place stays the same. */
             secret_key?: string;
+            /** @description Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off. */
+            wait?: boolean;
         };
         /**
          * NewCredential

@@ -35,7 +35,7 @@ export function BackupSetup({ onDone }: { onDone?: () => void }): ReactElement {
   };
   return (
     <Loaded query={query}>
-      {({ source, place, is_on_same_disk: isOnSameDisk }) => (
+      {({ source, place, wait, is_on_same_disk: isOnSameDisk }) => (
         <div className="stack-wide">
           {source === 'stored' && isOnSameDisk && (
             <Notice tone="warning">
@@ -46,14 +46,16 @@ export function BackupSetup({ onDone }: { onDone?: () => void }): ReactElement {
             <RecoveryKey recoveryKey={recoveryKey} place={place} onKept={kept} />
           ) : (
             <>
-              <CopyNotice />
+              {source !== 'nowhere' && <CopyNotice />}
               {(source !== 'nowhere' || place) && (
                 <Notice tone={source === 'nowhere' ? 'warning' : 'info'}>
                   <p style={{ overflowWrap: 'anywhere' }}>{t(`sources.${source}`, { place: place?.to ?? '' })}</p>
                   {source === 'stored' && <EndButton onEnded={changed} />}
                 </Notice>
               )}
-              {(source === 'nowhere' || source === 'stored') && <PlaceForm key={source} place={place} onSaved={saved} />}
+              {(source === 'nowhere' || source === 'stored') && (
+                <PlaceForm key={source} place={place} waits={wait} onSaved={saved} />
+              )}
             </>
           )}
         </div>

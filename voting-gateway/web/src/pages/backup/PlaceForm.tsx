@@ -6,7 +6,7 @@ import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
-import { ChoiceField } from '../admin/fields';
+import { CheckField, ChoiceField } from '../admin/fields';
 import { type CopyPlace, type CopySetup, saveCopy } from './service';
 
 const KINDS = ['bucket', 'folder'] as const;
@@ -33,14 +33,27 @@ function bucketOf({ bucket, endpoint, region, keyId }: Entries): CopyPlace {
   return { to: `s3://${bucket.trim().replace(BUCKET_SCHEME, '')}`, endpoint: url, region, access_key_id: keyId };
 }
 
+interface PlaceFormProps {
+  place?: CopyPlace;
+  /** The stored choice, if there is one. */
+  waits?: boolean;
+  onSaved: (setup: CopySetup) => void;
+}
+
 /** Asks where the copy goes. The server tries the place before it saves it. */
-export function PlaceForm({ place, onSaved }: { place?: CopyPlace; onSaved: (setup: CopySetup) => void }): ReactElement {
+export function PlaceForm({ place, waits = true, onSaved }: PlaceFormProps): ReactElement {
   const t = useTranslations('start.backup.form');
   const [entries, setEntries] = useState(() => entriesOf(place));
   const [kind, setKind] = useState<(typeof KINDS)[number]>(entries.folder === '' ? 'bucket' : 'folder');
+  const [wait, setWait] = useState(waits);
+  const hasSecretKey = BUCKET_SCHEME.test(place?.to ?? '');
   const saving = useMutation({
     mutationFn: () =>
-      saveCopy(kind === 'folder' ? { place: { to: entries.folder } } : { place: bucketOf(entries), secret_key: entries.secretKey }),
+      saveCopy(
+        kind === 'folder'
+          ? { place: { to: entries.folder }, wait }
+          : { place: bucketOf(entries), secret_key: entries.secretKey, wait },
+      ),
     onSuccess: onSaved,
     gcTime: 0,
   });
@@ -76,9 +89,16 @@ export function PlaceForm({ place, onSaved }: { place?: CopyPlace; onSaved: (set
           <Field {...input('bucket')} hint={t('bucketHint')} required />
           <Field {...input('region')} hint={t('regionHint')} />
           <Field {...input('keyId')} required />
-          <Field {...input('secretKey')} type="password" autoComplete="new-password" required />
+          <Field
+            {...input('secretKey')}
+            hint={hasSecretKey ? t('secretKeyHint') : undefined}
+            type="password"
+            autoComplete="new-password"
+            required={!hasSecretKey}
+          />
         </>
       )}
+      <CheckField label={t('wait')} hint={t(wait ? 'waitHint' : 'noWaitHint')} checked={wait} onChange={setWait} />
       {problem?.code === 'invalid_copy_setup' ? (
         <Notice tone="danger" title={t('refused')} urgent>
           <p lang="en">{problem.detail}</p>
