@@ -6,6 +6,7 @@
 //! Every step is an officer's act that the ledger accepts once, so concurrent schedulers are harmless. The scheduler has no
 //! state: the due steps follow from the replica, the clock and the organisers' orders.
 
+pub(crate) mod alarm;
 mod turns;
 
 use std::collections::BTreeSet;

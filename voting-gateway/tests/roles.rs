@@ -232,6 +232,7 @@ const TABLE: &[Row] = &[
     ("noteBounce", ADMINISTRATORS, ADMINISTRATORS, || json!({"message": ""})),
     ("changeAuthorities", ADMINISTRATORS, ADMINISTRATORS, || json!({"change": ""})),
     ("addFirstAdministrator", EVERYONE, EVERYONE, || json!({"token": "wrong", "email": "new@example.com", "name": "New"})),
+    ("listTroubles", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("getCopySetup", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("setCopySetup", ADMINISTRATORS, ADMINISTRATORS, || json!({"place": {"to": ""}})),
     ("removeCopySetup", ADMINISTRATORS, ADMINISTRATORS, nothing),

@@ -41,6 +41,7 @@ mod secrecy;
 mod session;
 mod sign_in;
 pub(crate) mod spec;
+mod troubles;
 mod trustee_mail;
 mod trustees;
 mod untyped;
@@ -68,7 +69,7 @@ pub(crate) type Api = (
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, files::FilesApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi),
-    (people::PeopleApi, organisation::OrganisationApi),
+    (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
     (late::LateApi, fill::FillApi, members::MembersApi, jobs::JobsApi),
@@ -100,7 +101,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         (trustees::TrusteesApi(state.clone()), secrecy::SecrecyApi(state.clone()), visibility::VisibilityApi(state.clone())),
         (links::LinksApi(state.clone()), files::FilesApi(state.clone())),
         (helpers::HelpersApi(state.clone()), meetings::MeetingsApi(state.clone()), agenda::AgendaApi(state.clone())),
-        (people::PeopleApi(state.clone()), organisation::OrganisationApi(state.clone())),
+        (people::PeopleApi(state.clone()), organisation::OrganisationApi(state.clone()), troubles::TroublesApi(state.clone())),
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
         (roll::RollApi(state.clone()), erasure::ErasureApi(state.clone())),
         (

@@ -56,6 +56,7 @@ impl Duties {
     async fn work(&self, state: &GatewayState, stop: watch::Receiver<bool>) {
         let mut tasks = JoinSet::new();
         tasks.spawn(scheduler::run(state.clone(), stop.clone()).boxed());
+        tasks.spawn(scheduler::alarm::run(state.clone(), self.data.clone(), stop.clone()).boxed());
         if self.simulates_trustees {
             tasks.spawn(demo::run_trustees(state.clone(), stop.clone()).boxed());
         }

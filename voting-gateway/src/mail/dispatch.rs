@@ -23,6 +23,10 @@ impl From<Unsent> for PostError {
     }
 }
 
+const fn closed(reason: String) -> Unsent {
+    Unsent::Failed(PostError::Closed(reason))
+}
+
 impl Mail {
     /// Returns the use of the limit per day, if there is one.
     pub(crate) async fn quota(&self) -> Result<Option<MailQuota>, StoreError> {
@@ -32,15 +36,24 @@ impl Mail {
         }
     }
 
-    /// Sends a mail at once, within the limit per day. Every mail passes through here.
+    /// Sends a mail at once, within the limit per day.
     pub(crate) async fn hand_over(&self, letter: &Letter) -> Result<(), Unsent> {
-        let closed = |reason: String| Unsent::Failed(PostError::Closed(reason));
+        self.dispatch(letter, |error| Err(closed(error.to_string()))).await
+    }
+
+    /// Like [`Self::hand_over`]. If the store fails, the mail goes out uncounted and without the logo.
+    pub(super) async fn hand_over_despite_store(&self, letter: &Letter) -> Result<(), Unsent> {
+        self.dispatch(letter, |_| Ok(())).await
+    }
+
+    /// Every mail passes through here.
+    async fn dispatch(&self, letter: &Letter, on_store_error: fn(StoreError) -> Result<(), Unsent>) -> Result<(), Unsent> {
         let (post, store, now) = (self.post(), self.store.as_ref(), self.clock.now());
         let postman = post.postman.as_ref().ok_or_else(|| closed("there is no mail server".to_owned()))?;
-        let logo = self.organisation.logo().await.map_err(|error| closed(error.to_string()))?;
+        let logo = self.organisation.logo().await.or_else(|error| on_store_error(error).map(|()| None))?;
         let limit = post.per_day;
         if limit > 0
-            && let Err(until) = quota::reserve(store, now, limit).await.map_err(|error| closed(error.to_string()))?
+            && let Err(until) = quota::reserve(store, now, limit).await.or_else(|error| on_store_error(error).map(Ok))?
         {
             return Err(Unsent::Held(Pause::new(MailTrouble::DailyLimit, &format!("at most {limit} in 24 hours"), until)));
         }

@@ -40,6 +40,7 @@ mod smtp;
 mod standalone;
 pub(crate) mod template;
 mod trial;
+mod troubles;
 pub(crate) mod trustees;
 
 use std::path::PathBuf;
@@ -74,6 +75,7 @@ pub(crate) use service::Mail;
 pub use smtp::SmtpPostman;
 pub(crate) use standalone::Occasion;
 pub use standalone::{CustomTemplate, Invitation, Recipient};
+pub(crate) use troubles::{Bulletin, Readers};
 pub use voting_gateway_settings::{ImapSettings, MailAccountSettings, OAuthSettings, Security, SmtpSettings};
 
 /// The default number of mails per minute, which most providers accept.

@@ -19,6 +19,10 @@ pub(crate) enum Trouble {
     Certificate,
 }
 
+impl Trouble {
+    pub(crate) const ALL: [Self; 4] = [Self::Copy, Self::Disk, Self::Clock, Self::Certificate];
+}
+
 /// The current troubles. They are kept in memory, because a full disk is one of them.
 #[derive(Debug, Default)]
 pub(crate) struct Troubles(Mutex<BTreeMap<Trouble, String>>);
@@ -31,5 +35,10 @@ impl Troubles {
             Some(detail) => current.insert(trouble, detail),
             None => current.remove(&trouble),
         };
+    }
+
+    /// Returns each current trouble with its sentence.
+    pub(crate) fn current(&self) -> BTreeMap<Trouble, String> {
+        self.0.lock().clone()
     }
 }

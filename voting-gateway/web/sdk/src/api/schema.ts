@@ -3178,6 +3178,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/network/troubles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the server's troubles
+         * @description For administrators. They are also mailed about a trouble that lasts for a minute.
+         */
+        get: operations["listTroubles"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/network/copy/setup": {
         parameters: {
             query?: never;
@@ -5117,6 +5137,11 @@ export interface components {
              *     expires there, so the operator must delete them. Omitted if there are none.
              */
             former_copies?: string[];
+            /**
+             * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
+             *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
+             */
+            buckets?: string[];
             /** @description The hold that keeps it from being erased. */
             hold?: components["schemas"]["ErasureHold"] & unknown;
             /** @description What was erased. Omitted until the erasure is complete. */
@@ -6790,6 +6815,18 @@ export interface components {
              */
             total: number;
         };
+        /** @description One trouble of a server. */
+        ServerTrouble: {
+            /** @description The cause, in English, for whoever runs the server. */
+            detail: string;
+            /** @description `copy`, `disk`, `clock` or `certificate`. Later versions may add kinds. */
+            kind: string;
+        };
+        /** @description The troubles that a server cannot put right by itself. */
+        ServerTroubles: {
+            /** @description At most one of each kind. Empty if all is well. */
+            troubles: components["schemas"]["ServerTrouble"][];
+        };
         /**
          * MemberErased
          * @description The outcome of erasing one member from the member list.
@@ -6800,6 +6837,11 @@ export interface components {
              *     expires there, so the operator must delete them. Omitted if there are none.
              */
             former_copies?: string[];
+            /**
+             * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
+             *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
+             */
+            buckets?: string[];
             /** @description What else the server could not erase. */
             remains: components["schemas"]["Remainder"][];
             /** @description The titles of the elections and meetings whose rolls still have them. */
@@ -37369,6 +37411,154 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["CopyStatus"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
+    listTroubles: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ServerTroubles"];
                 };
             };
             /** @description The request is not understood. */

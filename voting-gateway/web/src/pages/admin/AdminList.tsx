@@ -21,6 +21,7 @@ import { BackupLink, Reminder } from '../start/Reminder';
 import { ClockNotice } from './ClockNotice';
 import { CopyNotice } from './CopyNotice';
 import { MeetingList } from './meetings/MeetingList';
+import { TroubleNotices } from './TroubleNotices';
 
 const GROUPS = ['drafts', 'running', 'finished'] as const;
 type Group = (typeof GROUPS)[number];
@@ -42,6 +43,7 @@ export default function AdminList() {
     <Page title={t('title')} lead={t('lead')} guide="organiser">
       {isAdmin && <ClockNotice />}
       {isAdmin && <CopyNotice />}
+      {isAdmin && <TroubleNotices />}
       {isAdmin && <Reminder />}
       <div className="row">
         <ButtonLink to="/app/admin/new" variant="primary" large>

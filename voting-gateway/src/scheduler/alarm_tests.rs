@@ -1,0 +1,190 @@
+//! The alarm on a real server. The tests tell it the time and the disk's room.
+
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use async_trait::async_trait;
+use parking_lot::Mutex;
+use voting_cluster::store::MemoryStore;
+use voting_core::seams::{KeyClass, ManualClock, Op, Store, StoreError, StoreKey, Versioned};
+use voting_core::time::Timestamp;
+
+use super::*;
+use crate::accounts::Role;
+use crate::assembly::{Server, ServerBuilder};
+use crate::backup::copy::{CopyPlan, RecoveryKey, open_place};
+use crate::mail::{Letter, Post, PostError, Postman};
+use crate::settings::CopySettings;
+
+const MINUTE: u64 = 60;
+const DAY: u64 = 24 * 60 * MINUTE;
+const FULL: Option<Space> = Some(Space { free: 0, total: 10_000_000_000 });
+
+#[derive(Default)]
+struct Inbox {
+    letters: Mutex<Vec<Letter>>,
+    /// The address whose mail is deferred.
+    greylisted: Mutex<&'static str>,
+}
+
+#[async_trait]
+impl Postman for Inbox {
+    async fn send(&self, letter: &Letter) -> Result<(), PostError> {
+        if letter.address == *self.greylisted.lock() {
+            return Err(PostError::Later("451 try later".to_owned()));
+        }
+        self.letters.lock().push(letter.clone());
+        Ok(())
+    }
+}
+
+/// A store that fails like a database on a full disk, where even reading ends after a failed write.
+struct Breakable {
+    inner: MemoryStore,
+    is_broken: AtomicBool,
+}
+
+impl Breakable {
+    fn usable(&self) -> Result<&MemoryStore, StoreError> {
+        if self.is_broken.load(Ordering::SeqCst) {
+            Err(StoreError::Unavailable("no space left".to_owned()))
+        } else {
+            Ok(&self.inner)
+        }
+    }
+}
+
+#[async_trait]
+impl Store for Breakable {
+    async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
+        self.usable()?.get(key).await
+    }
+
+    async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
+        self.usable()?.batch(ops).await
+    }
+
+    async fn list(
+        &self,
+        tag: &str,
+        class: KeyClass,
+        prefix: &str,
+        after: Option<&str>,
+        limit: usize,
+    ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
+        self.usable()?.list(tag, class, prefix, after, limit).await
+    }
+}
+
+/// A server with two administrators and an organiser.
+struct Club {
+    server: Server,
+    inbox: Arc<Inbox>,
+}
+
+fn at(seconds: u64) -> Moment {
+    Moment { monotonic: Duration::from_secs(seconds), date: Timestamp::from_millis(seconds * 1_000).unwrap() }
+}
+
+impl Club {
+    async fn start(builder: ServerBuilder, language: &str) -> Self {
+        let inbox = Arc::new(Inbox::default());
+        let mut post = Post::new(Some("https://vote.example.org".to_owned()), Some(Arc::clone(&inbox) as _), 0);
+        post.per_day = 100;
+        let server = builder.post(post.in_language(language).unwrap()).start().await.unwrap();
+        for (name, role) in [("ann", Role::Admin), ("ben", Role::Admin), ("cem", Role::Organiser)] {
+            server.gateway().people.invite(&format!("{name}@example.org"), name, [role].into()).await.unwrap();
+        }
+        Self { server, inbox }
+    }
+
+    async fn alarm(&self, data: Option<&Path>, seconds: u64) -> Alarm {
+        Alarm::new(self.server.gateway().clone(), data.map(Path::to_owned), at(seconds)).await
+    }
+
+    /// Lets the alarm look at each of these times, and returns the mails by their address.
+    async fn mails(&self, alarm: &mut Alarm, space: Option<Space>, seconds: &[u64]) -> Vec<Letter> {
+        for second in seconds {
+            alarm.look(space, at(*second)).await;
+        }
+        let mut letters = std::mem::take(&mut *self.inbox.letters.lock());
+        letters.sort_by(|a, b| a.address.cmp(&b.address));
+        letters
+    }
+}
+
+fn names(letters: &[Letter]) -> Vec<&str> {
+    letters.iter().map(|letter| letter.name.as_str()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn administrators_hear_of_a_failing_copy_once_a_day() {
+    let folder = tempfile::tempdir().unwrap();
+    let (data, share, key) = (folder.path().join("data"), folder.path().join("share"), RecoveryKey::generate().unwrap());
+    std::fs::create_dir(&share).unwrap();
+    let place = open_place(&CopySettings::to(share.display().to_string()), &key).unwrap();
+    let mut plan = CopyPlan::new(&data, place, key);
+    plan.check_every = Duration::from_millis(100);
+    let club = Club::start(Server::builder().data(&data).copy(plan), "en").await;
+    std::fs::rename(&share, folder.path().join("away")).unwrap();
+    club.server.gateway().people.invite("dan@example.org", "dan", [Role::Organiser].into()).await.unwrap();
+    let noticed = async {
+        while !club.server.gateway().troubles.current().contains_key(&Trouble::Copy) {
+            sleep(Duration::from_millis(20)).await; // poll interval
+        }
+    };
+    timeout(Duration::from_secs(50), noticed).await.expect("the server's own alarm sees the copy fail");
+
+    let mut alarm = club.alarm(None, 0).await;
+    assert!(club.mails(&mut alarm, None, &[0, 30]).await.is_empty());
+    let first = club.mails(&mut alarm, None, &[MINUTE, 10 * MINUTE, DAY - 10 * MINUTE]).await;
+    assert_eq!(names(&first), ["ann", "ben"]);
+    assert_eq!(first[0].subject, "Your voting server cannot write its safety copy");
+    for words in ["would be lost", "voting doctor", "https://vote.example.org/app/admin"] {
+        assert!(first[0].text.contains(words), "{words}: {}", first[0].text);
+    }
+    let reminders = club.mails(&mut alarm, None, &[DAY + MINUTE, DAY + 10 * MINUTE]).await;
+    assert_eq!(names(&reminders), ["ann", "ben"]);
+    assert!(reminders[0].subject.starts_with("Reminder: "), "{}", reminders[0].subject);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_next_gateway_on_duty_repeats_nothing_and_sends_what_is_owed() {
+    let club = Club::start(Server::builder(), "de").await;
+    let troubles = &club.server.gateway().troubles;
+    troubles.set(Trouble::Certificate, Some("The authority does not answer.".to_owned()));
+    *club.inbox.greylisted.lock() = "ben@example.org";
+    let first = club.mails(&mut club.alarm(None, 0).await, None, &[0, MINUTE]).await;
+    assert_eq!(names(&first), ["ann"]);
+    assert!(first[0].subject.contains("Zertifikat") && first[0].text.contains("does not answer"), "{}", first[0].text);
+
+    *club.inbox.greylisted.lock() = "";
+    let mut next = club.alarm(None, 2 * MINUTE).await;
+    assert_eq!(names(&club.mails(&mut next, None, &[2 * MINUTE, 3 * MINUTE, 9 * MINUTE]).await), ["ben"]);
+    troubles.set(Trouble::Certificate, None);
+    let over = club.mails(&mut next, None, &[10 * MINUTE, 20 * MINUTE, 30 * MINUTE]).await;
+    assert_eq!(names(&over), ["ann", "ben"]);
+    assert!(over[0].subject.starts_with("Behoben: "), "{}", over[0].subject);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_full_disk_neither_prevents_the_mail_nor_repeats_it() {
+    let inner = MemoryStore::new(Arc::new(ManualClock::default()));
+    let (store, data) = (Arc::new(Breakable { inner, is_broken: AtomicBool::new(false) }), tempfile::tempdir().unwrap());
+    let club = Club::start(Server::builder().store(Arc::clone(&store) as _), "en").await;
+    let mut alarm = club.alarm(Some(data.path()), 0).await;
+    let mut forgetful = club.alarm(Some(&data.path().join("missing")), 0).await;
+    assert!(club.mails(&mut alarm, None, &[0]).await.is_empty() && club.mails(&mut forgetful, None, &[0]).await.is_empty());
+
+    store.is_broken.store(true, Ordering::SeqCst);
+    let sent = club.mails(&mut alarm, FULL, &[1]).await;
+    assert_eq!(names(&sent), ["ann", "ben"]);
+    assert!(sent[0].text.contains("Only 0 MB"), "{}", sent[0].text);
+    // If not even the diary can be written, only a server that stays up sends the mail.
+    assert!(club.mails(&mut forgetful, FULL, &[1, 2 * MINUTE]).await.is_empty());
+    assert_eq!(names(&club.mails(&mut forgetful, FULL, &[6 * MINUTE, 12 * MINUTE, 18 * MINUTE]).await), ["ann", "ben"]);
+
+    store.is_broken.store(false, Ordering::SeqCst);
+    let mut restarted = club.alarm(Some(data.path()), MINUTE).await;
+    assert!(club.mails(&mut restarted, FULL, &[MINUTE, 10 * MINUTE]).await.is_empty());
+}

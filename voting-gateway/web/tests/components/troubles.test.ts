@@ -1,0 +1,17 @@
+// The administrator's page says what is wrong with the server, for clubs that have no mail.
+import { expect, it } from 'vitest';
+import type { Schemas } from 'voting-sdk/api/types';
+import { alter, sees, signIn, visit } from './kit';
+
+it('warns an administrator of a full disk and a failing certificate', async () => {
+  const troubles = [
+    { kind: 'disk', detail: 'Only 500 MB of 10.0 GB are free.' },
+    { kind: 'certificate', detail: 'The authority does not answer.' },
+  ];
+  alter<Schemas['ServerTroubles']>('/network/troubles', (healthy) => ({ troubles: [...healthy.troubles, ...troubles] }));
+  await signIn('admin');
+  await visit('/app/admin');
+  await sees('The server is running out of disk space');
+  await sees('The server cannot renew its certificate');
+  expect(document.body.textContent).toContain('For whoever runs the server: Only 500 MB');
+});
