@@ -1,6 +1,6 @@
 //! Photos, statements and PDFs: what is stored, what is refused, and for how long it is kept.
 //!
-//! The pictures in `photos/` were made with Pillow. Upright, their quarters are red, green, blue and white.
+//! Most pictures in `photos/` were made with Pillow. Upright, their quarters are red, green, blue and white.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -111,6 +111,20 @@ async fn a_photo_is_turned_upright_scaled_down_and_stripped() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_jpeg_with_spare_bytes_or_without_its_end_marker_gives_the_same_photo() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let whole = photo("grey.jpg");
+    let (before, after) = whole.split_at(whole.windows(2).position(|marker| marker == [0xff, 0xdb]).unwrap());
+    let padded = [before, &[0; 4][..], after].concat();
+    let expected = store_file(&gateway, &admin, "photo", &whole).await;
+    for sloppy in [&padded[..], &whole[..whole.len() - 2]] {
+        assert_eq!(store_file(&gateway, &admin, "photo", sloppy).await, expected);
+    }
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
     let gateway = Gateway::start().await;
     let admin = gateway.login("admin").await;
@@ -118,7 +132,8 @@ async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
     let mut jpeg_bomb = jpeg.clone();
     let frame = jpeg.windows(4).position(|window| window == [0xff, 0xc0, 0, 17]).unwrap();
     jpeg_bomb[frame + 5..frame + 9].fill(0xf0);
-    let cases: [(&str, &[u8], &str, &str); 16] = [
+    let cases: [(&str, &[u8], &str, &str); 17] = [
+        ("photo", &photo("white-on-transparent.png"), "blank_picture", "dark or coloured version"),
         ("photo", &photo("bomb.png"), "too_many_pixels", "8000 by 8000 pixels: scale it down to 16 megapixels"),
         ("photo", &jpeg_bomb, "too_many_pixels", "50 megapixels"),
         ("photo", b"\0\0\0\x18ftypheic\0\0\0\0mif1heic", "unsupported_file", "HEIC"),

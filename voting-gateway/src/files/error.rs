@@ -17,6 +17,8 @@ pub(super) enum FileError {
     Unsupported(&'static str),
     #[error("the file is damaged or incomplete: save it again, and upload the new copy")]
     Damaged,
+    #[error("the picture is white on a transparent background, and would be invisible: upload a dark or coloured version")]
+    Blank,
 }
 
 impl From<FileError> for Problem {
@@ -26,6 +28,7 @@ impl From<FileError> for Problem {
             FileError::TooManyPixels { .. } => Code::TooManyPixels,
             FileError::Unsupported(_) => Code::UnsupportedFile,
             FileError::Damaged => Code::DamagedFile,
+            FileError::Blank => Code::BlankPicture,
         };
         Self::new(code, error.to_string())
     }

@@ -19,6 +19,7 @@ const MAX_JPEG_MEGAPIXELS: usize = 50;
 const MAX_OTHER_MEGAPIXELS: usize = 16;
 /// A camera of "50 megapixels" has up to 8192 by 6144, so a megapixel is taken generously.
 const MEGAPIXEL: usize = 1024 * 1024;
+const JPEG_END: [u8; 2] = [0xff, 0xd9];
 
 /// A decoded picture, with at least one pixel.
 pub(super) struct Picture {
@@ -35,6 +36,10 @@ impl Picture {
         let channels = samples.len().checked_div(width * height).filter(|channels| (1..=4).contains(channels));
         let orientation = exif.map(|exif| Orientation::of_exif(exif)).unwrap_or_default();
         Ok(Self { width, height, orientation, channels: channels.ok_or(FileError::Damaged)?, samples })
+    }
+
+    pub(super) fn has_transparency(&self) -> bool {
+        matches!(self.channels, 2 | 4) && self.samples.chunks_exact(self.channels).any(|pixel| pixel.last() != Some(&u8::MAX))
     }
 
     /// Returns some pixels of a row.
@@ -57,11 +62,23 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Picture, FileError> {
 }
 
 fn decode_jpeg(bytes: &[u8]) -> Result<Picture, FileError> {
+    // Some cameras write no end marker. Only the marker shows that a progressive file is whole, but others end with their last pixel.
+    let is_progressive = jpeg_headers(bytes)?.info().is_none_or(|info| info.sof.is_progressive());
+    let ending: &[u8] = if is_progressive { &[] } else { &JPEG_END };
+    let bytes = [bytes, ending].concat();
+    let mut decoder = jpeg_headers(&bytes)?;
     // Otherwise a file that was cut off would be filled up with grey.
-    let mut decoder = JpegDecoder::new_with_options(ZCursor::new(bytes), of_any_size().set_strict_mode(true));
-    decoder.decode_headers().map_err(damaged)?;
+    let strict = decoder.options().set_strict_mode(true);
+    decoder.set_options(strict);
     let size = check_size(decoder.dimensions(), MAX_JPEG_MEGAPIXELS)?;
     Picture::new(size, decoder.decode().map_err(damaged)?, decoder.exif())
+}
+
+/// Reads the headers leniently, because some cameras leave spare bytes between them.
+fn jpeg_headers(bytes: &[u8]) -> Result<JpegDecoder<ZCursor<&[u8]>>, FileError> {
+    let mut decoder = JpegDecoder::new_with_options(ZCursor::new(bytes), of_any_size().set_strict_mode(false));
+    decoder.decode_headers().map_err(damaged)?;
+    Ok(decoder)
 }
 
 fn decode_png(bytes: &[u8]) -> Result<Picture, FileError> {

@@ -11,6 +11,8 @@ use super::error::FileError;
 use super::jpeg::Jpeg;
 
 const WHITE: u64 = 255;
+/// Anything lighter cannot be made out on white.
+const FAINTEST: u8 = 240;
 
 /// How a picture is stored.
 pub(super) struct Format {
@@ -32,6 +34,9 @@ pub(super) fn re_encode(upload: &[u8], format: &Format) -> Result<Jpeg, FileErro
     let [width, height] = picture.orientation.upright_size(size);
     let upright = (0..height).flat_map(|y| (0..width).map(move |x| [x, y]));
     let rgb: Vec<u8> = upright.flat_map(|at| mean_colour(&picture, picture.orientation.source_of(at, size), size)).collect();
+    if picture.has_transparency() && rgb.iter().all(|value| *value > FAINTEST) {
+        return Err(FileError::Blank);
+    }
     let (width, height, mut bytes) = (width as u16, height as u16, Vec::new());
     let mut encoder = Encoder::new(&mut bytes, format.quality);
     encoder.set_sampling_factor(format.sampling);

@@ -10,7 +10,7 @@ import { useProblemText } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
 import { removeLogo, saveLogo } from './service';
 
-const REFUSALS = ['body_too_large', 'unsupported_file', 'damaged_file', 'too_many_pixels'] as const;
+const REFUSALS = ['body_too_large', 'unsupported_file', 'damaged_file', 'blank_picture', 'too_many_pixels'] as const;
 
 /** Uploads or removes the logo. Either takes effect at once. */
 export function LogoInput(): ReactNode {
