@@ -146,7 +146,8 @@ mod tests {
         assert_eq!((mail.per_minute, account.per_day), (30, 10_000));
         assert_eq!(account.imap.unwrap().server.unwrap(), "outlook.office365.com");
         assert!(account.oauth.unwrap().token_url.unwrap().starts_with("https://login.microsoftonline.com/"));
-        assert_eq!(load("provider = 'gmail'").unwrap().1.per_day, 500);
+        let (MailingSettings { mail, .. }, account) = load("provider = 'gmail'").unwrap();
+        assert_eq!((mail.port, mail.security, account.per_day), (Some(587), Security::Starttls, 500));
         assert_eq!(load("provider = 'gmail'\nper_day = 100").unwrap().1.per_day, 100);
         assert!(load("provider = 'google'").unwrap_err().to_string().contains("google-workspace"));
     }

@@ -32,10 +32,10 @@ pub struct MailProvider {
 /// * the OAuth addresses and parameters: `src/auth/oauth2client.ts` in <https://github.com/googleapis/google-auth-library-nodejs>
 /// * limits per day: <https://support.google.com/a/answer/166852> for Workspace, and Gmail Help's "Limits for sending & getting mail"
 ///
-/// The limit per minute is our own choice.
+/// The limit per minute is our own choice. Gmail also has port 465, but more hosting providers block that.
 const GMAIL: MailProvider = MailProvider {
     name: "gmail",
-    smtp: ("smtp.gmail.com", 465, Security::Tls),
+    smtp: ("smtp.gmail.com", 587, Security::Starttls),
     imap: "imap.gmail.com",
     per_minute: 60,
     per_day: 500,

@@ -30,6 +30,8 @@ use super::{InlineLogo, Letter, PostError, Postman, one_line};
 const REPLY_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// Timeout for connecting and authenticating.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(60);
+/// Timeout for the server's greeting. A browser that tests the account must still be waiting when it ends.
+const GREETING_TIMEOUT: Duration = Duration::from_secs(25);
 /// Timeout for the reply to `QUIT`.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// An idle connection is closed after this long.
@@ -187,6 +189,15 @@ impl SmtpPostman {
     }
 }
 
+/// A blocked port gives no error, only silence. The numbers are in brackets, so that they are not taken for reply codes.
+const fn advice_on_silence(port: u16) -> &'static str {
+    match port {
+        25 | 465 => "many hosting providers block this port. Try STARTTLS (port 587), or ask yours to open it",
+        587 => "some hosting providers block this port. Ask yours to open it, or use a mail service that has another (often 2525)",
+        _ => "check the port and its encryption, and ask your hosting provider whether it blocks the port",
+    }
+}
+
 /// Closes a connection. Without a timeout, the library could wait for ever for the reply to `QUIT` and block all mail.
 async fn quit(connection: &mut AsyncSmtpConnection) {
     let _ = timeout(QUIT_TIMEOUT, connection.abort()).await; // it counts as broken either way
@@ -215,15 +226,19 @@ impl Inner {
         let closed = |what: &str, reason: &dyn Display| PostError::Closed(format!("{server}:{port} {what}: {reason}"));
         let work = async {
             let address = (server.as_str(), *port);
-            let connected = if self.security == Security::Tls {
-                AsyncSmtpConnection::connect_tokio1(address, Some(CONNECT_TIMEOUT), &self.hello, self.tls.clone(), None).await
-            } else {
-                let stream = TcpStream::connect(address).await.map_err(|error| closed("cannot be reached", &error))?;
-                // Nagle's algorithm would delay the end of a mail until the rest is acknowledged.
-                let _ = stream.set_nodelay(true); // a failure only adds latency
-                AsyncSmtpConnection::connect_with_transport(Box::new(stream), &self.hello).await
+            let greeted = async {
+                let connected = if self.security == Security::Tls {
+                    AsyncSmtpConnection::connect_tokio1(address, None, &self.hello, self.tls.clone(), None).await
+                } else {
+                    let stream = TcpStream::connect(address).await.map_err(|error| closed("cannot be reached", &error))?;
+                    // Nagle's algorithm would delay the end of a mail until the rest is acknowledged.
+                    let _ = stream.set_nodelay(true); // a failure only adds latency
+                    AsyncSmtpConnection::connect_with_transport(Box::new(stream), &self.hello).await
+                };
+                connected.map_err(|error| closed("cannot be reached", &error))
             };
-            let mut connection = connected.map_err(|error| closed("cannot be reached", &error))?;
+            let greeted = timeout(GREETING_TIMEOUT, greeted).await;
+            let mut connection = greeted.map_err(|_| closed("does not answer", &advice_on_silence(*port)))??;
             if let Some(tls) = self.tls.clone().filter(|_| self.security == Security::Starttls) {
                 let secured = connection.starttls(tls, &self.hello).await;
                 secured.map_err(|error| closed("offers no secure connection", &error))?;
@@ -405,6 +420,19 @@ mod tests {
 
     use super::*;
     use crate::mail::Post;
+
+    #[tokio::test(start_paused = true)]
+    async fn silence_is_explained_before_a_browser_gives_up() {
+        let silent = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let settings = SmtpSettings { port: Some(silent.local_addr().unwrap().port()), ..settings("none", "127.0.0.1") };
+        let (postman, begun) = (SmtpPostman::new(&settings).unwrap(), Instant::now());
+        let reason = postman.check_connection().await.unwrap_err().to_string();
+        assert!(reason.contains("hosting provider") && begun.elapsed() < Duration::from_secs(30), "{reason}");
+        assert!(advice_on_silence(465).contains("587"));
+        for advice in [465, 587, 2525].map(advice_on_silence) {
+            assert_eq!((Cause::of(advice), crate::mail::cause::codes_in(advice)), (Cause::Other, String::new()), "{advice}");
+        }
+    }
 
     fn settings(security: &str, server: &str) -> SmtpSettings {
         let text = format!(r#"{{"server":"{server}","security":"{security}","sender":"Club <votes@example.org>"}}"#);

@@ -177,6 +177,7 @@ function EndpointFields({ protocol, draft, change }: PartProps & { protocol: 'sm
       />
       <Field
         label={t(`${protocol}.port`)}
+        hint={protocol === 'smtp' && endpoint.port === PORTS.smtp.tls ? t('smtp.blocked') : undefined}
         type="number"
         required
         min={1}

@@ -36,7 +36,11 @@ export interface Draft {
   certificates: string;
 }
 
-const blank = (protocol: 'smtp' | 'imap'): Endpoint => ({ server: '', port: PORTS[protocol].tls, security: 'tls' });
+/** SMTP starts with STARTTLS, because many hosting providers block the port for TLS. */
+function blank(protocol: 'smtp' | 'imap'): Endpoint {
+  const security = protocol === 'smtp' ? 'starttls' : 'tls';
+  return { server: '', port: PORTS[protocol][security], security };
+}
 
 /** The fields that a choice of provider sets. */
 export const fieldsOf = (preset?: Preset) => ({
