@@ -45,5 +45,12 @@ pub(crate) fn list(remains: &[Remainder], notes: &ErasureNotes) -> String {
             sanitize(place)
         )
     };
-    remains.iter().map(|remainder| format!("  - {}\n", explain(remainder))).chain(notes.former_copies.iter().map(name)).collect()
+    let versions = |bucket: &String| {
+        format!(
+            "  - The provider of {} may keep old versions of deleted files. Have the operator check that a lifecycle rule removes them.\n",
+            sanitize(bucket)
+        )
+    };
+    let places = notes.former_copies.iter().map(name).chain(notes.buckets.iter().map(versions));
+    remains.iter().map(|remainder| format!("  - {}\n", explain(remainder))).chain(places).collect()
 }

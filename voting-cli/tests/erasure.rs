@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use voting_cluster::testing::{Deployment, Part, http};
 use voting_gateway::testing::smtp::{MailServer, Step};
 
+use crate::support::bucket::{ACCESS_KEY, Bucket, PLACE, SECRET_KEY};
 use crate::support::deployment::{person, voting};
 use crate::support::server::{PASSWORD, Server};
 use crate::support::{PATIENCE, Person};
@@ -161,9 +162,26 @@ fn an_erasure_names_the_place_that_the_copy_has_left_until_it_is_deleted() {
     office.admin.run(&["members", "erase", "1"]).exits(0).says(text(&left)).says(text(earlier.path()));
 
     std::fs::remove_dir_all(left).unwrap();
-    assert_eq!(office.admin.json(&erase).get("former_copies"), None);
+    let erased = office.admin.json(&erase);
+    assert_eq!((erased.get("former_copies"), erased.get("buckets")), (None, None));
     office.ask("DELETE /network/copy/setup", "");
     office.admin.run(&erase).exits(0).says(text(second.path()));
+}
+
+#[test]
+fn an_erasure_warns_of_old_versions_if_the_copy_is_or_was_in_a_bucket() {
+    let (bucket, mut server) = (Bucket::start(), Server::start(""));
+    let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
+    let place = json!({"to": PLACE, "endpoint": bucket.endpoint, "access_key_id": ACCESS_KEY});
+    office.ask("PUT /network/copy/setup", &json!({"place": place, "secret_key": SECRET_KEY}).to_string());
+    let id = office.hold_election(|_| ());
+    let erase = ["elections", "erase", &id];
+    let erased = office.admin.json(&erase);
+    assert!(erased["buckets"][0].as_str().unwrap().starts_with(PLACE) && erased.get("former_copies").is_none(), "{erased}");
+    assert!(server.logged("old versions").contains(PLACE));
+    office.ask("DELETE /network/copy/setup", "");
+    office.admin.run(&erase).exits(0).says("may keep old versions");
+    office.admin.run(&["members", "erase", "1"]).exits(0).says("may keep old versions");
 }
 
 #[test]

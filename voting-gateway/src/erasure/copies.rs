@@ -2,6 +2,8 @@
 //!
 //! The copier removes erased data only from its present place. What it left in a former one never expires, so an erasure names
 //! it. It is not deleted unasked: it may be the only backup there is, and a bucket's keys are not kept.
+//!
+//! An erasure also names every bucket, the present one included, because its provider may keep what the copier deletes.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -9,6 +11,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
+use voting_gateway_settings::CopySettings;
 
 use super::storage::{self, COPIES_PATH};
 use crate::store::to_json;
@@ -60,6 +63,13 @@ pub(super) async fn former(store: &dyn Store, since: Option<Timestamp>) -> Resul
         remaining
     });
     Ok(tokio::time::timeout(LOOK_TIMEOUT, looking).await.ok().and_then(Result::ok).unwrap_or(all))
+}
+
+/// Returns the buckets whose old versions may hold data which has existed `since` then.
+pub(super) async fn buckets(store: &dyn Store, since: Option<Timestamp>) -> Result<Vec<String>, StoreError> {
+    let places = storage::read::<Vec<UsedPlace>>(store, COPIES_PATH).await?.0.unwrap_or_default();
+    let used = places.into_iter().filter(|place| place.left_at.is_none() || place.left_at >= since).map(|place| place.location);
+    Ok(used.filter(|location| CopySettings::to(location.as_str()).bucket().is_some()).collect())
 }
 
 /// Whether a stale copy may be there. A bucket cannot be looked into, and a missing share may only be unmounted.

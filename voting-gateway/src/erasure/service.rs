@@ -79,11 +79,12 @@ impl Erasures {
         Ok(status)
     }
 
-    /// Names the former places of the copy that may hold an election's personal data, or anybody's.
+    /// Names the places of the copy that may still hold an election's personal data, or anybody's.
     pub(crate) async fn notes(&self, election: Option<&ElectionState>) -> Result<ErasureNotes, StoreError> {
         let since = election.and_then(|election| election.acts().first()).map(|act| act.timestamp);
         let mut notes = ErasureNotes::default();
         notes.former_copies = copies::former(self.store.as_ref(), since).await?;
+        notes.buckets = copies::buckets(self.store.as_ref(), since).await?;
         Ok(notes)
     }
 

@@ -151,6 +151,10 @@ pub struct ErasureNotes {
     /// expires there, so the operator must delete them. Omitted if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub former_copies: Vec<String>,
+    /// The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
+    /// until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub buckets: Vec<String>,
 }
 
 /// The fields of a result that [`ElectionResult`](crate::ElectionResult) lacks.

@@ -1,16 +1,21 @@
 //! A copy in an S3-compatible bucket. It uses only the four requests that every provider has: put, get, list and delete.
 
 use std::error::Error as _;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use futures_util::TryStreamExt as _;
-use object_store::aws::{AmazonS3, AmazonS3Builder};
+use object_store::aws::{AmazonS3, AmazonS3Builder, Checksum};
 use object_store::path::Path;
-use object_store::{ClientOptions, ObjectStore as _, ObjectStoreExt as _, RetryConfig};
+use object_store::{ClientOptions, ObjectStore as _, ObjectStoreExt as _, PutOptions, PutPayload, PutResult, RetryConfig};
 use voting_gateway_settings::{BucketAddress, CopySettings};
 
 use super::{Place, PlaceError};
+
+#[cfg(test)]
+#[path = "bucket_tests.rs"]
+mod tests;
 
 /// The time for one request: enough for the largest piece at 1 Mbit/s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
@@ -23,9 +28,34 @@ const MAX_REASON_CHARS: usize = 300;
 pub(super) struct Bucket {
     name: String,
     host: Option<String>,
-    store: AmazonS3,
+    store: Client,
     /// This server's folder within the bucket.
     own: Path,
+}
+
+/// Sends checksums only to a bucket that has asked for them. One with Object Lock does, and some providers refuse them.
+struct Client {
+    plain: AmazonS3,
+    with_checksums: AmazonS3,
+    wants_checksums: AtomicBool,
+}
+
+impl Client {
+    fn new(builder: AmazonS3Builder) -> object_store::Result<Self> {
+        let with_checksums = builder.clone().with_checksum_algorithm(Checksum::SHA256).build()?;
+        Ok(Self { plain: builder.build()?, with_checksums, wants_checksums: AtomicBool::new(false) })
+    }
+
+    async fn put_opts(&self, path: &Path, payload: PutPayload, options: PutOptions) -> object_store::Result<PutResult> {
+        if !self.wants_checksums.load(Ordering::Relaxed) {
+            match self.plain.put_opts(path, payload.clone(), options.clone()).await {
+                // "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters"
+                Err(error) if root_cause(&error).contains("Content-MD5") => self.wants_checksums.store(true, Ordering::Relaxed),
+                done => return done,
+            }
+        }
+        self.with_checksums.put_opts(path, payload, options).await
+    }
 }
 
 impl Bucket {
@@ -51,11 +81,15 @@ impl Bucket {
             .with_client_options(options)
             .with_retry(RetryConfig { max_retries: QUICK_RETRIES, retry_timeout: CONNECT_TIMEOUT, ..RetryConfig::default() })
             .with_disable_bulk_delete(true);
+        let mut host = None;
         if let Some(endpoint) = &settings.endpoint {
-            url::Url::parse(endpoint).map_err(|error| format!("the endpoint `{endpoint}` is not a URL: {error}"))?;
-            builder = builder.with_endpoint(endpoint);
+            let url = url::Url::parse(endpoint).map_err(|error| format!("the endpoint `{endpoint}` is not a URL: {error}"))?;
+            host = url.host_str().map(str::to_owned);
+            // Cloudflare's dashboard shows the endpoint with the bucket's name, which the library appends again.
+            let has_bucket = url.path().trim_matches('/') == address.bucket;
+            builder = builder.with_endpoint(if has_bucket { url.origin().ascii_serialization() } else { endpoint.clone() });
         }
-        if let Some(region) = &settings.region {
+        if let Some(region) = settings.region.as_deref().or_else(|| amazon_region(host.as_deref()?)) {
             builder = builder.with_region(region);
         }
         // The library puts these into a URL and a header without checking them.
@@ -65,8 +99,7 @@ impl Bucket {
         {
             return Err(format!("`{wrong}` cannot be the name of a bucket or a region"));
         }
-        let store = builder.build().map_err(|error| error.to_string())?;
-        let host = settings.endpoint.as_ref().and_then(|endpoint| Some(url::Url::parse(endpoint).ok()?.host_str()?.to_owned()));
+        let store = Client::new(builder).map_err(|error| error.to_string())?;
         Ok(Self { name: settings.to.clone(), host, store, own: Path::from(format!("{}/{own}", address.path)) })
     }
 
@@ -76,16 +109,29 @@ impl Bucket {
 
     /// Describes an error by the provider's own words, or by its root cause.
     fn failed(&self, error: &object_store::Error) -> PlaceError {
-        let text = std::iter::successors(error.source(), |cause| (*cause).source()).last().unwrap_or(error).to_string();
+        let text = root_cause(error);
         let element = |name: &str| Some(text.split_once(&format!("<{name}>"))?.1.split_once('<')?.0);
         let reason = match (element("Code"), element("Message")) {
             (Some(code), Some(message)) => format!("{message} ({code})"),
             (Some(code), None) => format!("the provider answers {code}"),
+            // Amazon's answer for a bucket in another region. The library drops the header that names the right one.
+            _ if text.contains("redirect without LOCATION") => {
+                "the bucket is in another region; set the region that your provider shows for it, such as eu-central-1".to_owned()
+            }
             _ => text.clone(),
         };
         let reason = reason.chars().filter(|letter| !letter.is_control()).take(MAX_REASON_CHARS).collect();
         PlaceError { place: self.name.clone(), reason }
     }
+}
+
+fn root_cause(error: &object_store::Error) -> String {
+    std::iter::successors(error.source(), |cause| (*cause).source()).last().unwrap_or(error).to_string()
+}
+
+/// Returns the region in a host name such as `s3.eu-central-1.amazonaws.com`.
+fn amazon_region(host: &str) -> Option<&str> {
+    host.strip_prefix("s3.")?.strip_suffix(".amazonaws.com")?.rsplit('.').next()
 }
 
 fn credentials(settings: &CopySettings, secret: Option<&str>) -> Result<(String, String), String> {
@@ -116,11 +162,15 @@ impl Place for Bucket {
     }
 
     async fn put(&self, name: &str, bytes: Vec<u8>) -> Result<(), PlaceError> {
-        self.store.put(&self.path(name), bytes.into()).await.map(drop).map_err(|error| self.failed(&error))
+        self.store
+            .put_opts(&self.path(name), bytes.into(), PutOptions::default())
+            .await
+            .map(drop)
+            .map_err(|error| self.failed(&error))
     }
 
     async fn get(&self, name: &str, limit: usize) -> Result<Option<Vec<u8>>, PlaceError> {
-        match self.store.get(&self.path(name)).await {
+        match self.store.plain.get(&self.path(name)).await {
             Ok(object) if object.meta.size > limit as u64 => Ok(Some(Vec::new())),
             Ok(object) => object.bytes().await.map(|bytes| Some(bytes.into())).map_err(|error| self.failed(&error)),
             Err(object_store::Error::NotFound { .. }) => Ok(None),
@@ -129,12 +179,13 @@ impl Place for Bucket {
     }
 
     async fn list(&self) -> Result<Vec<String>, PlaceError> {
-        let names = self.store.list(Some(&self.own)).map_ok(|object| object.location.filename().unwrap_or_default().to_owned());
+        let names =
+            self.store.plain.list(Some(&self.own)).map_ok(|object| object.location.filename().unwrap_or_default().to_owned());
         names.try_collect().await.map_err(|error| self.failed(&error))
     }
 
     async fn delete(&self, name: &str) -> Result<(), PlaceError> {
-        match self.store.delete(&self.path(name)).await {
+        match self.store.plain.delete(&self.path(name)).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
             Err(error) => Err(self.failed(&error)),
         }

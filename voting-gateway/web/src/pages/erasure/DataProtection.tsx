@@ -69,7 +69,7 @@ function OneMember(): ReactElement {
       {exporting.error && <AdminProblem error={exporting.error} />}
       {erased && (
         <Notice tone="success" title={t('done', { member: erased.member })} urgent>
-          <Remains remains={erased.remains} rolls={erased.still_on} copies={erased.former_copies} />
+          <Remains remains={erased.remains} rolls={erased.still_on} copies={erased.former_copies} buckets={erased.buckets} />
         </Notice>
       )}
       {step === 'asking' && (

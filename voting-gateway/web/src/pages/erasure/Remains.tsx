@@ -8,10 +8,12 @@ interface RemainsProps {
   rolls?: string[];
   /** The places that the server's continuous copy has left. */
   copies?: string[];
+  /** The buckets that the copy is or was in. */
+  buckets?: string[];
 }
 
 /** Lists what the server could not erase. */
-export function Remains({ remains, rolls = [], copies = [] }: RemainsProps): ReactElement {
+export function Remains({ remains, rolls = [], copies = [], buckets = [] }: RemainsProps): ReactElement {
   const t = useTranslations('erasure.remains');
   return (
     <>
@@ -26,6 +28,9 @@ export function Remains({ remains, rolls = [], copies = [] }: RemainsProps): Rea
       ))}
       {copies.map((place) => (
         <p key={place}>{t('copy', { place })}</p>
+      ))}
+      {buckets.map((place) => (
+        <p key={place}>{t('bucket', { place })}</p>
       ))}
     </>
   );
