@@ -184,3 +184,23 @@ fn voters_with_their_own_keys_are_reminded_with_the_reason() {
     assert_ne!(id_of(&before.data), id_of(&after.data));
     vote("0002");
 }
+
+#[test]
+fn the_chair_and_a_member_are_told_of_a_loss_in_a_meeting() {
+    let network = Network::durable();
+    let office = Office::of(&network);
+    let (chair, member) = (&office.admin, Person::at(&network.url));
+    let id = chair.json(&["meetings", "create", "--title", "Spring"])["id"].as_str().unwrap().to_owned();
+    chair.with_stdin(ROLL, &["voters", "add", &id, "-"]).exits(0);
+    chair.run(&["meetings", "open", &id]).exits(0);
+    chair.run(&["meetings", "check-in", &id, "alice@example.com", "bob@example.com", "link@example.org"]).exits(0);
+    chair.run(&["meetings", "ask", &id, "--title", "Boat", "--motion"]).exits(0);
+    let link = office.links(&id)["link@example.org"].clone();
+    let (network, copy) = Copy::of(network);
+    member.run(&["vote", &link, "--choice", "Against"]).exits(0);
+    let _network = copy.put_back(network, Some(false));
+
+    chair.run(&["meetings", "show", &id]).exits(0).says("The server was restored").says("give members time to vote again");
+    member.run(&["vote", &link]).exits(3).says(LOST);
+    member.run(&["vote", &link, "--choice", "Against"]).exits(0).says(LOST).says("Your vote is recorded.");
+}

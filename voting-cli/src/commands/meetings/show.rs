@@ -10,6 +10,7 @@ use crate::exit::{CliError, Result};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, resolve_meeting};
 use crate::output::{fields, table};
 use crate::question::describe_proxies;
+use crate::restores;
 use crate::units::{self, WithUnits};
 use crate::vote_numbers::describe_minutes;
 
@@ -42,7 +43,8 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         meeting.votes.iter().zip(&disclosures.votes).map(|(vote, of_vote)| describe_disclosure(vote, of_vote)).collect();
     let json = merged(&meeting, &disclosures).map_err(|error| CliError::failure(error, "report this"))?;
     let units = client.units(id).await?;
-    let text = || format!("{}\n{}{notes}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
+    let restores = restores::describe_for_chair(&client.election(id).await?.notes.restores, &meeting);
+    let text = || format!("{}\n{}{notes}{restores}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
     context.out.result(&WithUnits { shown: &json, units }, text)
 }
 

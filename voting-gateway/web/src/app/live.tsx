@@ -4,6 +4,7 @@ import { createLive } from '../live';
 import { LiveProvider as Provider } from '../live/react';
 import { HOME } from '../basePath';
 import { session, useSession } from '../session';
+import { catchUp } from './recovery';
 
 export { useLive } from '../live/react';
 
@@ -11,6 +12,13 @@ const live = createLive({
   url: `${HOME.replace(/^http/, 'ws')}/ws`,
   token: () => session.token(),
   onSessionEnded: (token) => void renew(token),
+});
+
+let wasCut = false;
+live.onStatus(({ state }) => {
+  // After a restore, the positions from which the channels resume belong to a history that is gone.
+  if (state === 'live' && wasCut) void catchUp(() => live.restart());
+  wasCut = state === 'waiting' || (wasCut && state !== 'live');
 });
 
 /** Reconnects with a new token. If the session has really ended, the page asks the user to sign in. */

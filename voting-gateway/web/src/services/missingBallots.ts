@@ -4,6 +4,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import type { Receipt, Restore } from 'voting-sdk/api/types';
 import { api } from '../api/client';
 import { publicApi, responseBody } from '../api/http';
+import { explainsLoss } from './explainsLoss';
 import { gateway } from './gateway';
 import { verifyReceipt } from './verifyReceipt';
 
@@ -19,10 +20,6 @@ export interface MissingBallot {
 }
 
 const isKnown = async (hash: string): Promise<boolean> => !['unknown', 'refused'].includes((await gateway.status(hash)).status);
-
-/** Whether a restore may have lost a ballot that was recorded at this time. */
-const explainsLoss = ({ lost_from: from, restored_at: to }: Restore, time: string): boolean =>
-  from !== undefined && Date.parse(from) <= Date.parse(time) && Date.parse(time) <= Date.parse(to);
 
 async function restoresOf(id: string): Promise<{ restores: Restore[]; lacksElection: boolean }> {
   try {

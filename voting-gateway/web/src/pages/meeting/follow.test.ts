@@ -17,7 +17,12 @@ async function run(from: number | undefined, heights: (number | null)[]): Promis
     return { height } as Meeting;
   };
   const done = follow(
-    { poll, onAnswer: ({ height }) => log.push(`got ${height}`), onFailure: () => log.push('lost') },
+    {
+      poll,
+      onAnswer: ({ height }) => log.push(`got ${height}`),
+      onFailure: () => log.push('lost'),
+      onDoubt: () => log.push('doubt'),
+    },
     from,
     running.signal,
   );
@@ -31,5 +36,9 @@ it('waits for the change after each answer, and ignores an answer once it is sto
 });
 
 it('asks without waiting after a failure, and accepts a server that was restored to an earlier height', async () => {
-  expect(await run(7, [null, 4])).toEqual(['after 7', 'lost', 'after undefined', 'got 4', 'after 4']);
+  expect(await run(7, [null, 4])).toEqual(['after 7', 'lost', 'after undefined', 'doubt', 'got 4', 'after 4']);
+});
+
+it('suspects a restore if the height falls, even though no request has failed', async () => {
+  expect(await run(7, [7, 4])).toEqual(['after 7', 'got 7', 'after 7', 'doubt', 'got 4', 'after 4']);
 });

@@ -1,4 +1,5 @@
 /** Follows a meeting by long polling. It knows nothing of React. */
+import { problemFrom } from 'voting-sdk/api/problem';
 import type { Meeting } from './api';
 
 /** A hall cannot wait for a long backoff. The jitter spreads its phones over this time. */
@@ -10,6 +11,8 @@ export interface Follower {
   poll(after: number | undefined, signal: AbortSignal): Promise<Meeting>;
   onAnswer(meeting: Meeting): void;
   onFailure(): void;
+  /** The server may have been restored from a backup: it answers after a break, or from an earlier height, or lacks the meeting. */
+  onDoubt?(): void;
 }
 
 function pause(ms: number, signal: AbortSignal): Promise<void> {
@@ -26,8 +29,12 @@ function pause(ms: number, signal: AbortSignal): Promise<void> {
 export async function follow(follower: Follower, from: number | undefined, signal: AbortSignal): Promise<void> {
   let after = from;
   while (!signal.aborted) {
-    const meeting = await follower.poll(after, signal).catch(() => undefined);
+    const meeting = await follower.poll(after, signal).catch((error: unknown) => {
+      if (problemFrom(error).status === 404) follower.onDoubt?.();
+      return undefined;
+    });
     if (signal.aborted) return;
+    if (meeting && (after === undefined || meeting.height < after)) follower.onDoubt?.();
     after = meeting?.height;
     if (meeting) follower.onAnswer(meeting);
     else {

@@ -1,5 +1,6 @@
 import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
+import { catchUp } from '../../app/recovery';
 import { type Meeting, meetingQuery, pollMeeting } from './api';
 import { type Follower, follow } from './follow';
 
@@ -39,6 +40,7 @@ export function useMeeting(id: string, { turnout = false }: { turnout?: boolean 
         setLost(false);
       },
       onFailure: () => setLost(true),
+      onDoubt: () => void catchUp(),
     };
     let running = new AbortController();
     void follow(follower, first.height, running.signal);

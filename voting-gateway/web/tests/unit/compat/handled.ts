@@ -26,6 +26,7 @@ export const HANDLED: readonly Handled[] = [
   { feature: /Intl\.(DisplayNames|ListFormat)/, where: /^application-/, why: 'asked for first, or unused' },
   { feature: /BarcodeDetector/, where: /^Paper(Problem)?-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
+  { feature: /Navigator\.wakeLock/, where: /^Screen-/, why: 'asked for first' },
   { feature: /Navigator\.share/, where: /^Receipt-/, why: 'asked for first' },
   { feature: /isConditionalMediationAvailable_static/, where: /^LoginForm-/, why: 'only offers passkeys, and may fail' },
   {

@@ -15,6 +15,7 @@ import { Erasure } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
 import { Forbidden } from '../../Forbidden';
 import { hasMinutes, type Meeting } from '../../meeting/api';
+import { Restored } from '../../meeting/Restored';
 import { useMeeting } from '../../meeting/useMeeting';
 import { pollInterval } from '../../sealed/sealing';
 import { Fold } from '../fields';
@@ -73,6 +74,7 @@ function Desk({ meeting, election, isLost }: { meeting: Meeting; election: Elect
           {t('chair.lost')}
         </Notice>
       )}
+      <Restored meeting={meeting} reader="chair" />
       <div className="two-columns">
         <div className="stack-wide">
           {isInSession ? (

@@ -11,6 +11,7 @@ import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import type { Meeting, MeetingMember } from '../../meeting/api';
 import { ProxyWarnings } from '../../meeting/ProxyWarnings';
+import { Restored } from '../../meeting/Restored';
 import { useMeeting } from '../../meeting/useMeeting';
 import { AdminProblem } from '../AdminProblem';
 import { Attendance } from './Attendance';
@@ -39,6 +40,7 @@ export function Door({ id }: { id: string }) {
                 {t('lost')}
               </Notice>
             )}
+            <Restored meeting={meeting} reader="door" />
             {meeting.phase === 'open' ? (
               <>
                 <Attendance meeting={meeting} />

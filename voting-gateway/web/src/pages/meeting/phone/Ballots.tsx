@@ -9,6 +9,7 @@ import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { BallotForm } from './BallotForm';
+import { isLost, type Loss } from './losses';
 import { useRefusalText } from './parts';
 import { loadSealCheck } from './preloading';
 import { type Seat, useCastings } from './seat';
@@ -22,14 +23,17 @@ interface BallotsProps {
   /** The vote's definition, while it is open. */
   election: Election | undefined;
   mandates: readonly Mandate[];
+  losses: readonly Loss[];
   isByName: boolean;
 }
 
-export function Ballots({ seat, standing, vote, election, mandates, isByName }: BallotsProps) {
+export function Ballots({ seat, standing, vote, election, mandates, losses, isByName }: BallotsProps) {
   const t = useTranslations('phone.ballots');
   const box = useRef<HTMLDivElement>(null);
   const [isChanging, setChanging] = useState(false);
-  const states = useCastings(seat).filter((one) => one.vote === vote);
+  const states = useCastings(seat).filter(
+    ({ vote: of, state }) => of === vote && !(state.at === 'recorded' && isLost(losses, state.receipt)),
+  );
   const isCasting = states.some(({ state }) => !isSettled(state));
   const isWaiting = states.some(({ state }) => isHeldUp(state));
   const recorded = states.filter(({ state }) => state.at === 'recorded');

@@ -2,11 +2,14 @@
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../../../styles/vote.css';
+import { isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import { isDue, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { useAccount } from '../../../session';
 import { ProxyWarnings } from '../ProxyWarnings';
 import { Ballots } from './Ballots';
+import { LostBallots, LostSteps } from './LossNotices';
+import { useLosses, useLostStep, useReceipts } from './losses';
 import { standingNews } from './news';
 import { ProxyPanel } from './ProxyPanel';
 import { usePreloading } from './preloading';
@@ -51,15 +54,32 @@ function Whole({ seat, election, standing }: { seat: Seat; election: Election; s
   const all = isOpen ? mandatesIn(standing, election.id) : [];
   const mandates = all.filter((mandate) => mandate.for !== undefined);
   const hasProxyVoted = all.some((mandate) => mandate.for === undefined && mandate.voted && !mandate.in_person);
+  const losses = useLosses(seat, useReceipts(seat, [election.id]), standing, election.restores ?? []);
+  const lostStep = useLostStep(seat, standing);
   useNews(standing, standingNews);
   usePreloading(mandates.length > 0);
   useResumption(seat, [election.id], standing);
   return (
     <div className="stack">
+      <LostBallots
+        losses={losses.filter((loss) => loss.for !== undefined)}
+        standing={standing}
+        votes={[election]}
+        isMeeting={false}
+      />
+      {lostStep && election.restores && !isOver(election.phase) && <LostSteps step={lostStep} />}
       {(isOpen || election.phase === 'scheduled') && <ProxyPanel seat={seat} standing={standing} isMeeting={false} />}
       {hasProxyVoted && <p>{t('byProxy')}</p>}
-      <Ballots seat={seat} standing={standing} vote={election.id} election={election} mandates={mandates} isByName={false} />
-      <Receipts seat={seat} vote={election.id} />
+      <Ballots
+        seat={seat}
+        standing={standing}
+        vote={election.id}
+        election={election}
+        mandates={mandates}
+        losses={losses}
+        isByName={false}
+      />
+      <Receipts seat={seat} vote={election.id} losses={losses} />
     </div>
   );
 }

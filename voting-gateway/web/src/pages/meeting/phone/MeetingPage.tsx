@@ -5,8 +5,10 @@ import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { linked } from '../../elections/Extras';
+import { GoneElection } from '../../elections/Restores';
 import type { Meeting } from '../api';
 import { useMeeting } from '../useMeeting';
+import { keptVotes } from './keptReceipts';
 import { usePreloading } from './preloading';
 
 /** The page around a member's view. It follows the meeting that the address names. */
@@ -16,7 +18,7 @@ export function MeetingPage({ children }: { children: (meeting: Meeting) => Reac
   const { query, isLost } = useMeeting(id);
   usePreloading();
   return (
-    <LoadedPage query={query} title={t('title')}>
+    <LoadedPage query={query} title={t('title')} ifNotFound={keptVotes(id).map((vote) => <GoneElection key={vote} id={vote} />)}>
       {(meeting) => (
         <Page title={meeting.title} lead={meeting.phase !== 'open' && linked(meeting.description)} narrow>
           {isLost && (

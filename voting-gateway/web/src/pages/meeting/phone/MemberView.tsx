@@ -9,7 +9,10 @@ import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { TimeText } from '../../../ui/TimeText';
 import type { Meeting } from '../api';
+import { useRestores } from '../useRestores';
 import { Attendance } from './Attendance';
+import { LostBallots, LostSteps } from './LossNotices';
+import { useAllReceipts, useLosses, useLostStep } from './losses';
 import { arrange, isCalled, meetingNews, momentOf, stageOf, standingNews } from './news';
 import { ProxyPanel } from './ProxyPanel';
 import { Fold } from './parts';
@@ -47,7 +50,20 @@ function Seated({
   const { featured, earlier, agenda } = arrange(meeting);
   const isInSession = meeting.phase === 'open';
   const isAhead = meeting.phase === 'scheduled';
-  const shared = { seat, standing, isStale };
+  const restores = useRestores(meeting.id);
+  const held = useAllReceipts(
+    seat,
+    meeting.votes.map(({ id }) => id),
+  );
+  const losses = useLosses(seat, held, standing, restores);
+  const lostStep = useLostStep(seat, standing);
+  // A featured vote tells of its own losses. The others lead the page until the member has voted again.
+  const lastCast = Math.max(...held.map(({ receipt }) => Date.parse(receipt.recorded_at)));
+  const apart = losses.filter(
+    ({ vote, ballot: { restore } }) =>
+      !featured.some(({ id }) => id === vote) && !(restore && lastCast > Date.parse(restore.restored_at)),
+  );
+  const shared = { seat, standing, isStale, losses };
   useNews(meeting, meetingNews);
   useNews(standing, standingNews);
   useResumption(
@@ -57,6 +73,8 @@ function Seated({
   );
   return (
     <div className="stack-wide">
+      <LostBallots losses={apart} standing={standing} votes={meeting.votes} isShared={seat.isShared} isMeeting isApart />
+      {lostStep && restores.length > 0 && (isInSession || isAhead) && <LostSteps step={lostStep} />}
       <div className="stack-tight">
         {standing.name && <p className="muted">{t('as', { name: standing.name })}</p>}
         {isInSession ? <Attendance seat={seat} standing={standing} code={code} /> : <Recess meeting={meeting} />}

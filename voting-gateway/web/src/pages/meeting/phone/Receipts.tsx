@@ -10,17 +10,14 @@ import { Notice } from '../../../ui/Notice';
 import { TimeText } from '../../../ui/TimeText';
 import { QrCode } from '../../check/QrCode';
 import { saveReceipt } from '../../check/saveReceipt';
-import { keptReceipts } from './keptReceipts';
+import { isLost, type Loss, useReceipts } from './losses';
 import { Fold } from './parts';
-import { type Seat, useCastings } from './seat';
+import type { Seat } from './seat';
 
-/** The receipts of the ballots that a member cast on this device in one vote. */
-export function Receipts({ seat, vote }: { seat: Seat; vote: string }) {
+/** The receipts of the ballots that a member cast on this device in one vote, unless the server has lost them. */
+export function Receipts({ seat, vote, losses }: { seat: Seat; vote: string; losses: readonly Loss[] }) {
   const t = useTranslations();
-  const recorded = useCastings(seat).flatMap(({ state, ...slot }) =>
-    slot.vote === vote && state.at === 'recorded' ? { ...slot, receipt: state.receipt } : [],
-  );
-  const receipts = seat.isShared ? recorded : keptReceipts(seat.member.booth.accountId, vote);
+  const receipts = useReceipts(seat, [vote]).filter(({ receipt }) => !isLost(losses, receipt));
   if (receipts.length === 0) return null;
   return (
     <div>

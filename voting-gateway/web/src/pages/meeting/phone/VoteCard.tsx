@@ -10,6 +10,8 @@ import type { MeetingVote } from '../api';
 import { HeldResult } from '../HeldResult';
 import { SecrecyNotice } from '../SecrecyNotice';
 import { Ballots } from './Ballots';
+import { LostBallots } from './LossNotices';
+import type { Loss } from './losses';
 import { isCalled, stageOf } from './news';
 import { loadVoteResult } from './preloading';
 import { Receipts } from './Receipts';
@@ -23,6 +25,8 @@ interface VoteProps {
   /** Whether the standing is older than the last change of the votes. */
   isStale: boolean;
   vote: MeetingVote;
+  /** The member's lost ballots, in all votes. */
+  losses: readonly Loss[];
 }
 
 export function VoteCard(props: VoteProps) {
@@ -50,7 +54,7 @@ export function VoteCard(props: VoteProps) {
   );
 }
 
-export function VoteBody({ seat, standing, isStale, vote }: VoteProps) {
+export function VoteBody({ seat, standing, isStale, vote, losses }: VoteProps) {
   const t = useTranslations('phone.vote');
   const isOpen = vote.phase === 'open';
   const query = useQuery({
@@ -65,6 +69,13 @@ export function VoteBody({ seat, standing, isStale, vote }: VoteProps) {
   const isListed = standing.votes.some(({ id, ballots }) => id === vote.id && ballots.length > 0);
   return (
     <Suspense fallback={<Skeleton blocks={1} />}>
+      <LostBallots
+        losses={losses.filter((loss) => loss.vote === vote.id)}
+        standing={standing}
+        votes={[vote]}
+        isShared={seat.isShared}
+        isMeeting
+      />
       {isOpen && (
         <Loaded query={query} blocks={1}>
           {() =>
@@ -82,8 +93,8 @@ export function VoteBody({ seat, standing, isStale, vote }: VoteProps) {
       {vote.held && <HeldResult vote={vote} />}
       {/* The ballot warns of weights, as in any election. */}
       {mandates.length > 0 && <SecrecyNotice warning={vote.warning && { ...vote.warning, weights: false }} />}
-      <Ballots seat={seat} standing={standing} vote={vote.id} election={election} mandates={mandates} isByName />
-      <Receipts seat={seat} vote={vote.id} />
+      <Ballots seat={seat} standing={standing} vote={vote.id} election={election} mandates={mandates} losses={losses} isByName />
+      <Receipts seat={seat} vote={vote.id} losses={losses} />
     </Suspense>
   );
 }

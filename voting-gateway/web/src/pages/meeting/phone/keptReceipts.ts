@@ -13,7 +13,13 @@ export interface KeptReceipt extends Slot {
 const keyOf = (accountId: string, vote: string): string => `voting.represented.${accountId}.${vote}`;
 const represented = (accountId: string, vote: string): Slot[] => browserStorage.getJson<Slot[]>(keyOf(accountId, vote)) ?? [];
 
-export function keepReceipt(accountId: string, slot: Slot, receipt: Receipt): void {
+const votesKeyOf = (meeting: string): string => `voting.votes.${meeting}`;
+
+/** Returns the votes of a meeting in which this browser has cast ballots. After a restore, the server may not know them all. */
+export const keptVotes = (meeting: string): string[] => browserStorage.getJson<string[]>(votesKeyOf(meeting)) ?? [];
+
+export function keepReceipt(accountId: string, meeting: string, slot: Slot, receipt: Receipt): void {
+  browserStorage.set(votesKeyOf(meeting), JSON.stringify([...new Set([...keptVotes(meeting), slot.vote])]));
   storeReceipt(ownerOf(accountId, slot.proxy), receipt);
   if (slot.for === undefined) return;
   const others = represented(accountId, slot.vote).filter(({ proxy }) => proxy !== slot.proxy);

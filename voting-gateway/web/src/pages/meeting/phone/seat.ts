@@ -50,7 +50,7 @@ export function createSeat(queries: QueryClient, id: string, { accountId, signed
   const member = new Membership(booth, signedIn, id);
   const castings = new Castings(member, {
     sealedVoting: async (of) => (await loadSealedVoting()).sealedVoting(of),
-    onReceipt: (slot, receipt) => isShared || keepReceipt(accountId, slot, receipt),
+    onReceipt: (slot, receipt) => isShared || keepReceipt(accountId, id, slot, receipt),
   });
   return { member, castings, isShared };
 }

@@ -14,15 +14,18 @@ import { LoadedPage } from '../../../ui/Loaded';
 import { useVotes } from '../../../ui/votes';
 import { QrCode } from '../../check/QrCode';
 import type { Meeting } from '../api';
+import { Restored } from '../Restored';
 import { hasQuorumRule, isWeighted, useCounts } from '../useCounts';
 import { useMeeting } from '../useMeeting';
 import { Fitted } from './Fitted';
 import { Stage } from './Stage';
+import { useWakeLock } from './useWakeLock';
 
 export default function Screen() {
   const { id = '' } = useParams();
   const t = useTranslations('proceedings.screen');
   const { query, isLost } = useMeeting(id, { turnout: true });
+  useWakeLock();
   return (
     <LoadedPage query={query} title={t('title')}>
       {(meeting) => <Slide meeting={meeting} isLost={isLost} />}
@@ -47,6 +50,7 @@ function Slide({ meeting, isLost }: { meeting: Meeting; isLost: boolean }) {
         <Logo />
       </div>
       <Fitted className="screen-stage">
+        <Restored meeting={meeting} reader="hall" />
         <Stage meeting={meeting} />
       </Fitted>
       <Fitted className="screen-join">{isOver(meeting.phase) ? <ToMinutes id={meeting.id} /> : <Join id={meeting.id} />}</Fitted>
