@@ -6,7 +6,12 @@ use voting_core::Canonical as _;
 use crate::support;
 use crate::support::{Person, Stub, bundle, nobody};
 
-const COMMANDS: [&[&str]; 53] = [
+const COMMANDS: [&[&str]; 58] = [
+    &["backup", "drill"],
+    &["backup", "claim"],
+    &["move", "out"],
+    &["move", "in"],
+    &["move", "cancel"],
     &["login"],
     &["logout"],
     &["whoami"],

@@ -13,7 +13,7 @@ use crate::server::invalid_config;
 
 /// Show the recovery key of `voting serve`, or create one
 ///
-/// The key encrypts the continuous copy that the setting backup.to names. With the key and the copy, `voting backup recover`
+/// The key encrypts the continuous copy, and the file of `voting move`. With the key and the copy, `voting backup recover`
 /// rebuilds the server, and so can anybody else who has both. Print it, or put it in a password manager.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
