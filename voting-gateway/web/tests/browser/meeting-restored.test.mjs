@@ -45,7 +45,7 @@ test('open pages tell of what a restore has lost', async ({ browser, defer }) =>
 
   const { id } = await office.api('POST', '/meetings', { title: 'Annual meeting' });
   const post = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
-  const ask = async (title) => (await post('/votes', { contests: [{ title, motion: true }] })).id;
+  const ask = async (title) => (await post('/votes', { secret: false, contests: [{ title, motion: true }] })).id;
   await office.api('POST', `/elections/${id}/voters`, { voters: ROLL });
   await post('/open');
   for (const label of [ADA, BOB, CEM]) await post('/check-in', { label });

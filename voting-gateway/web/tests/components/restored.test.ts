@@ -34,7 +34,7 @@ async function inVote() {
   await post('/open');
   await post('/check-in', { label: emailOf('alice') });
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('alice') });
-  const ask = async (title: string) => (await post('/votes', { contests: [{ title, motion: true }] })).id;
+  const ask = async (title: string) => (await post('/votes', { secret: false, contests: [{ title, motion: true }] })).id;
   const vote = await ask('Boat');
   return { id, vote, ask, close: () => post(`/votes/${vote}/close`) };
 }
