@@ -42,6 +42,27 @@ fn the_front_page_quotes_an_example() {
     assert!(quoted.contains(".cast(") && bare(include_str!("../examples/hold_election.rs")).contains(&bare(quoted)));
 }
 
+/// A block may leave out lines of its example, but not change or reorder them.
+#[test]
+fn the_page_on_embedding_quotes_the_examples() {
+    let examples = [
+        include_str!("../examples/hold_election.rs"),
+        include_str!("../examples/vote_remote.rs"),
+        include_str!("../examples/verify_bundle.rs"),
+        include_str!("../examples/mount_gateway.rs"),
+    ];
+    let blocks: Vec<_> = include_str!("../../docs/embedding/rust.md").split("```rust\n").skip(1).collect();
+    assert!(blocks.len() >= examples.len());
+    for rest in blocks {
+        let block = rest.split_once("```").unwrap().0;
+        let is_quoted = examples.iter().any(|example| {
+            let mut lines = example.lines();
+            block.lines().all(|quoted| lines.any(|line| line.trim() == quoted.trim()))
+        });
+        assert!(is_quoted, "no example has these lines:\n{block}");
+    }
+}
+
 #[test]
 fn a_file_is_counted() {
     let shown = run("count_file", &[concat!(env!("CARGO_MANIFEST_DIR"), "/data/council.blt")]);
