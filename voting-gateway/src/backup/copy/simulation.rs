@@ -27,7 +27,7 @@ use crate::backup::BackupError;
 use crate::backup::item::{ChainEnd, Extent};
 use crate::backup::rebuild::{Origin, Restored, Seen};
 
-const SEEDS: u64 = 60;
+const SEEDS: u64 = 30;
 const EVENTS: usize = 12;
 
 /// What a provider does with the condition of a write.
@@ -276,7 +276,7 @@ async fn run(provider: Provider, seed: u64) -> Result<usize, String> {
     let mut machines = [(); 2].map(|()| Machine::start(&world, Image::default(), Consent::None));
     let mut shelved = vec![Image::default()];
     for _ in 0..EVENTS {
-        let longest = if world.below(3) == 0 { 50 } else { 3_000 };
+        let longest = if world.below(3) == 0 { 50 } else { 8_000 };
         sleep(Duration::from_millis(1 + world.below(longest))).await;
         let (one, kind) = (world.below(2) as usize, world.below(6));
         shelved.extend([machines[one].image(), recover(&world)]);
@@ -311,7 +311,7 @@ async fn no_confirmed_block_is_ever_missing_from_the_copy() {
         for seed in 0..seeds {
             owners += run(provider, seed).await.unwrap_or_else(|violation| panic!("{provider:?}, seed {seed}: {violation}"));
         }
-        assert!(owners as u64 > 3 * seeds, "{provider:?}: the copy changed hands only {owners} times");
+        assert!(owners as u64 > 2 * seeds, "{provider:?}: the copy changed hands only {owners} times");
     }
 }
 

@@ -893,7 +893,8 @@ export interface paths {
          *     `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
          *
          *     A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
-         *     While the figures of a vote are held, it is only for those who run the meeting and for its trustees.
+         *     While the figures of a vote are held, it is only for those who run the meeting and for its trustees. The same holds for
+         *     any secret vote from a teller's first figures until its count. Others get `results_hidden`.
          */
         get: operations["getBundle"];
         put?: never;
@@ -3149,7 +3150,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /**
+         * See whether the server trusts its date
+         * @description After its machine's clock has jumped, `voting serve` opens, closes and erases nothing by the new date until it trusts it.
+         */
         get: operations["getDateStatus"];
+        /**
+         * Confirm the server's date
+         * @description For administrators. Whatever is due by that date then happens, and cannot be undone. Repeating the request is harmless.
+         */
         put: operations["confirmDate"];
         post?: never;
         delete?: never;
@@ -3170,26 +3179,6 @@ export interface paths {
          * @description For administrators. Only `voting serve` keeps such a copy, once its setting `backup.to` or an administrator names a place.
          */
         get: operations["getCopyStatus"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/network/troubles": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * List the server's troubles
-         * @description For administrators. They are also mailed about a trouble that lasts for a minute.
-         */
-        get: operations["listTroubles"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3288,6 +3277,26 @@ export interface paths {
          *     signed heartbeats, but is for monitoring only.
          */
         get: operations["getNetworkStatus"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/network/troubles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the server's troubles
+         * @description For administrators. They are also mailed about a trouble that lasts for a minute.
+         */
+        get: operations["listTroubles"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4585,18 +4594,6 @@ export interface components {
             /** @description Whether ballots stay pending until they are in the copy. */
             waits: boolean;
         };
-        DateConfirmation: {
-            time: string;
-        };
-        DateState: "trusted" | "settling" | "unconfirmed" | "ledger_ahead";
-        DateStatus: {
-            detail?: string;
-            ledger_time: string;
-            machine_time: string;
-            needs_help: boolean;
-            server_time: string;
-            state: components["schemas"]["DateState"] & unknown;
-        };
         /**
          * CountedRanking
          * @description Paper ballots that give the same ranking.
@@ -4630,6 +4627,37 @@ export interface components {
              * @description Number of voters now on the roll.
              */
             roll_size: number;
+        };
+        /**
+         * DateConfirmation
+         * @description An administrator's word that the machine's date is right.
+         */
+        DateConfirmation: {
+            /** @description The present time, in RFC 3339. The machine's date must be within ten minutes of it. */
+            time: string;
+        };
+        /**
+         * @description Whether a machine's date is trusted.
+         * @enum {string}
+         */
+        DateState: "trusted" | "settling" | "unconfirmed" | "ledger_ahead";
+        /**
+         * DateStatus
+         * @description What a server makes of its machine's date.
+         */
+        DateStatus: {
+            /** @description The cause and what to do, in English. Absent if all is well. */
+            detail?: string;
+            /** @description The time of the newest block. */
+            ledger_time: string;
+            /** @description The machine's date. */
+            machine_time: string;
+            /** @description Whether somebody has to act. */
+            needs_help: boolean;
+            /** @description The time that the server goes by. */
+            server_time: string;
+            /** @description Whether the date is trusted. */
+            state: components["schemas"]["DateState"] & unknown;
         };
         /**
          * @description The outcome of a contest.
@@ -5128,6 +5156,11 @@ export interface components {
          * @description Whether an election's personal data is erased. Only those who run the election see more than `erased_at`.
          */
         ErasureStatus: {
+            /**
+             * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
+             *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
+             */
+            buckets?: string[];
             /** @description When the retention period will erase it. Omitted during a hold. */
             due_at?: string;
             /** @description When the ledger recorded the erasure. */
@@ -5137,11 +5170,6 @@ export interface components {
              *     expires there, so the operator must delete them. Omitted if there are none.
              */
             former_copies?: string[];
-            /**
-             * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
-             *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
-             */
-            buckets?: string[];
             /** @description The hold that keeps it from being erased. */
             hold?: components["schemas"]["ErasureHold"] & unknown;
             /** @description What was erased. Omitted until the erasure is complete. */
@@ -6815,33 +6843,21 @@ export interface components {
              */
             total: number;
         };
-        /** @description One trouble of a server. */
-        ServerTrouble: {
-            /** @description The cause, in English, for whoever runs the server. */
-            detail: string;
-            /** @description `copy`, `disk`, `clock` or `certificate`. Later versions may add kinds. */
-            kind: string;
-        };
-        /** @description The troubles that a server cannot put right by itself. */
-        ServerTroubles: {
-            /** @description At most one of each kind. Empty if all is well. */
-            troubles: components["schemas"]["ServerTrouble"][];
-        };
         /**
          * MemberErased
          * @description The outcome of erasing one member from the member list.
          */
         MemberErased: {
             /**
-             * @description The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
-             *     expires there, so the operator must delete them. Omitted if there are none.
-             */
-            former_copies?: string[];
-            /**
              * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
              *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
              */
             buckets?: string[];
+            /**
+             * @description The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
+             *     expires there, so the operator must delete them. Omitted if there are none.
+             */
+            former_copies?: string[];
             /** @description What else the server could not erase. */
             remains: components["schemas"]["Remainder"][];
             /** @description The titles of the elections and meetings whose rolls still have them. */
@@ -8957,6 +8973,24 @@ export interface components {
              * @enum {string}
              */
             t: "welcome";
+        };
+        /**
+         * ServerTrouble
+         * @description One trouble of a server.
+         */
+        ServerTrouble: {
+            /** @description The cause, in English, for whoever runs the server. */
+            detail: string;
+            /** @description `copy`, `disk`, `clock` or `certificate`. Later versions may add kinds. */
+            kind: string;
+        };
+        /**
+         * ServerTroubles
+         * @description The troubles that a server cannot put right by itself.
+         */
+        ServerTroubles: {
+            /** @description At most one of each kind. Empty if all is well. */
+            troubles: components["schemas"]["ServerTrouble"][];
         };
         /**
          * Session
@@ -37543,154 +37577,6 @@ export interface operations {
             };
         };
     };
-    listTroubles: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Success. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json; charset=utf-8": components["schemas"]["ServerTroubles"];
-                };
-            };
-            /** @description The request is not understood. */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description Not signed in, or a signature that does not verify. */
-            401: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description Not allowed. */
-            403: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The resource does not exist. */
-            404: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The path does not support this method. */
-            405: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The request was not complete in time. */
-            408: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The request conflicts with the current state. */
-            409: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The resource has changed since the caller read it. */
-            412: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The body is too large. */
-            413: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The content type is not accepted. */
-            415: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The request is well-formed but invalid. */
-            422: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The caller has exceeded a rate limit. */
-            429: {
-                headers: {
-                    "RETRY-AFTER": number;
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description A fault of this server. */
-            500: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-            /** @description The service is temporarily unavailable. */
-            503: {
-                headers: {
-                    "RETRY-AFTER": number;
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["ProblemBody"];
-                };
-            };
-        };
-    };
     getCopySetup: {
         parameters: {
             query?: never;
@@ -38605,6 +38491,154 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["NetworkStatus"];
+                };
+            };
+            /** @description The request is not understood. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not signed in, or a signature that does not verify. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description Not allowed. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request was not complete in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The resource has changed since the caller read it. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The content type is not accepted. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The request is well-formed but invalid. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The caller has exceeded a rate limit. */
+            429: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description A fault of this server. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+            /** @description The service is temporarily unavailable. */
+            503: {
+                headers: {
+                    "RETRY-AFTER": number;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["ProblemBody"];
+                };
+            };
+        };
+    };
+    listTroubles: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ServerTroubles"];
                 };
             };
             /** @description The request is not understood. */
