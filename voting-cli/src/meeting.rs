@@ -64,7 +64,7 @@ pub(crate) fn describe_quorum(QuorumStatus { counted, needed, met }: QuorumStatu
 pub(crate) fn describe_kind(is_secret: bool, is_prepared: bool, follows_another: bool) -> String {
     let origin = match (follows_another, is_prepared) {
         (true, _) => "repeat or run-off",
-        (false, true) => "on the agenda",
+        (false, true) => "from the agenda",
         (false, false) => "from the floor",
     };
     format!("{}, {origin}", if is_secret { "secret" } else { "by name" })

@@ -679,3 +679,11 @@ fn pooled_write_ins_and_repeated_candidates_follow_their_options() {
     let told = person.run(&["count", &file, "--method", "instant-runoff"]).exits(0);
     assert!(told.stderr.contains("`UWI` pools the write-ins, so it is excluded first; --write-ins keep"), "{}", told.stderr);
 }
+
+#[test]
+fn a_count_without_a_method_asks_for_one() {
+    let person = Person::at(&nobody());
+    let file = person.write("motion.csv", "Vote\nYes\nNo\n");
+    let refused = person.run(&["count", &file]).exits(2).says("--motion").says("--method");
+    assert!(!refused.stderr.contains("--url"), "{refused:#?}");
+}

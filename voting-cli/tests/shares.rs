@@ -37,6 +37,7 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     let links = office.links(id);
 
     chair.line("meetings ask Owners --title Roof --motion --by-name").exits(0).says("1000 votes, 500.01 needed");
+    owners.run(&["vote", &links["1"], "--choice", "Maybe"]).exits(2).says("1 For, 2 Against, 3 Abstain");
     for (owner, choice, votes) in
         [("1", "For", "312.5"), ("2", "Against", "187.5"), ("3", "For", "120.25"), ("4", "Against", "79.75")]
     {
@@ -50,7 +51,8 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
 
     let bundle = chair.path("owners.bundle").display().to_string();
     chair.run(&["export", id, "-o", &bundle]).exits(0).says("--decimals 2");
-    chair.run(&["verify", &bundle]).exits(0).says("43275").says("the ledger's whole units");
+    let whole = chair.run(&["verify", &bundle]).exits(0).says("43275").says("the ledger's whole units").stdout;
+    assert!(whole.find("add --decimals").unwrap() < whole.find("Vote 1:").unwrap(), "{whole}");
     chair.run(&["verify", &bundle, "--decimals", "2"]).exits(0).says("432.75").says("6 members with 1000 votes");
 
     let before = minutes(chair, id, "en");

@@ -25,7 +25,7 @@ pub(crate) struct Columns {
     /// The sheet of a workbook, by name or number
     #[arg(long, value_name = "SHEET")]
     sheet: Option<String>,
-    /// The contest to count, if the file contains several
+    /// The question to count, if the file contains several
     #[arg(long, value_name = "QUESTION")]
     contest: Option<String>,
     /// Which of the numbers beside the candidates is the best [default: lowest, unless the file looks otherwise]

@@ -305,9 +305,9 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }
+    text.extend(election.and_then(|election| describe_units(election, scale)));
     text.extend(election.map(|election| describe_outcome(summary.report.as_ref(), election, scale)));
     text.push_str(&describe_votes(votes, scale));
-    text.extend(election.and_then(|election| describe_units(election, scale)));
     text.extend(election.and_then(Steps::of).map(|steps| format!("\n{}", steps.describe())));
     text.push_str("\nEvery check holds.\n");
     text.extend(election.map(|election| describe_breaches(election.breaches(), scale)));

@@ -103,7 +103,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     }
     let cancel = ["meetings", "cancel-vote", "Spring", "1", "--reason", "Withdrawn"];
     typed(admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
-    admin.line("meetings open-vote Spring 1").exits(0).says(ambiguous).says("secret, on the agenda");
+    admin.line("meetings open-vote Spring 1").exits(0).says(ambiguous).says("secret, from the agenda");
     admin.line("meetings ask Spring --title Boat --motion").exits(3).says("vote_in_progress");
     ann.line("vote LINK --choice Ada --for Fay").exits(2).says("choose one of");
     for (member, choice) in [(&ann, "Ada"), (&ann, "Ada --for dan"), (&ann, "Bob --for Eve"), (&ben, "Bob"), (&cem, "Cyd")] {
@@ -113,7 +113,14 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("meetings repeat Spring --keep top-two").exits(0);
     ann.line("vote LINK --choice Ada --for-all").exits(0);
     ben.line("vote LINK --choice Cyd").exits(2).says("not an option");
-    admin.line("meetings close-vote Spring --wait 60").exits(0).says("Only 1 person voted").says("voting meetings announce-vote");
+    let held = admin
+        .line("meetings close-vote Spring --wait 60")
+        .exits(0)
+        .says("Only 1 person voted")
+        .says("voting meetings announce-vote");
+    assert!(!held.stdout.contains("Ada"), "{held:#?}");
+    let look = held.stdout.lines().find_map(|line| line.strip_prefix("To look at the figures privately: voting ")).unwrap();
+    admin.line(look).exits(0).says("Ada");
     ben.line("meetings show Spring").exits(0).says("The result is held back");
     admin.line("meetings announce-vote Spring").exits(0).says("Elected: Ada.");
     ben.line("meetings show Spring").exits(0).says("Elected: Ada.").says("Only the outcome was announced.");

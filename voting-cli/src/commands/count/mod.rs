@@ -84,7 +84,7 @@ pub(crate) struct Args {
     /// The file of ballots
     file: PathBuf,
     /// The count method. A motion needs none
-    #[arg(long, value_name = "METHOD", required_unless_present_any = ["rules", "motion"], value_parser = methods())]
+    #[arg(long, value_name = "METHOD", value_parser = methods())]
     method: Option<CountMethodId>,
     #[command(flatten)]
     paper: PaperArgs,
@@ -148,7 +148,12 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let method = args.settings.method(args.method).or(args.motion.then_some(CountMethodId::Plurality));
-    let method = method.ok_or_else(|| CliError::usage("no count method is given", "say --method or --rules"))?;
+    let method = method.ok_or_else(|| {
+        CliError::usage(
+            "no count method is given",
+            "add --motion for a motion, or else --method or --rules; `voting count --help` lists the methods",
+        )
+    })?;
     let required = args.majority.required()?;
     if required.is_some_and(|required| required.base() == voting_core::count::MajorityBase::Present) {
         return Err(CliError::usage(

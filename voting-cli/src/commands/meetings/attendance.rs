@@ -2,7 +2,7 @@
 
 use super::MeetingArg;
 use crate::context::Context;
-use crate::exit::Result;
+use crate::exit::{CliError, Exit, Result};
 use crate::output::Format;
 
 /// Print a meeting's attendance list as CSV (organisers).
@@ -22,6 +22,11 @@ pub(super) struct Args {
 
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let meeting = args.which.managed(&context.client()?).await?;
+    // An older gateway erases nothing, and cannot say so.
+    if meeting.roll().erasure().await.is_ok_and(|status| status.erased_at.is_some()) {
+        let what = "the attendance list was erased with the meeting's personal data";
+        return Err(CliError::new(Exit::Refused, what, "the minutes still say how many members were entitled in each vote"));
+    }
     let list = if args.with_times {
         context.out.warn("these times link names to pseudonyms for good: delete this list when you erase the meeting");
         meeting.attendance_list_with_times().await?

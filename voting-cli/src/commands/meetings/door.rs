@@ -1,6 +1,6 @@
 //! `voting meetings check-in` and `check-out`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use voting_client::api::{MeetingMember, Presence, ProxyWarning, Standing};
@@ -53,7 +53,11 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
     let meeting = MeetingArg { meeting: args.meeting.clone() }.managed(&context.client()?).await?;
     // The ledger shows the order of the steps, and that of a list would name the members.
     let (mut shuffled, lot): (Vec<_>, _) = (args.members.iter().enumerate().collect(), RandomState::new());
-    shuffled.sort_by_key(|(at, _)| lot.hash_one(at));
+    // Unknown names go first, so that the server refuses a typo before anybody is recorded. Not everybody may list a long roll.
+    let roll = if args.members.len() > 1 { meeting.members(None).await.unwrap_or_default() } else { Vec::new() };
+    let known: BTreeSet<&str> = roll.iter().map(|member| member.label.as_str()).collect();
+    let is_known = |label: &str| known.contains(label.trim()) || known.contains(label.trim().to_lowercase().as_str());
+    shuffled.sort_by_cached_key(|(at, label)| (is_known(label.as_str()), lot.hash_one(at)));
     let mut recorded: BTreeMap<usize, WarnedMember> = BTreeMap::new();
     for (at, label) in shuffled {
         let member = match way {
@@ -63,7 +67,10 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
         let member = member.map_err(CliError::from).map_err(|error| {
             let labels: Vec<_> = recorded.values().map(|it| it.member.label.as_str()).collect();
             let others = if labels.is_empty() { "nobody".to_owned() } else { labels.join(", ") };
-            let so_far = if args.members.len() > 1 { format!(" (recorded so far: {others})") } else { String::new() };
+            let left = args.members.iter().enumerate().filter(|(place, _)| *place != at && !recorded.contains_key(place));
+            let left: Vec<_> = left.map(|(_, name)| name.as_str()).collect();
+            let left = if left.is_empty() { String::new() } else { format!("; not recorded: {}", left.join(", ")) };
+            let so_far = if args.members.len() > 1 { format!(" (recorded so far: {others}{left})") } else { String::new() };
             CliError { what: format!("{label}: {}{so_far}", error.what), ..error }
         })?;
         recorded.insert(at, member);

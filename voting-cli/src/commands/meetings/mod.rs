@@ -36,7 +36,7 @@ enum Command {
     List,
     Show(show::Args),
     Groups(groups::Args),
-    /// Announce a meeting: its roll and its groups are fixed, and members can grant proxies and vote ahead (organisers)
+    /// Announce a meeting: its roll and its groups are fixed, and members can grant proxies and vote early (organisers)
     #[command(after_long_help = "Examples:\n  voting meetings announce \"Annual Meeting\"")]
     Announce(StepArgs),
     /// Open a meeting for check-ins and votes, and announce it first if necessary (organisers)

@@ -1,6 +1,6 @@
 //! `voting meetings list` and `show`.
 
-use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, Scale, VoteDisclosure, merged};
+use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, Scale, VoteDisclosure, VoteObstacle, merged};
 use voting_core::election::Phase;
 
 use super::{MeetingArg, door};
@@ -106,7 +106,12 @@ pub(super) fn turnout(vote: &MeetingVote) -> String {
 /// Tells an organiser how to go on.
 pub(super) fn next_steps(meeting: &Meeting) -> String {
     let id = &meeting.id;
+    let on_paper = meeting.votes.iter().filter(|vote| matches!(vote.waiting_for, Some(VoteObstacle::Paper)));
+    let paper: Vec<_> = on_paper
+        .map(|vote| format!("the paper ballots of `{}` are not counted yet: voting paper status {}", vote.title, vote.id))
+        .collect();
     let steps = match meeting.phase() {
+        Ok(Phase::Closed) if !paper.is_empty() => paper.join("\n  "),
         Ok(Phase::Draft) => format!("voting voters add {id} FILE\n  voting meetings open {id}"),
         Ok(Phase::Ready) => format!("each trustee: voting trustee ceremony {id} --key FILE\n  then run this command again"),
         Ok(Phase::Scheduled) => format!("voting meetings open {id}"),

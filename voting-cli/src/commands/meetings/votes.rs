@@ -20,7 +20,7 @@ use crate::disclosure::{describe_verdicts, revealed, warnings};
 use crate::exit::{CliError, Result};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, find_vote_or_current, find_vote_or_warn};
 use crate::new_question::QuestionArgs;
-use crate::output::{Output, fields};
+use crate::output::{Format, Output, fields};
 use crate::result;
 use crate::rules::{KeepChoice, RevoteChoice};
 use crate::units::WithUnits;
@@ -63,7 +63,7 @@ pub(super) struct AskArgs {
     replace: Option<String>,
 }
 
-/// Call a vote that is on the agenda or open ahead (organisers).
+/// Call a vote that is on the agenda or open for early voting (organisers).
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -82,7 +82,7 @@ pub(super) struct OpenArgs {
 /// Close a vote, count it and publish the result (organisers).
 ///
 /// The figures of a secret vote are held back if fewer than three people voted, or if weights would show how somebody voted. Only
-/// you see them then. Go on with announce-vote or publish-vote.
+/// organisers can look at them then, with `voting elections results`. Go on with announce-vote or publish-vote.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "Examples:\n  voting meetings close-vote \"Annual Meeting\"")]
 pub(super) struct CloseArgs {
@@ -338,7 +338,15 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
     }
     let election = client.election(handle.id()).await?;
     let (result, text) = result::fetch(client, &election).await?;
-    if disclosure.held.is_some() {
+    // The chair should not learn how members voted without asking for it.
+    let is_held = disclosure.held.is_some() && vote.phase()? == Phase::Tallied;
+    let text = if is_held {
+        let why = revealed(&election.election, &election.notes);
+        format!("The result is held back.{why}\nTo look at the figures privately: voting elections results {}\n", vote.id)
+    } else {
+        text
+    };
+    if is_held && context.out.format() == Format::Json {
         context.out.warn(format!("only organisers see these figures.{}", revealed(&election.election, &election.notes)));
     }
     let shown = Shown { vote, disclosure: &disclosure, result: Some(&result) };
@@ -346,7 +354,7 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
         format!("{}\n{text}{}", describe(vote, units.scale()), next_steps(meeting, vote))
     })?;
     // Only a hint: the result stands without it.
-    if handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
+    if !is_held && handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
         context.out.note(format!("a run-off can fill the remaining seats: voting meetings repeat {} --keep top-two", meeting.id()));
     }
     Ok(())

@@ -152,7 +152,7 @@ fn warnings(count: &PaperCount, figures: &FiguresModel, scale: Scale) -> Vec<Str
     let counted = total(figures);
     let few = (1..FEW_BALLOTS).contains(&count.ballots).then(|| {
         let ballots = pluralize(count.ballots, "paper ballot", "paper ballots");
-        format!("the paper figures become public, and with only {ballots} they can show how people voted")
+        format!("the paper figures are recorded separately, and with only {ballots} they can show how people voted")
     });
     // The gateway refuses figures that leave out more than half.
     let missing = (count.weight.div_ceil(2)..count.weight).contains(&counted).then(|| {

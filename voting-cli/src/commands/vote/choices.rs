@@ -79,12 +79,21 @@ fn abstains(contest: &Contest, given: &[&str]) -> bool {
     contest.thresholds.is_motion() && matches!(given, [only] if is_abstention(only) && option_named(contest, only).is_none())
 }
 
+/// Adds abstaining to the options that an error lists, if the contest is a motion that allows it.
+fn with_abstention(contest: &Contest, mut error: CliError) -> CliError {
+    if contest.thresholds.is_motion() && contest.allow_blank {
+        error.next = format!("{}, {} {ABSTAIN}", error.next, contest.options.len() + 1);
+    }
+    error
+}
+
 /// Parses one contest's selection from names or numbers.
 fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     let selection = match contest.method.form() {
         _ if given.is_empty() || abstains(contest, given) => Selection::Blank,
         BallotForm::Marks => {
-            let mut marks = given.iter().map(|choice| find_option(contest, lot, choice)).collect::<Result<Vec<u16>>>()?;
+            let marks = given.iter().map(|choice| find_option(contest, lot, choice)).collect::<Result<Vec<u16>>>();
+            let mut marks = marks.map_err(|error| with_abstention(contest, error))?;
             marks.sort_unstable();
             Selection::Marks(marks)
         }
