@@ -257,6 +257,7 @@ fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
     let pdf = minutes.to_pdf_with(Language::ENGLISH, &particulars).unwrap();
     let text = pages_of("verdict", &pdf).concat();
     assert_has(&text, &["Elected: Ada and Zoe", "Nobody is elected.", "Only the outcome was announced.", "record is not public"]);
+    assert!(text.find("record is not public").unwrap() < text.find("You can recount").unwrap(), "{text}");
     assert!(!text.contains("777") && !text.contains("tied"), "{text}");
 }
 

@@ -33,7 +33,10 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Cat
     opening.extend(words.units_warning());
     // The signatures share a section with the hashes, so that they never stand alone on a page.
     let mut closing = words.verification(&minutes.verification, hashes);
-    closing.extend((!held.is_empty()).then(|| words.paragraph(Role::Body, "verify.held")));
+    if !held.is_empty() {
+        // Right under the heading, because it qualifies the instructions.
+        closing.insert(1, words.paragraph(Role::Body, "verify.held"));
+    }
     closing.extend(is_single_server.then(|| words.paragraph(Role::Note, "verify.singleServer")));
     closing.extend(words.units_for_auditors());
     closing.push(Block::Signatures(["sign.place", chair, "sign.secretary"].map(|key| texts.text(key)).into()));

@@ -71,3 +71,21 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   await gone(() => allByText('Publish the figures'));
   await project('Carried: 1 for, 0 against');
 });
+
+it('invites nobody to a meeting that is over, and says that its attendance list was erased', async () => {
+  const { id, post } = await inSession([1, 1, 1, 1]);
+  await post('/close');
+  signOut();
+  await visit(`/app/meetings/${id}`);
+  await sees('This meeting is over.');
+  expect(shownText()).not.toContain('Go to the ballot');
+
+  await api('POST', `/elections/${id}/erasure`);
+  await visit(`/app/meetings/${id}`);
+  await sees('This does not affect the result.');
+  expect(shownText()).not.toContain('access code');
+  await signIn('admin');
+  await visit(`/app/meetings/${id}/attendance`);
+  await sees('The attendance list was erased');
+  expect(shownText()).not.toContain('members checked in');
+});

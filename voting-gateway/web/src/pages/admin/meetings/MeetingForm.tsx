@@ -17,11 +17,11 @@ import { Page } from '../../../ui/Page';
 import type { ProxyRules } from '../../meeting/api';
 import { MembersOnlyChoice } from '../../membersOnly';
 import { hasTrustees } from '../../sealed/sealing';
-import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AdminProblem } from '../AdminProblem';
 import { CheckField, Fold, NumberField, SelectField, TextArea } from '../fields';
 import { exactly, NEVER, retyped, utcOf, wallOf } from '../moment';
 import { ProxyFields } from '../steps/ProxyFields';
+import { ThresholdAdvice } from '../steps/ThresholdAdvice';
 import { Names } from '../steps/TrusteesEditor';
 import { sealingDraft, trusteesOf } from '../trustees';
 import { type QuorumDraft, quorumFrom, quorumToApi, SHARE_NAMES, type Share } from './quorum';
@@ -138,7 +138,7 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
                   />
                 </div>
               )}
-              <WeakThreshold threshold={threshold ?? safeThreshold(named)} trustees={named} />
+              <ThresholdAdvice threshold={threshold ?? safeThreshold(named)} trustees={named} />
             </div>
           </Fold>
         </div>

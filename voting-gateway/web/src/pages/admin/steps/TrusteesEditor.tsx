@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
+import { hasWeakThreshold, SERVER_TRUSTEE, safeThreshold } from 'voting-sdk/api/secrecy';
 import { secrecyQuery } from '../../../services/secrecy';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
@@ -19,6 +19,7 @@ import { useRefocus } from '../useRefocus';
 import { Visits } from '../Visits';
 import { MinBallots } from './MinBallots';
 import { SharedKeyInUse, SharedKeyOffer } from './SharedKey';
+import { ThresholdAdvice } from './ThresholdAdvice';
 
 /** Chooses the trustees: the gateway's default ones, others by name, or those of an earlier election with their key. */
 export function TrusteesEditor({ state }: { state: DraftState }) {
@@ -47,6 +48,7 @@ export function TrusteesEditor({ state }: { state: DraftState }) {
       {terms.data?.shared_key ? (
         <>
           <SharedKeyInUse state={state} />
+          <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />
           <div className="numbers">
             <MinBallots state={state} />
           </div>
@@ -82,7 +84,6 @@ export function TrusteesEditor({ state }: { state: DraftState }) {
           </div>
         </>
       )}
-      <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />
     </fieldset>
   );
 }
@@ -148,8 +149,9 @@ function Numbers({ state, isOffice }: { state: DraftState; isOffice: boolean }) 
   const t = useTranslations('admin.trustees');
   const errorOf = useErrorOf(issues);
   const count = trusteesOf(draft).length;
-  // Start open if there is an error inside, and stay open once it is fixed.
-  const [isOpen] = useState(issues.some(({ code }) => ['trusteeKey', 'threshold', 'serverAlone', 'minBallots'].includes(code)));
+  const sealing = { threshold: thresholdOf(draft), trustees: trusteesOf(draft) };
+  // Start open if there is an error or a warning inside, and stay open once it is fixed.
+  const [isOpen] = useState(hasWeakThreshold({ sealing }) || issues.some(({ code }) => ['trusteeKey', 'threshold', 'serverAlone', 'minBallots'].includes(code)));
   return (
     <details className="more" open={isOpen}>
       <summary>{t('more')}</summary>
@@ -166,6 +168,7 @@ function Numbers({ state, isOffice }: { state: DraftState; isOffice: boolean }) 
           />
           <MinBallots state={state} />
         </div>
+        <ThresholdAdvice {...sealing} />
         {!isOffice && <p className="muted">{t('keysHint')}</p>}
         {!isOffice &&
           draft.trustees.filter((trustee) => !isServer(trustee)).map((trustee, place) => (

@@ -15,6 +15,7 @@ import { saveFile } from '../../../ui/saveFile';
 import { Table } from '../../../ui/Table';
 import { useVotes } from '../../../ui/votes';
 import { getAttendanceSheet, membersQuery } from '../../admin/meetings/service';
+import { useErasedAt } from '../../erasure/service';
 import { type Meeting, type MeetingMember, meetingQuery } from '../api';
 import { isWeighted } from '../useCounts';
 import { SignatureLines } from './SignatureLines';
@@ -46,16 +47,21 @@ function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[
     mutationFn: () => getAttendanceSheet(id, withTimes),
     onSuccess: (file) => saveFile(file, `attendance-${id}.csv`),
   });
+  const isErased = useErasedAt(meeting) !== undefined;
+  const back = { to: `/app/meetings/${id}/minutes`, label: t('sheet.back') };
+  if (isErased) {
+    return (
+      <Page title={t('sheet.title', { title })} back={back}>
+        <p>{t('sheet.erased')}</p>
+      </Page>
+    );
+  }
   const attended = members.filter(hasCome).length;
   const isListed = (member: MeetingMember) => (withTimes ? member.steps.length > 0 : hasCome(member) || !!member.holder);
   const listed = withAbsent ? members : members.filter(isListed);
   const proxies = members.filter(({ holder }) => holder).length;
   return (
-    <Page
-      title={t('sheet.title', { title })}
-      lead={t('sheet.lead', { attended, proxies, roll: meeting.roll.voters })}
-      back={{ to: `/app/meetings/${id}/minutes`, label: t('sheet.back') }}
-    >
+    <Page title={t('sheet.title', { title })} lead={t('sheet.lead', { attended, proxies, roll: meeting.roll.voters })} back={back}>
       <div className="row no-print">
         <Button variant="primary" onClick={() => print()}>
           {t('minutes.print')}

@@ -7,6 +7,7 @@ import { wallet } from '../../../services/wallet';
 import { session, useAccount } from '../../../session';
 import { Skeleton } from '../../../ui/Skeleton';
 import { Erased } from '../../erasure';
+import { useErasedAt } from '../../erasure/service';
 import { hasMinutes, type Meeting } from '../api';
 import { CodeForm } from './CodeForm';
 import { MeetingPage } from './MeetingPage';
@@ -27,7 +28,7 @@ export default function Phone() {
           {account && (account.election_id ?? meeting.id) === meeting.id ? (
             <Own meeting={meeting} accountId={account.id} />
           ) : (
-            <Entrance id={meeting.id} />
+            <Entrance meeting={meeting} />
           )}
           {hasMinutes(meeting) && (
             <p>
@@ -43,15 +44,23 @@ export default function Phone() {
 
 function Own({ meeting, accountId }: { meeting: Meeting; accountId: string }) {
   const seat = useOwnSeat(meeting.id, accountId);
-  return <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance id={meeting.id} />} />;
+  return <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance meeting={meeting} />} />;
 }
 
-function Entrance({ id }: { id: string }) {
+function Entrance({ meeting }: { meeting: Meeting }) {
   const t = useTranslations('phone');
+  const { id, phase } = meeting;
+  const erasedAt = useErasedAt(meeting);
+  // An erasure ends all links and codes.
+  if (erasedAt !== undefined) return null;
+  const hasEnded = ['closed', 'published', 'cancelled'].includes(phase);
   return (
     <>
-      <p>{t('enter')}</p>
-      <CodeForm onSecret={(secret) => enterWith(wallet, id, secret, (code) => session.enter({ electionId: id, code }))} />
+      <p>{t(hasEnded ? 'over' : 'enter')}</p>
+      <CodeForm
+        action={hasEnded ? t('signIn') : undefined}
+        onSecret={(secret) => enterWith(wallet, id, secret, (code) => session.enter({ electionId: id, code }))}
+      />
     </>
   );
 }
