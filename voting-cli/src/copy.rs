@@ -61,7 +61,10 @@ pub(crate) fn unreadable_key(error: impl std::fmt::Display) -> CliError {
 pub(crate) fn explain(error: CopyError) -> CliError {
     let (exit, next) = match &error {
         CopyError::Place(_) => (Exit::Unreachable, "check the address and the access key, then run the command again"),
-        CopyError::NoCopy { .. } => (Exit::Usage, "give the place that backup.to named, and the recovery key of that server"),
+        CopyError::NoCopy { .. } => (
+            Exit::Usage,
+            "give the place exactly as it was set up, not the folder voting-… inside it. Check that it is mounted, and that the key is that server's",
+        ),
         CopyError::Damaged(_) => (
             Exit::Verification,
             "put the piece back from your provider's earlier versions, or restore a backup file with `voting backup restore`",
@@ -71,7 +74,11 @@ pub(crate) fn explain(error: CopyError) -> CliError {
         }
         CopyError::TakenOver { .. } => (
             Exit::Failure,
-            "only one of the two may run. Leave this one off; or stop the other for good, and run `voting backup claim` here",
+            "keep the one that your members use, and stop the other for good. If this is the one to keep, run `voting backup claim` here, and start it again",
+        ),
+        CopyError::Cloned => (
+            Exit::Failure,
+            "to take a server to another machine, use `voting move`. If the original is off for good, run `voting backup claim` here",
         ),
         CopyError::Twin => (Exit::Failure, "make sure that only one machine runs this server, then start it again"),
         CopyError::Stale { .. } => (
@@ -87,7 +94,7 @@ pub(crate) fn explain(error: CopyError) -> CliError {
         }
         CopyError::Behind { .. } => (
             Exit::Failure,
-            "move the data folder away, keep it, and rebuild the server from its copy: voting backup recover --help",
+            "if the right server runs elsewhere, leave this one off. Otherwise move the data folder away, keep it, and rebuild the server from its copy: voting backup recover --help",
         ),
         CopyError::Occupied { .. } => (Exit::Usage, "give another folder with --into, or move that one away and keep it"),
         _ => (Exit::Failure, "check the folder, its permissions and the free disk space, then run the command again"),

@@ -107,7 +107,8 @@ fn a_copy_that_an_administrator_sets_up_outlasts_a_restart_and_rebuilds_the_serv
     let finding = server.home.finding("copy", &["--config", text(&server.config)]).to_string();
     assert!(finding.contains("is up to date"), "{finding}");
 
-    let server = server.kill_and_restart();
+    let (doctor, config) = (Person::at(&server.url), server.config.clone());
+    let server = server.while_down(|_| assert!(doctor.finding("copy", &["--config", text(&config)]).to_string().contains(PLACE)));
     let id = secretary.json(&["elections", "create", "--title", "Board", "--candidate", "Ada", "--candidate", "Bob"])["id"].clone();
     Session::at(&server).copied();
     let machine = Person::at(&server.url);

@@ -36,6 +36,7 @@ fn the_commands_of_the_manual_move_a_running_server_and_nothing_is_lost() {
     ended.exits(0).says("being moved");
     let start_old = || old_machine.run(&["serve", "--config", text(&old_config), "--listen", "127.0.0.1:0"]);
     start_old().exits(1).says("has been moved to another machine");
+    assert!(old_machine.finding("copy", &["--config", text(&old_config)]).to_string().contains("has been moved"));
     let packed = std::fs::read(&parcel).unwrap();
     assert!(!String::from_utf8_lossy(&packed).contains("example.org"), "it is encrypted");
 
@@ -47,6 +48,9 @@ fn the_commands_of_the_manual_move_a_running_server_and_nothing_is_lost() {
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
     follow(arrive, &machine, &folder, &parcel, &key).exits(0).says(text(place.path()));
     follow(arrive, &machine, &folder, &parcel, &key).exits(2).says("holds a server already");
+
+    let settings = std::fs::read_to_string(folder.join("voting.toml")).unwrap();
+    assert!(settings.contains("\ndata = \"data\"") && !settings.contains(text(old_folder)), "{settings}");
 
     let club = Club { server: Server::of(machine, folder.join("voting.toml")), secretary, key };
     assert_eq!(election.vote(0)["code"], first["code"]);

@@ -102,6 +102,19 @@ fn the_clone_that_starts_second_is_refused_and_the_copy_can_be_claimed_back() {
 }
 
 #[test]
+fn a_folder_that_was_copied_from_a_running_server_does_not_stop_it() {
+    let place = tempfile::tempdir().unwrap();
+    let club = club_with_copy_in(place.path());
+    let (election, clone) = (club.open("Board"), club.secretary.path("clone"));
+    election.vote(0);
+    copy_folder(club.server.config.parent().unwrap(), &clone);
+    refused(&club.secretary, &clone.join("voting.toml")).exits(1).says("is a copy of one on which a server was running");
+    election.vote(1);
+    let _server = club.server.kill_and_restart();
+    election.vote(2);
+}
+
+#[test]
 fn an_empty_mount_point_is_a_fault_and_not_a_copy() {
     let disk = tempfile::tempdir().unwrap();
     let (mount, share) = (disk.path().join("nas"), disk.path().join("share"));

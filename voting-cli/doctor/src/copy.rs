@@ -4,7 +4,8 @@ use std::path::Path;
 
 use voting_client::api::{CopyState, CopyStatus};
 use voting_cluster::deploy::{CopySettings, Overrides, ServeSettings};
-use voting_gateway::backup::copy::{CopyError, CopyPlan};
+use voting_gateway::backup::copy::{CopyError, CopyPlan, last_location};
+use voting_gateway::backup::moving::has_left;
 
 use crate::finding::Finding;
 use crate::frontend::{Cause, Frontend};
@@ -12,12 +13,19 @@ use crate::server::is_silence;
 
 const CHECK: &str = "copy";
 const NONE: &str = "none is set up, so the backups must leave this machine in another way (docs/operating/lost-server.md)";
-const MEND: &str = "check the place, its free space and the access key; the server keeps trying (docs/operating/lost-server.md)";
+const MEND: &str = "check that the place can be reached and has room: a share must be mounted, and a bucket's access key valid. The server keeps trying";
 
 /// Asks the running server about its copy. If none runs, it tries the place itself.
 pub(crate) async fn check(config: &Path, settings: &ServeSettings, frontend: &dyn Frontend) -> Finding {
+    if has_left(&settings.data) {
+        return Finding::bad(CHECK, "this server has been moved to another machine", "leave it off here, and check it there");
+    }
     let Some(copy) = &settings.copy else {
-        return stored(config, &settings.data, frontend).await.unwrap_or_else(|| Finding::good(CHECK, NONE));
+        let unasked = || {
+            let detail = format!("the server copies to {}, but does not answer", last_location(&settings.data)?);
+            Some(Finding::bad(CHECK, detail, "look at the end of its log, which says why it has stopped: journalctl -u voting"))
+        };
+        return stored(config, &settings.data, frontend).await.or_else(unasked).unwrap_or_else(|| Finding::good(CHECK, NONE));
     };
     match frontend.administrator(config) {
         Ok(Some(client)) => match client.get::<CopyStatus>("/network/copy").await {

@@ -13,7 +13,6 @@ use crate::copy::{self, KeySource};
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 use crate::server::{invalid_config, service_commands};
-use crate::state;
 
 /// Move `voting serve` to another machine
 ///
@@ -129,6 +128,9 @@ async fn leave(args: &Out, context: &Context) -> Result<()> {
     let ((settings, overrides), config) = (args.server.load()?, &args.server.config);
     let portable = PortableSettings::collect(config, &overrides).map_err(invalid_config)?;
     let (key, _) = copy::key_of(&settings.data)?;
+    if moving::has_left(&settings.data) {
+        context.out.warn("this server has been packed before; unpack only one of the files, and none if it already runs elsewhere");
+    }
     let question = format!("Nobody can vote until {} runs on the new machine.\nStop it here for good?", settings.organisation);
     args.consent.confirm(&context.out, &question, "the server was not stopped")?;
     context.out.note("stopping the server, and packing it …");
@@ -153,7 +155,12 @@ async fn leave(args: &Out, context: &Context) -> Result<()> {
 }
 
 fn arrive(args: &In, context: &Context) -> Result<()> {
-    std::fs::metadata(&args.file).map_err(|error| state::io_error("read", &args.file, &error))?;
+    if !args.file.is_file() {
+        return Err(CliError::usage(
+            format!("there is no file {}", args.file.display()),
+            "copy it here from the old machine first",
+        ));
+    }
     let key = args.key.read()?;
     let files = ServerFiles::within(&copy::make_folder(&args.into)?);
     if files.config.exists() {

@@ -71,17 +71,28 @@ impl PortableSettings {
             point_at(found, &mut document, &mut files)?;
         }
         let copy_folder = (found.bucket().is_none() && !used_bucket).then_some(found.to.as_str());
-        Self { text: document.to_string(), files }.write_unchanged(to, program, copy_folder)
+        Self { text: document.to_string(), files }.write_files(to, program, copy_folder, Path::to_owned)
     }
 
-    /// Like [`Self::write`], and leaves the settings of the copy as they are. The service may write to `copy_folder`.
+    /// Like [`Self::write`], and leaves the settings of the copy as they are. The service may write to `copy_folder`. Paths are
+    /// relative to the settings, as in a new server.
     ///
     /// # Errors
     /// [`PlanError`] naming the file.
     pub fn write_unchanged(&self, to: &ServerFiles, program: &Path, copy_folder: Option<&str>) -> Result<(), PlanError> {
-        let mut document = parse(&to.config, &self.text)?;
+        self.write_files(to, program, copy_folder, |path| path.file_name().unwrap_or_default().into())
+    }
+
+    fn write_files(
+        &self,
+        to: &ServerFiles,
+        program: &Path,
+        copy_folder: Option<&str>,
+        name: fn(&Path) -> PathBuf,
+    ) -> Result<(), PlanError> {
+        let mut document = parse(&to.config, &with_own_path(&self.text, &to.config))?;
         let beside = |name: &str| to.config.with_file_name(name);
-        let text_of = |path: PathBuf| Some(path.display().to_string().into());
+        let text_of = |path: PathBuf| Some(name(&path).display().to_string().into());
         set(&mut document, &["data"], text_of(to.data()));
         if setting(&document, CopySettings::SECTION, "folder").is_some() {
             set(&mut document, &[CopySettings::SECTION, "folder"], text_of(beside("backups")));
@@ -103,6 +114,16 @@ impl PortableSettings {
     #[must_use]
     pub fn public_url(&self) -> Option<String> {
         Some(self.text.parse::<DocumentMut>().ok()?.get("public_url")?.as_str()?.to_owned())
+    }
+}
+
+/// Corrects the comment in the first line, which says how to start the server.
+fn with_own_path(text: &str, config: &Path) -> String {
+    const COMMAND: &str = "voting serve --config ";
+    let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
+    match first.split_once(COMMAND).filter(|_| first.starts_with('#')) {
+        Some((before, _)) => format!("{before}{COMMAND}{}\n{rest}", config.display().to_string().replace(char::is_control, " ")),
+        None => text.to_owned(),
     }
 }
 

@@ -41,6 +41,6 @@ pub(super) fn run(args: &Args, context: &Context) -> Result<()> {
     args.consent.confirm(&context.out, question, "nothing was changed")?;
     allow_claim(&settings.data).map_err(file_error)?;
     context.out.result(&serde_json::json!({"data": settings.data}), || {
-        "The server takes the copy when it starts, or within about a minute if it is running.".to_owned()
+        "The server may now take the copy when it starts, or within about a minute if it is running.\nIt will still refuse if the copy has ballots that it lacks, or if a recovered server has replaced it.".to_owned()
     })
 }

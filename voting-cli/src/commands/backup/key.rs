@@ -44,10 +44,10 @@ pub(super) fn run(args: &Args, context: &Context) -> Result<()> {
     context.out.result(&KeyOutput { recovery_key: key.to_string(), created, to, endpoint }, || {
         let mut rows = vec![("server", settings.organisation.clone()), ("recovery key", key.to_string())];
         rows.extend([("copy", to), ("endpoint", endpoint)].into_iter().filter_map(|(name, value)| Some((name, value?.to_owned()))));
-        let missing = if to.is_some() {
+        let missing = if to.is_some() || voting_gateway::backup::copy::last_location(&settings.data).is_some() {
             ""
         } else {
-            "\nThe key needs a copy. If there is none yet, set one up under Administration → Backup."
+            "\nThe key needs a copy. Set one up under Administration → Backup."
         };
         format!("{}\n\nPrint this, or put it in a password manager. Keep it away from this machine.{missing}", fields(&rows))
     })

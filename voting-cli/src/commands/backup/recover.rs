@@ -102,6 +102,13 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         let output = RecoverOutput { dry_run: true, copy, files: None, ledger: None };
         return context.out.result(&output, || format!("{}\n\nA server can be rebuilt from this copy.", fields(&contents(copy))));
     };
+    if args.at.is_some() && !download.has_all_confirmed() {
+        let question = format!(
+            "Everything after {} will be lost, including ballots.\nGo back to then?",
+            format_relative(copy.store.created_at)
+        );
+        args.rebuild.consent.confirm(&context.out, &question, "nothing was recovered")?;
+    }
     let files = ServerFiles::within(&into);
     let prepared = download.rebuild(&files.data()).await.map_err(explain)?;
     let mut place = found.place;

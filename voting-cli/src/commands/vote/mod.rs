@@ -220,7 +220,9 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         Plan::Resend(signed) => {
             out.note("sending the ballot signed earlier again, byte for byte");
             if signed.is_earlier_seal() {
-                out.warn("the choice that you gave now is not cast: the earlier ballot is sent as it was sealed");
+                out.warn(
+                    "the earlier ballot is sent as it was sealed; if you chose differently this time, that choice is not cast",
+                );
             }
             *signed
         }
@@ -383,7 +385,9 @@ impl VoteSummary {
     fn describe(&self) -> String {
         let heading = match (self.new, self.choice_not_cast) {
             (true, false) => "Your vote is recorded.",
-            (true, true) => "Your vote is recorded, as you sealed it earlier. The choice that you gave now was not cast.",
+            (true, true) => {
+                "Your vote is recorded, as you sealed it earlier. If you chose differently this time, that choice was not cast."
+            }
             (false, false) => "Your vote was already recorded.",
             (false, true) => "Your vote was already recorded. The choice that you gave now was not cast: the first ballot counts.",
         };

@@ -20,7 +20,7 @@ use voting_core::time::Timestamp;
 
 use super::custody::Custody;
 use super::generation::{Generation, Sender};
-use super::home::{DataFolder, Remembered, at_host, location_of, note_place};
+use super::home::{DataFolder, Remembered, at_host, is_clone, location_of, note_place, note_stop};
 use super::listing::Pieces;
 use super::marks::Claim;
 use super::memory::Consent;
@@ -85,6 +85,9 @@ impl Copier {
     }
 
     pub(super) async fn start_with(source: Source, plan: CopyPlan, consent: Consent) -> Result<Self, CopyError> {
+        if Consent::given_in(&plan.data) == Consent::None && is_clone(&plan.data)? {
+            return Err(CopyError::Cloned);
+        }
         let copier = Self::new(source, plan)?;
         let owes_proof = copier.custody.owes_proof()?;
         match timeout(if owes_proof { LONG_PATIENCE } else { PATIENCE }, copier.connect(consent)).await {
@@ -141,7 +144,7 @@ impl Copier {
             shutdown::requested(&mut stopping).await;
             sleep(PATIENCE).await;
         };
-        tokio::select! {
+        let ended = tokio::select! {
             followed = self.follow(stop) => followed,
             fork = self.check_regularly() => Err(fork),
             never = self.note_regularly() => match never {},
@@ -149,7 +152,11 @@ impl Copier {
                 warn!("the last changes did not reach the copy in time; they will after the next start");
                 Ok(())
             }
+        };
+        if let Err(error) = note_stop(&self.plan.data) {
+            warn!(%error, "the stop could not be noted");
         }
+        ended
     }
 
     async fn follow(&self, mut stop: watch::Receiver<bool>) -> Result<(), CopyError> {

@@ -57,7 +57,7 @@ fn sync(folder: &Path) -> io::Result<()> {
 fn draft(own: &Path, bytes: &[u8], may_begin: bool) -> io::Result<NamedTempFile> {
     if !own.is_dir() {
         if !may_begin {
-            return Err(io::Error::other("the copy is no longer in this folder; is its disk or share mounted?"));
+            return Err(io::Error::other("the copy is no longer in this folder, so its disk or share may not be mounted"));
         }
         private::create_folder(own)?;
         sync(&own.with_file_name(""))?;

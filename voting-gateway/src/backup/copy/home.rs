@@ -11,7 +11,7 @@ use voting_core::time::Timestamp;
 
 use super::custody::Home;
 use super::marks::Mark;
-use super::memory::{Memory, Present};
+use super::memory::{Fingerprint, Memory, Present};
 use super::status::Progress;
 use super::{CopyPlan, Place, RecoveryKey, open_place};
 use crate::backup::item::Extent;
@@ -42,6 +42,8 @@ impl Home for DataFolder {
     }
 
     fn remember(&self, memory: &Memory) -> Result<(), BackupError> {
+        let mut memory = memory.clone();
+        memory.running_on = Fingerprint::of(&self.data);
         memory.save(&self.data)
     }
 
@@ -95,6 +97,25 @@ pub(super) fn location_of(plan: &CopyPlan) -> String {
 
 pub(super) fn at_host(plan: &CopyPlan) -> String {
     plan.place.host().map(|host| format!(" at {host}")).unwrap_or_default()
+}
+
+/// Whether this data folder was copied from a server that was running, and may still be. By the copy alone, it would look like a
+/// restart after a crash, and would stop that server.
+pub(super) fn is_clone(data: &Path) -> Result<bool, BackupError> {
+    Ok(Memory::load(data)?.running_on.zip(Fingerprint::of(data)).is_some_and(|(before, now)| before.is_unlike(now)))
+}
+
+/// Notes that no server runs on this data folder, or on the one that it came from.
+pub(in crate::backup) fn note_stop(data: &Path) -> Result<(), BackupError> {
+    let mut memory = Memory::load(data)?;
+    memory.running_on.take().map_or(Ok(()), |_| memory.save(data))
+}
+
+/// Names the copy that the server with the data folder `data` has last used, unless it has none. It is for a server that cannot be
+/// asked.
+#[must_use]
+pub fn last_location(data: &Path) -> Option<String> {
+    Some(Memory::load(data).ok()?.present?.location)
 }
 
 /// Returns the folder to which the server with the data folder `data` has last copied, unless that was a bucket.

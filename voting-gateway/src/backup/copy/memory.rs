@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::Path;
+use std::time::SystemTime;
 
 use serde::{Deserialize, Serialize};
 use voting_cluster::deploy::CopySettings;
 use voting_cluster::private;
 use voting_core::time::Timestamp;
 
-use crate::backup::BackupError;
+use crate::backup::{BackupError, IDENTITY_FILE};
 
 const MEMORY_FILE: &str = "owner.json";
 /// While this file is there, the operator has allowed the server to take its copy.
@@ -59,6 +60,32 @@ pub(super) struct Memory {
     pub(super) restored_at: Option<Timestamp>,
     /// The copy that it uses now.
     pub(super) present: Option<Present>,
+    /// The files on which it runs, until it has stopped in good order.
+    pub(super) running_on: Option<Fingerprint>,
+}
+
+/// Tells a data folder from one that was copied from it, file by file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Fingerprint {
+    inode: u64,
+    created: SystemTime,
+}
+
+impl Fingerprint {
+    /// Takes it from the file of keys, which never changes. Not every file system has one.
+    pub(super) fn of(data: &Path) -> Option<Self> {
+        let found = fs::metadata(data.join(IDENTITY_FILE)).ok()?;
+        #[cfg(unix)]
+        let inode = std::os::unix::fs::MetadataExt::ino(&found);
+        #[cfg(not(unix))]
+        let inode = 0;
+        Some(Self { inode, created: found.created().ok()? })
+    }
+
+    /// Both must differ: some file systems make up one or the other anew when they are mounted.
+    pub(super) fn is_unlike(self, other: Self) -> bool {
+        self.inode != other.inode && self.created != other.created
+    }
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -50,6 +50,7 @@ use voting_cluster::deploy::{CopySettings, PlanError};
 use voting_core::time::Timestamp;
 
 pub use copier::Copier;
+pub use home::last_location;
 pub use key::{ParseKeyError, RecoveryKey};
 pub use listing::Damage;
 pub use memory::allow_claim;
@@ -128,6 +129,9 @@ pub enum CopyError {
         /// The time of that server's start.
         at: Timestamp,
     },
+    /// The data folder was copied while its server was running.
+    #[error("this data folder is a copy of one on which a server was running, and two servers must never run with the same keys")]
+    Cloned,
     /// The running machine was cloned or set back, together with its memory.
     #[error("the copy has pieces that this server did not write: its machine was cloned, or has gone back to a snapshot")]
     Twin,
@@ -169,6 +173,9 @@ impl CopyError {
     /// Whether the server must stop, because going on would split the ledger's history.
     #[must_use]
     pub const fn is_fork(&self) -> bool {
-        matches!(self, Self::Replaced { .. } | Self::Behind { .. } | Self::TakenOver { .. } | Self::Twin | Self::Stale { .. })
+        matches!(
+            self,
+            Self::Replaced { .. } | Self::Behind { .. } | Self::TakenOver { .. } | Self::Cloned | Self::Twin | Self::Stale { .. }
+        )
     }
 }

@@ -155,6 +155,7 @@ pub fn arrive(file: &Path, key: &RecoveryKey, data: &Path) -> Result<Arrival, Mo
         }
     }
     let settings = settings.ok_or(MoveError::Damaged)?;
+    home::note_stop(&folder)?;
     let placed = folders.iter().try_for_each(|folder| sync(folder)).and_then(|()| fs::rename(&folder, data));
     placed.and_then(|()| sync(&beside)).map_err(BackupError::file(data))?;
     Ok(Arrival { settings, copy_folder: home::folder_of_copy(data) })

@@ -19,6 +19,13 @@ export function CopyNotice(): ReactNode {
   });
   if (status?.state !== 'failing' && status?.state !== 'behind') return null;
   const { state, waits, complete_at: completeAt, error } = status;
+  if (state === 'behind' && !completeAt) {
+    return (
+      <Notice tone="info">
+        <p>{t('first')}</p>
+      </Notice>
+    );
+  }
   return (
     <Notice tone={waits ? 'danger' : 'warning'} title={t(state)} urgent>
       <p>

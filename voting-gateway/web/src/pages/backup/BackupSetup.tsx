@@ -50,6 +50,7 @@ export function BackupSetup({ onDone }: { onDone?: () => void }): ReactElement {
               {(source !== 'nowhere' || place) && (
                 <Notice tone={source === 'nowhere' ? 'warning' : 'info'}>
                   <p style={{ overflowWrap: 'anywhere' }}>{t(`sources.${source}`, { place: place?.to ?? '' })}</p>
+                  {source === 'stored' && <p>{t('keyAgain')}</p>}
                   {source === 'stored' && <EndButton onEnded={changed} />}
                 </Notice>
               )}
