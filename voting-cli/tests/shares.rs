@@ -136,7 +136,7 @@ fn late_voters_run_offs_and_copied_rolls_keep_the_shares() {
     let shares = (json!(10_575), json!(2));
     assert_eq!(units(&id), shares);
 
-    let links = office.links(&id);
+    let links = office.links_as("ann@example.org", crate::support::server::PASSWORD, &id);
     for (owner, choice, votes) in [("1", "Ada", "40.25"), ("2", "Bob", "35.5"), ("3", "Cyd", "30")] {
         Person::at(&server.url).run(&["vote", &links[owner], "--choice", choice]).exits(0).says(&format!("your votes: {votes}\n"));
     }

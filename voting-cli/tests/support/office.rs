@@ -59,8 +59,13 @@ impl Office {
 
     /// Returns the voting links by the voters' labels.
     pub(crate) fn links(&self, id: &str) -> BTreeMap<String, String> {
+        self.links_as("admin@example.com", "adminpass", id)
+    }
+
+    /// Like [`Self::links`], on a server without the demonstration's accounts.
+    pub(crate) fn links_as(&self, email: &str, password: &str, id: &str) -> BTreeMap<String, String> {
         let url = &self.admin.url;
-        let login = json!({ "email": "admin@example.com", "password": "adminpass" }).to_string();
+        let login = json!({ "email": email, "password": password }).to_string();
         let session = http::request(url, "POST /auth/login", &[], &login).unwrap().json();
         let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
         let page = http::request(url, &format!("GET /elections/{id}/links"), &[("authorization", &bearer)], "").unwrap().json();

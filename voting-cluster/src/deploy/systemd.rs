@@ -150,7 +150,9 @@ mod tests {
         // At debug level it prints the parsed unit.
         let output = verify.arg("verify").arg(&service).env("SYSTEMD_LOG_LEVEL", "debug").output().expect("systemd is installed");
         let (read, said) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-        assert!(output.status.success() && !said.contains(&format!("{}:", service.display())), "{said}");
+        // Its own groups of system calls name some that an older libseccomp lacks.
+        let mut complaints = said.lines().filter(|line| !line.contains("Failed to parse system call, ignoring"));
+        assert!(output.status.success() && !complaints.any(|line| line.contains(&format!("{}:", service.display()))), "{said}");
         for line in
             [&format!("ReadWritePaths: {folder}\n"), &format!("WorkingDirectory: {folder}\n"), "After: network-online.target"]
         {
