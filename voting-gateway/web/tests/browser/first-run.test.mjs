@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
-import { applicationAt, freePort, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
+import { applicationAt, call, freePort, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 import { linkIn, PASSWORD, startMailServer, USER } from './mailserver.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
@@ -168,7 +168,7 @@ test('reminds the administrator of a step until it is done, and lets them skip i
   await follow('Backup');
   await shows(page, `This server is being copied to ${share}`);
   await page.getByRole('checkbox', { name: 'Confirm a vote only once it is in the copy', checked: true }).waitFor();
-  assert.equal(await page.evaluate(async () => (await (await fetch('/network/copy')).json()).waits), true);
+  assert.equal((await call(server.url, 'GET', '/network/copy', undefined, SECRETARY)).waits, true);
   await look('stored');
   await press(page, 'Stop copying');
   await press(page.getByRole('dialog'), 'Stop copying');
