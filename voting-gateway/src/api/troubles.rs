@@ -4,7 +4,7 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
 
-use super::models::{ServerTrouble, ServerTroubles, word};
+use super::models::{ServerTroubles, word};
 use crate::accounts::Role;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -20,8 +20,6 @@ impl TroublesApi {
     async fn list(&self, headers: &HeaderMap) -> Result<Json<ServerTroubles>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
         let current = self.0.troubles.current().into_iter();
-        Ok(Json(ServerTroubles {
-            troubles: current.map(|(trouble, detail)| ServerTrouble { kind: word(trouble), detail }).collect(),
-        }))
+        Ok(Json(ServerTroubles::new(current.map(|(trouble, detail)| (word(trouble), detail)))))
     }
 }

@@ -92,14 +92,10 @@ impl Ledgers {
             None if lead > LEDGER_LEAD_MIN => (DateState::LedgerAhead, Some(ledger_ahead(ledger, lead))),
             None => (DateState::Trusted, None),
         };
-        DateStatus {
-            state,
-            machine_time: verdict.map_or(now, |verdict| verdict.machine).to_string(),
-            server_time: now.to_string(),
-            ledger_time: ledger.to_string(),
-            needs_help: state == DateState::Unconfirmed || (state == DateState::LedgerAhead && lead > LEDGER_LEAD_MAX),
-            detail,
-        }
+        let mut status = DateStatus::new(state, verdict.map_or(now, |verdict| verdict.machine), now, ledger);
+        status.needs_help = state == DateState::Unconfirmed || (state == DateState::LedgerAhead && lead > LEDGER_LEAD_MAX);
+        status.detail = detail;
+        status
     }
 }
 

@@ -1,11 +1,12 @@
 //! Whether a server trusts its machine's date.
 
 use serde::{Deserialize, Serialize};
+use voting_core::Timestamp;
 
 /// What a server makes of its machine's date.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[non_exhaustive]
 pub struct DateStatus {
     /// Whether the date is trusted.
     pub state: DateState,
@@ -19,6 +20,15 @@ pub struct DateStatus {
     pub needs_help: bool,
     /// The cause and what to do, in English. Absent if all is well.
     pub detail: Option<String>,
+}
+
+impl DateStatus {
+    /// Creates a status in which nobody has to act, and nothing is explained.
+    #[must_use]
+    pub fn new(state: DateState, machine: Timestamp, server: Timestamp, ledger: Timestamp) -> Self {
+        let [machine_time, server_time, ledger_time] = [machine, server, ledger].map(|time| time.to_string());
+        Self { state, machine_time, server_time, ledger_time, needs_help: false, detail: None }
+    }
 }
 
 /// Whether a machine's date is trusted.

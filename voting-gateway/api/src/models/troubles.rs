@@ -5,16 +5,24 @@ use serde::{Deserialize, Serialize};
 /// The troubles that a server cannot put right by itself.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[non_exhaustive]
 pub struct ServerTroubles {
     /// At most one of each kind. Empty if all is well.
     pub troubles: Vec<ServerTrouble>,
 }
 
+impl ServerTroubles {
+    /// Lists troubles, each as its kind and its cause.
+    #[must_use]
+    pub fn new(troubles: impl IntoIterator<Item = (String, String)>) -> Self {
+        Self { troubles: troubles.into_iter().map(|(kind, detail)| ServerTrouble { kind, detail }).collect() }
+    }
+}
+
 /// One trouble of a server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[non_exhaustive]
 pub struct ServerTrouble {
     /// `copy`, `disk`, `clock` or `certificate`. Later versions may add kinds.
     pub kind: String,
