@@ -1,1 +1,0 @@
-import{Nt as e,bn as t,ot as n,qt as r}from"./application-DzycF6YI.js";var i=t();function a({at:t}){let a=r(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:e(t,n())})})}export{a as default};

@@ -1,1 +1,0 @@
-import{bn as e,dt as t,qt as n}from"./application-DzycF6YI.js";import r from"./ShortcutTable-Bze8P_eZ.js";var i=e();function a(){let e=n(`keyboard`);return(0,i.jsx)(t,{title:e(`title`),lead:e(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{bn as e,qt as t}from"./application-DzycF6YI.js";import{_ as n,g as r,h as i}from"./index-C4gDutbM.js";var a=e();function o(e){return r(e)?`draft`:n(e)?i(e)?`cancelled`:`over`:e===`open`?`open`:`announced`}function s({phase:e}){let n=t(`admin.meetings.stages`);return(0,a.jsx)(`span`,{className:`chip chip-${e}`,children:n(o(e))})}export{s as t};

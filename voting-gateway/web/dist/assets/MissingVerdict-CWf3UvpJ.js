@@ -1,1 +1,0 @@
-import{Ct as e,bn as t,dt as n,qt as r}from"./application-DzycF6YI.js";import i from"./MissingNotice-XS7rdDTc.js";var a=t();function o({ballot:t,onAgain:o}){let s=r();return(0,a.jsxs)(n,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:t}),(0,a.jsx)(`div`,{children:(0,a.jsx)(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

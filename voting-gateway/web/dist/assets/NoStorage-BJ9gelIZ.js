@@ -1,1 +1,0 @@
-import{bn as e,it as t,qt as n}from"./application-DzycF6YI.js";var r=e();function i({of:e}){let i=n(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(t,{tone:`warning`,title:i(`${e}.title`),children:(0,r.jsx)(`p`,{children:i(`${e}.body`)})})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Bt as e,bn as t,cn as n,qt as r}from"./application-DzycF6YI.js";var i=t();function a(){let t=r(`receipt`),{data:a}=n(e);return(0,i.jsx)(`p`,{children:t(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

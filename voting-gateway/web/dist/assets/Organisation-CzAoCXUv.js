@@ -1,1 +1,0 @@
-import{bn as e,dt as t,qt as n}from"./application-DzycF6YI.js";import{t as r}from"./OrganisationForm-BfdmbhRC.js";var i=e();function a(){let e=n();return(0,i.jsx)(t,{title:e(`organisation.title`),lead:e(`organisation.lead`),back:{to:`/app/admin`,label:e(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{bn as e,it as t,qt as n}from"./application-DzycF6YI.js";var r=e();function i({awaited:e}){let i=n(`paper.wait`);return(0,r.jsx)(t,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(e)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{bn as e,it as t,qt as n}from"./application-DzycF6YI.js";import{T as r}from"./ballot-Dx570yiJ.js";var i=e();function a({threshold:e,trustees:a}){let o=n(`election.secrecy`);return r({sealing:{threshold:e,trustees:a}})?(0,i.jsx)(t,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

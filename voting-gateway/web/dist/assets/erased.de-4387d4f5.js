@@ -1,0 +1,1 @@
+export default {"note":"Die personenbezogenen Daten der Wahlberechtigten wurden am {at} gelöscht. Am Ergebnis ändert das nichts."}

@@ -1,1 +1,0 @@
-export default {"note":"Los datos personales de los votantes se borraron el {at}. El resultado se puede seguir verificando."}

@@ -1,0 +1,1 @@
+var e=({lost_from:e,restored_at:t},n)=>e!==void 0&&Date.parse(e)<=Date.parse(n)&&Date.parse(n)<=Date.parse(t);export{e as t};

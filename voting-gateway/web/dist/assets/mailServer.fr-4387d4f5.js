@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-4387d4f5.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-09d82c51.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-09d82c51.js"
