@@ -113,7 +113,9 @@ fn hundreds_of_seeds_break_no_rule() {
 /// In these runs, one node alone has an entry: one that a ballot made invalid, or it is no authority, or it missed the end of a view.
 #[test]
 fn no_node_holds_an_entry_for_ever() {
-    for seed in [2_900_001_430, 2_900_002_835, 2_900_005_390, 2_900_009_202, 2_900_009_577, 2_900_010_782, 3_718_710_738] {
+    for seed in
+        [2_900_001_430, 2_900_002_835, 2_900_005_390, 2_900_009_202, 2_900_009_577, 2_900_010_782, 3_718_710_738, 6_100_005_119]
+    {
         assert_eq!(run_script(&Script::draw(seed, &Options::default())).violation, None, "seed {seed}");
     }
 }

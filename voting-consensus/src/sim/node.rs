@@ -14,7 +14,7 @@ use voting_core::time::Timestamp;
 use super::app::AppState;
 use super::disk::{Batch, Disk};
 use super::elections::Register;
-use super::entries::entries_of;
+use super::entries::{LeadRequest, entries_of};
 use super::epochs::{FIRST_EPOCH, SimEpochs};
 use super::faults::ActiveFaults;
 use super::queue::Event;
@@ -25,6 +25,9 @@ use crate::{Engine, EngineConfig, Message, Routing, TimerId};
 pub(super) const AHEAD_MS: u64 = 500;
 /// A block may be this much behind an authority's clock: the longest timeout.
 const BEHIND_MS: u64 = 30_000;
+
+/// How long an observer keeps an entry that no block takes, as in [`Mempool`].
+const OBSERVER_KEEPS_MS: u64 = 1_000;
 
 /// The number of messages buffered near the end of an epoch, in case they belong to the next.
 const EARLY_MAX: usize = 256;
@@ -259,6 +262,19 @@ impl Node {
         drop(self.pool.finalized(&entries, &tip, now)); // no simulated client waits for refusals
         self.waiting_since = None;
         true
+    }
+
+    /// Whether the node is outside the authorities of its epoch.
+    pub(super) fn is_observer(&self, epochs: &SimEpochs) -> bool {
+        !epochs.at(self.finalized.epoch).members.iter().any(|member| member.machine == self.machine)
+    }
+
+    /// Drops the wishes to lead that no block takes, as an observer's real mempool does. A wish is the one numbered entry that an
+    /// observer can be left alone with: nodes that were a term behind when it came did not keep it.
+    pub(super) fn give_up_wishes(&mut self, now_ms: u64) {
+        if self.waiting_since.is_some_and(|since| now_ms >= since + OBSERVER_KEEPS_MS) {
+            self.mempool.retain(|entry| LeadRequest::of_entry(*entry).is_none());
+        }
     }
 
     /// Whether a leader could make a block that is not empty.

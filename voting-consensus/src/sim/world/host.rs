@@ -396,6 +396,9 @@ impl World {
         if here.engine.is_none() || !here.is_awake(self.now) {
             return;
         }
+        if here.is_observer(&self.epochs) {
+            here.give_up_wishes(self.now);
+        }
         let has_work = here.has_work();
         here.waiting_since = has_work.then(|| here.waiting_since.unwrap_or(self.now));
         self.schedule_expiry(node);

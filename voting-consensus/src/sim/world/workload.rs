@@ -133,8 +133,7 @@ impl World {
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
         here.next_expiry_check = None;
-        here.pool
-            .set_is_observer(!self.epochs.at(here.finalized.epoch).members.iter().any(|member| member.machine == here.machine));
+        here.pool.set_is_observer(here.is_observer(&self.epochs));
         here.pool.set_time(time);
         drop(here.pool.expire(&tip, now));
     }
