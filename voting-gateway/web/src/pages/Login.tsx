@@ -18,7 +18,7 @@ import { methodsQuery } from './signIn/service';
 function Demo({ accounts, onChoose }: { accounts: DemoAccount[]; onChoose: (account: DemoAccount) => void }) {
   const t = useTranslations('signIn');
   return (
-    <section className="card stack" aria-labelledby="demo">
+    <section className="card stack" aria-labelledby="stack-tight">
       <div className="stack-tight">
         <h2 id="demo" className="h3">
           {t('demoTitle')}

@@ -10,7 +10,7 @@ interface Bar {
 
 export function Bars({ label, bars }: { label: string; bars: Bar[] }) {
   return (
-    <ul className="bars" aria-label={label}>
+    <ul className="bars stack" aria-label={label}>
       {bars.map((bar) => (
         <li key={bar.id} className="bar-line">
           <span className="bar-label">

@@ -190,7 +190,7 @@ function PublicPages({ election: { id, phase } }: { election: Election }) {
       <h2 id="public" className="h3">
         {t('pages')}
       </h2>
-      <ul className="aside-links">
+      <ul className="aside-links stack-tight">
         {!isCancelled(phase) && (
           <li>
             <CopyButton text={`${HOME}/app/elections/${id}`} label={t('copyLink')} />

@@ -47,7 +47,7 @@ export function FileSummaryCard({ file, summary, answered, onAgain }: FileSummar
       </dl>
       <div className="stack-tight">
         <h3 className="field-legend">{t('first')}</h3>
-        <ul className="ballots-read">
+        <ul className="ballots-read stack-tight">
           {summary.first.map((ballot, place) => (
             <li key={place} className="spread">
               <Ballot ballot={ballot} isRanked={formOf(summary.method) === 'ranking'} />
@@ -73,7 +73,7 @@ export function FileSummaryCard({ file, summary, answered, onAgain }: FileSummar
 /** The parser's notes on skipped data and assumptions. */
 export function Notes({ notes }: { notes: readonly Remark[] }) {
   return (
-    <ul className="notes-read">
+    <ul className="stack-tight">
       {notes.map(({ what, advice }) => (
         <li key={what}>
           <span lang="en">{what}</span> {advice && <Advice advice={advice} />}

@@ -21,7 +21,7 @@ function Verdicts({ vote: { title, verdicts } }: { vote: MeetingVote }) {
   const describe = useOutcome();
   if (verdicts === undefined) return <p>{t('waiting')}</p>;
   return (
-    <div className="vote-result">
+    <div className="vote-result stack">
       {verdicts.map((verdict, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
         <div key={place}>

@@ -38,7 +38,7 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
     <Section name="result">
       <Loaded query={query}>
         {({ election, result }) => (
-          <div className="vote-results">
+          <div className="vote-results stack-wide">
             {result.contests.map((contest, place) => (
               <Question
                 // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
@@ -75,7 +75,7 @@ function Question({ contest, definition, unopened, scale, isNamed, mostBars }: Q
   // "Nobody is elected" leaves a hall asking why.
   const givesReason = summary?.kind === 'nobody' && definition && contest.decision !== 'elected';
   return (
-    <div className="vote-result">
+    <div className="vote-result stack">
       {isNamed && <p className="vote-result-title">{contest.title}</p>}
       <div className="vote-result-sentence" role="status">
         {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary, scale)}

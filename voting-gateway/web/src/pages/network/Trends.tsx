@@ -16,7 +16,7 @@ export function Trends({ samples }: { samples: readonly Sample[] }) {
   return (
     <section className="card stack" aria-labelledby="trends">
       <h2 id="trends">{t('title')}</h2>
-      <div className="net-trends">
+      <div className="stack">
         <Sparkline label={t('blocks')} trend={blockRate(samples)} top={TOP.blocks} format={rate} />
         <Sparkline label={t('ballots')} trend={ballotRate(samples)} top={TOP.ballots} format={rate} atLeast={isPartial} />
         <Sparkline label={t('write')} trend={writeTimes(samples)} top={TOP.write} format={(value) => formatMs(value, locale)} />

@@ -44,7 +44,7 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
       </Notice>
       <p>{secrecyOf(election, ledger, t)}</p>
       {election.sealing && <WeakThreshold {...election.sealing} />}
-      <ul className="verify-found">
+      <ul className="verify-found stack-tight">
         {sentences(election, verified, t).map((sentence, at) => (
           <li key={at}>
             <Icon name="check" />

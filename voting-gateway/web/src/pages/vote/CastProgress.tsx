@@ -44,7 +44,7 @@ function ProgressView({ cast, channel }: { cast: CastState; channel: BallotChann
       </Ring>
       <p>{t('wait')}</p>
       <Details>
-        <ol className="stages">
+        <ol className="stages stack">
           {stages.map((stage, index) => (
             <li key={index} className={`stage stage-${stage}`} aria-current={stage === 'now' ? 'step' : undefined}>
               <span className="stage-mark">{stage === 'done' && <Icon name="check" />}</span>

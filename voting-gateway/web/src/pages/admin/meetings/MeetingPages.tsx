@@ -26,7 +26,7 @@ export function MeetingPages({ meeting }: { meeting: Meeting }) {
       <h2 id="pages" className="h3">
         {t('title')}
       </h2>
-      <ul className="aside-links">
+      <ul className="aside-links stack-tight">
         {!isOver(phase) && (
           <li>
             <ButtonLink to={`/app/admin/meetings/${id}/door`}>{t('door')}</ButtonLink>
