@@ -27,7 +27,7 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::sealed::ceremony::CeremonyPhase;
 
 use crate::accounts::{PasswordRule, Role};
-use crate::problem::Problem;
+use crate::problem::{Problem, released};
 use crate::roll::Voter;
 use crate::state::GatewayState;
 
@@ -48,8 +48,12 @@ const VOTING_PERIOD: Duration = Duration::from_secs(30 * 86_400);
 /// Creates the accounts and elections that do not exist yet.
 ///
 /// # Errors
-/// The [`Problem`] of the first step that failed. Calling again resumes there.
-pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
+/// The [`Problem`](crate::Problem) of the first step that failed. Calling again resumes there.
+pub async fn seed(state: &GatewayState) -> Result<(), released::Problem> {
+    seed_all(state).await.map_err(released::Problem::from)
+}
+
+pub(crate) async fn seed_all(state: &GatewayState) -> Result<(), Problem> {
     seed_accounts_and_elections(state, ELECTIONS).await?;
     meeting::seed(state, meeting_id(state), &voters()).await
 }
@@ -59,7 +63,7 @@ pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
 pub(crate) async fn seed_shared(state: &GatewayState) -> Result<(), Problem> {
     let phase = |number| state.ledgers.chains().election(id_of(state, number)).map(|election| election.phase());
     let is_of_earlier_release = phase(GUARDED) >= Some(Phase::Open) && phase(SECRET).is_none();
-    if is_of_earlier_release { seed_accounts_and_elections(state, GUARDED + 1).await } else { seed(state).await }
+    if is_of_earlier_release { seed_accounts_and_elections(state, GUARDED + 1).await } else { seed_all(state).await }
 }
 
 async fn seed_accounts_and_elections(state: &GatewayState, elections: u8) -> Result<(), Problem> {

@@ -52,7 +52,7 @@
 //! | services | `access`, `auth`, `mail`, `attendance`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
 //! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `table`, `meter` |
 
-// A problem ends its request, so boxing it would gain nothing.
+// The public `Problem` is large, and cannot be boxed without breaking programs.
 #![allow(clippy::result_large_err)]
 // A build with all features finds the code that is really dead.
 #![cfg_attr(
@@ -130,7 +130,8 @@ pub use config::Config;
 pub use limits::Limits;
 pub use live::hello_frame;
 pub use log_text::without_addresses;
-pub use problem::{LineError, Problem, ProblemBody};
+pub use problem::released::Problem;
+pub use problem::{LineError, ProblemBody};
 pub use router::build;
 pub use server::listener::serve;
 pub use server::proxies::{ParseProxyError, Proxies};

@@ -1,21 +1,25 @@
 //! Error responses: `application/problem+json` (RFC 9457) with a stable [`Code`].
 
 mod field;
+pub(crate) mod released;
 
 use std::time::Duration;
 
 use poem::http::StatusCode;
+use poem::http::header::RETRY_AFTER;
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
 use poem_openapi::error::ParseRequestPayloadError;
-use poem_openapi::payload::Json;
+use poem_openapi::registry::{MetaResponses, Registry};
+use poem_openapi::types::ToJSON as _;
 pub use voting_api::{LineError, ProblemBody};
 use voting_core::entry::EntryError;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{QueueError, StoreError};
 use voting_core::state::Refusal;
 
-pub(crate) use self::field::{describe_fields, with_fields};
+use self::field::Field;
+pub(crate) use self::field::describe_fields;
 use crate::audit;
 use crate::codes::Code;
 
@@ -24,51 +28,27 @@ tokio::task_local! {
     pub(crate) static REQUEST_ID: String;
 }
 
-/// An error response of the API, with one variant per HTTP status.
-#[derive(Debug, Clone, ApiResponse)]
-pub enum Problem {
-    /// The request is not understood.
-    #[oai(status = 400, content_type = "application/problem+json")]
-    BadRequest(Json<ProblemBody>),
-    /// Not signed in, or a signature that does not verify.
-    #[oai(status = 401, content_type = "application/problem+json")]
-    Unauthorized(Json<ProblemBody>),
-    /// Not allowed.
-    #[oai(status = 403, content_type = "application/problem+json")]
-    Forbidden(Json<ProblemBody>),
-    /// The resource does not exist.
-    #[oai(status = 404, content_type = "application/problem+json")]
-    NotFound(Json<ProblemBody>),
-    /// The path does not support this method.
-    #[oai(status = 405, content_type = "application/problem+json")]
-    MethodNotAllowed(Json<ProblemBody>),
-    /// The request was not complete in time.
-    #[oai(status = 408, content_type = "application/problem+json")]
-    TooSlow(Json<ProblemBody>),
-    /// The request conflicts with the current state.
-    #[oai(status = 409, content_type = "application/problem+json")]
-    Conflict(Json<ProblemBody>),
-    /// The resource has changed since the caller read it.
-    #[oai(status = 412, content_type = "application/problem+json")]
-    PreconditionFailed(Json<ProblemBody>),
-    /// The body is too large.
-    #[oai(status = 413, content_type = "application/problem+json")]
-    TooLarge(Json<ProblemBody>),
-    /// The content type is not accepted.
-    #[oai(status = 415, content_type = "application/problem+json")]
-    UnsupportedMedia(Json<ProblemBody>),
-    /// The request is well-formed but invalid.
-    #[oai(status = 422, content_type = "application/problem+json")]
-    Unprocessable(Json<ProblemBody>),
-    /// The caller has exceeded a rate limit.
-    #[oai(status = 429, content_type = "application/problem+json")]
-    TooMany(Json<ProblemBody>, #[oai(header = "Retry-After")] u64),
-    /// A fault of this server.
-    #[oai(status = 500, content_type = "application/problem+json")]
-    Internal(Json<ProblemBody>),
-    /// The service is temporarily unavailable.
-    #[oai(status = 503, content_type = "application/problem+json")]
-    Unavailable(Json<ProblemBody>, #[oai(header = "Retry-After")] u64),
+/// An error response of the API. The variants are the kinds of error that callers react to as a whole.
+#[derive(Debug, Clone)]
+pub(crate) enum Problem {
+    /// Status 401.
+    Unauthorized(Box<Details>),
+    /// Status 409.
+    Conflict(Box<Details>),
+    /// Status 503.
+    Unavailable(Box<Details>),
+    /// Any other status.
+    Other(Box<Details>),
+}
+
+/// Everything that the response to a problem says. [`ProblemBody`] cannot grow, so new data goes beside it.
+#[derive(Debug, Clone)]
+pub(crate) struct Details {
+    body: ProblemBody,
+    /// The part of the request that is at fault.
+    field: Option<Field>,
+    /// Sent only with 429 and 503.
+    retry_after_seconds: u64,
 }
 
 /// Seconds for `Retry-After`, at least 1.
@@ -76,26 +56,24 @@ fn seconds(after: Duration) -> u64 {
     after.as_secs() + u64::from(after.subsec_nanos() > 0).max(u64::from(after.is_zero()))
 }
 
-/// Borrows the body of any variant, mutably or not.
-macro_rules! body_of {
-    ($problem:expr) => {
-        match $problem {
-            Self::BadRequest(Json(body))
-            | Self::Unauthorized(Json(body))
-            | Self::Forbidden(Json(body))
-            | Self::NotFound(Json(body))
-            | Self::MethodNotAllowed(Json(body))
-            | Self::TooSlow(Json(body))
-            | Self::Conflict(Json(body))
-            | Self::PreconditionFailed(Json(body))
-            | Self::TooLarge(Json(body))
-            | Self::UnsupportedMedia(Json(body))
-            | Self::Unprocessable(Json(body))
-            | Self::TooMany(Json(body), _)
-            | Self::Internal(Json(body))
-            | Self::Unavailable(Json(body), _) => body,
-        }
-    };
+/// Returns the short description of a status.
+fn title(status: u16) -> &'static str {
+    match status {
+        400 => "The request is not understood",
+        401 => "Not signed in",
+        403 => "Not allowed",
+        404 => "Not found",
+        405 => "Method not allowed",
+        408 => "Too slow",
+        409 => "Conflicts with what is there",
+        412 => "Changed meanwhile",
+        413 => "Too large",
+        415 => "Unsupported content",
+        422 => "Not acceptable",
+        429 => "Too many requests",
+        503 => "Not available now",
+        _ => "Server fault",
+    }
 }
 
 impl Problem {
@@ -151,24 +129,24 @@ impl Problem {
 
     /// Adds the errors in individual lines of an uploaded list.
     pub(crate) fn with_lines(mut self, errors: Vec<LineError>) -> Self {
-        self.body_mut().errors = Some(errors);
+        self.details_mut().body.errors = Some(errors);
         self
     }
 
     /// Replaces the explanation.
     pub(crate) fn reworded(mut self, detail: String) -> Self {
-        self.body_mut().detail = detail;
+        self.details_mut().body.detail = detail;
         self
     }
 
     /// Returns the stable code as text.
     pub(crate) fn code(&self) -> &str {
-        &body_of!(self).code
+        &self.details().body.code
     }
 
     /// Returns the explanation.
     pub(crate) fn detail(&self) -> &str {
-        &body_of!(self).detail
+        &self.details().body.detail
     }
 
     /// Whether this problem has `code`.
@@ -178,43 +156,28 @@ impl Problem {
 
     /// Sets `Retry-After`, if the status has that header.
     fn retry_after(mut self, after: Duration) -> Self {
-        if let Self::TooMany(_, header) | Self::Unavailable(_, header) = &mut self {
-            *header = seconds(after);
-        }
+        self.details_mut().retry_after_seconds = seconds(after);
         self
     }
 
     /// Selects the variant and the title for `status`, and notes the refusal for the audit log.
     fn build(status: u16, code: &str, detail: String) -> Self {
         audit::note_refusal(code);
-        let body = |title: &str| {
-            Json(ProblemBody {
-                kind: "about:blank".to_owned(),
-                title: title.to_owned(),
-                status,
-                code: code.to_owned(),
-                detail,
-                recorded_at: None,
-                ballot_hash: None,
-                errors: None,
-                request_id: REQUEST_ID.try_with(Clone::clone).ok(),
-            })
+        let body = ProblemBody {
+            kind: "about:blank".to_owned(),
+            title: title(status).to_owned(),
+            status,
+            code: code.to_owned(),
+            detail,
+            request_id: REQUEST_ID.try_with(Clone::clone).ok(),
+            ..ProblemBody::default()
         };
+        let details = Box::new(Details { body, field: None, retry_after_seconds: 1 });
         match status {
-            400 => Self::BadRequest(body("The request is not understood")),
-            401 => Self::Unauthorized(body("Not signed in")),
-            403 => Self::Forbidden(body("Not allowed")),
-            404 => Self::NotFound(body("Not found")),
-            405 => Self::MethodNotAllowed(body("Method not allowed")),
-            408 => Self::TooSlow(body("Too slow")),
-            409 => Self::Conflict(body("Conflicts with what is there")),
-            412 => Self::PreconditionFailed(body("Changed meanwhile")),
-            413 => Self::TooLarge(body("Too large")),
-            415 => Self::UnsupportedMedia(body("Unsupported content")),
-            422 => Self::Unprocessable(body("Not acceptable")),
-            429 => Self::TooMany(body("Too many requests"), 1),
-            503 => Self::Unavailable(body("Not available now"), 1),
-            _ => Self::Internal(body("Server fault")),
+            401 => Self::Unauthorized(details),
+            409 => Self::Conflict(details),
+            503 => Self::Unavailable(details),
+            _ => Self::Other(details),
         }
     }
 
@@ -234,9 +197,51 @@ impl Problem {
         }
     }
 
-    fn body_mut(&mut self) -> &mut ProblemBody {
-        body_of!(self)
+    fn details(&self) -> &Details {
+        let (Self::Unauthorized(details) | Self::Conflict(details) | Self::Unavailable(details) | Self::Other(details)) = self;
+        details
     }
+
+    fn details_mut(&mut self) -> &mut Details {
+        let (Self::Unauthorized(details) | Self::Conflict(details) | Self::Unavailable(details) | Self::Other(details)) = self;
+        details
+    }
+
+    fn into_details(self) -> Details {
+        let (Self::Unauthorized(details) | Self::Conflict(details) | Self::Unavailable(details) | Self::Other(details)) = self;
+        *details
+    }
+}
+
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        let Details { body, field, retry_after_seconds } = self.into_details();
+        let mut json = body.to_json().unwrap_or_default();
+        if let Some(field) = field {
+            field.add_to(&mut json);
+        }
+        let status = StatusCode::from_u16(body.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let mut response = Response::builder().status(status).content_type("application/problem+json").body(json.to_string());
+        if matches!(body.status, 429 | 503) {
+            response.headers_mut().insert(RETRY_AFTER, retry_after_seconds.into());
+        }
+        response
+    }
+}
+
+impl From<Problem> for poem::Error {
+    fn from(problem: Problem) -> Self {
+        Self::from_response(problem.into_response())
+    }
+}
+
+/// Any operation can give any error response, so they are described once, in `api/errors.rs`, and not by each handler.
+impl ApiResponse for Problem {
+    fn meta() -> MetaResponses {
+        MetaResponses { responses: Vec::new() }
+    }
+
+    fn register(_registry: &mut Registry) {}
 }
 
 impl From<Code> for Problem {
@@ -250,7 +255,7 @@ impl From<Refusal> for Problem {
         let (code, detail) = (refusal.code(), refusal.to_string());
         let mut problem = Self::refused(code, detail);
         if let Refusal::AlreadyVoted { ballot, at, .. } = refusal {
-            let body = problem.body_mut();
+            let body = &mut problem.details_mut().body;
             (body.recorded_at, body.ballot_hash) = (Some(at.to_string()), Some(ballot.to_string()));
         }
         problem
@@ -299,8 +304,6 @@ pub(crate) async fn error_response(error: poem::Error) -> Response {
 
 #[cfg(test)]
 mod tests {
-    use poem::http::header::RETRY_AFTER;
-
     use super::*;
     use crate::codes::CODES;
 
@@ -316,5 +319,26 @@ mod tests {
                 assert_eq!(response.headers().contains_key(RETRY_AFTER), matches!(status, "429" | "503"), "{name}");
             }
         }
+    }
+
+    #[tokio::test]
+    async fn the_public_form_gives_the_same_response() {
+        let parts = async |response: Response| {
+            (response.status(), response.headers().clone(), response.into_body().into_string().await.unwrap())
+        };
+        for (name, ..) in CODES {
+            let code = Code::parse(name).unwrap();
+            let (own, public) = (Problem::from(code).into_response(), released::Problem::from(code).into_response());
+            assert_eq!(parts(own).await, parts(public).await, "{name}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_field_stays_with_its_problem() {
+        let kept = tokio::spawn(async { Problem::invalid_field("title", "is empty") }).await.unwrap();
+        drop(Problem::invalid_field("end_date", "has passed"));
+        let text = kept.reworded("give it a title".to_owned()).into_response().into_body().into_string().await.unwrap();
+        let body: serde_json::Value = serde_json::from_str(&text).unwrap();
+        assert_eq!((body["field"].as_str(), body["detail"].as_str()), (Some("title"), Some("give it a title")));
     }
 }

@@ -38,7 +38,7 @@ use crate::meter::metrics_handle;
 use crate::network::Monitor;
 use crate::organisation::Organisation;
 use crate::paper::Paper;
-use crate::problem::Problem;
+use crate::problem::released::Problem;
 use crate::proposals::Proposals;
 use crate::roll::Rolls;
 use crate::troubles::Troubles;
@@ -293,7 +293,7 @@ impl GatewayState {
     /// # Errors
     /// The store fails.
     pub async fn send_to_person(&self, email: &str, mail: PersonMail) -> Result<(), Problem> {
-        self.mail.send_to_person(email, mail).await
+        self.mail.send_to_person(email, mail).await.map_err(Problem::from)
     }
 
     /// Makes this gateway report on a continuous copy, and wait for it if its plan says so. Call it once, before serving.

@@ -40,6 +40,10 @@ async fn every_refusal_names_the_field_and_the_limit() {
         (json!({"max_score": 5}), "contests[1].max_score", Some(0)),
         (json!({"quorum_percent": 101}), "contests[1].quorum_percent", Some(100)),
         (json!({"withdrawn": [0, 1]}), "contests[1].withdrawn", None),
+        // With several faults, the field belongs to the one that the detail names.
+        (json!({"max_score": 5, "quorum_percent": 101, "withdrawn": [0]}), "contests[1].max_score", Some(0)),
+        (json!({"method": "dhondt", "max": 1, "ties": "fail", "withdrawn": [0, 1]}), "contests[1].method", None),
+        (json!({"ties": "fail", "tie_order": ["Grace", "Ada"], "withdrawn": [0]}), "contests[1].method", None),
         (json!({"tie_order": ["Alan"]}), "contests[1].tie_order", None),
         (json!({"text": "a".repeat(20_001)}), "contests[1].text", Some(20_000)),
         (json!({"attachments": vec![attachment; 11]}), "contests[1].attachments", Some(10)),

@@ -585,7 +585,7 @@ impl ElectionsApi {
             registrar: self.0.ledgers.registrar(),
             created_by: self.0.config.office.clone(),
         };
-        definition.check()?;
+        definition.check().map_err(|error| Problem::invalid_definition(&error, &definition.contests))?;
         if secrecy.is_none() {
             // Simulated trustees guard nothing, so a demonstration uses them only on request.
             let is_simulated = |office: &&Trustees| self.0.config.is_demo && demo::are_simulated(&self.0, office);

@@ -223,7 +223,7 @@ impl ServerBuilder {
 /// Creates the demonstration's data. A lock keeps several gateways from doing so at once.
 async fn seed(state: &GatewayState, locks: Option<Arc<dyn LockManager>>) -> Result<(), StartError> {
     let seeded = match locks {
-        None => demo::seed(state).await,
+        None => demo::seed_all(state).await,
         Some(locks) => {
             let guard = LockGuard::acquire(locks, "demonstration", DEFAULT_LEASE, SEED_LOCK_TIMEOUT).await;
             let guard = guard.map_err(|error| StartError::Demo(error.to_string()))?;

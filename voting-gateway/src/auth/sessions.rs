@@ -350,7 +350,7 @@ mod tests {
     async fn rotate(store: &MemoryStore, token: &str, grace: Duration, now: Timestamp) -> Result<String, String> {
         match refresh(store, token, grace, now).await {
             Ok(tokens) => Ok(tokens.refresh),
-            Err(Problem::Unauthorized(body)) => Err(body.0.code),
+            Err(problem @ Problem::Unauthorized(_)) => Err(problem.code().to_owned()),
             Err(problem) => panic!("{problem:?}"),
         }
     }

@@ -127,7 +127,6 @@ impl Pipeline {
     async fn run(&self, request: Box<Request>, operation: Option<&str>, limits: &Limits, activity: Option<&Activity>) -> Response {
         let (method, uri) = (request.method().clone(), request.uri().clone());
         let work = pin!(self.dispatch(request, (&method, uri.path()), operation, limits));
-        let work = pin!(problem::with_fields(work));
         let timeout = pin!(async {
             match activity {
                 Some(activity) => activity.stalled().await,

@@ -1,40 +1,34 @@
 //! Names the field that makes an election invalid, and the limit that it breaks, so that a form can lead to it.
-//!
-//! Programs construct [`ProblemBody`](super::ProblemBody) field by field, so it cannot gain these two. They are noted beside the
-//! request instead, as for the audit log, and added to its response on the way out.
 
-use std::cell::Cell;
 use std::fmt::Display;
 
-use poem::Response;
-use poem::http::StatusCode;
 use serde_json::{Value, json};
-use voting_core::election::{DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_SCORE};
+use voting_core::count::Ties;
+use voting_core::election::{
+    BallotForm, Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_SCORE,
+};
 use voting_core::text::TextError;
 
 use super::Problem;
 use crate::codes::Code;
 
-/// The constraints of a method that are about another field: words from the reason, the field, and its limit.
-const METHOD_CONSTRAINTS: [(&str, &str, Option<usize>); 7] = [
-    ("has at most", "options", Some(MAX_RANKED_OPTIONS)),
-    ("fills one seat", "seats", Some(1)),
-    ("one mark per ballot", "max", Some(1)),
-    ("needs a highest score", "max_score", Some(MAX_SCORE as usize)),
-    ("has no scores", "max_score", Some(0)),
-    ("quorum above", "quorum_percent", Some(100)),
-    ("withdrawn", "withdrawn", None),
-];
-
-tokio::task_local! {
-    static NOTED: Cell<Option<Fault>>;
+/// The part of a request that is at fault.
+#[derive(Debug, Clone)]
+pub(super) struct Field {
+    /// For example `contests[0].title`.
+    path: String,
+    /// The most that is allowed there.
+    limit: Option<usize>,
 }
 
-struct Fault {
-    /// The detail of the problem that this belongs to. A handler may drop a problem and return another.
-    detail: String,
-    field: String,
-    limit: Option<usize>,
+impl Field {
+    /// Adds `field` and `limit` to the body of a problem.
+    pub(super) fn add_to(self, body: &mut Value) {
+        body["field"] = self.path.into();
+        if let Some(limit) = self.limit {
+            body["limit"] = limit.into();
+        }
+    }
 }
 
 impl Problem {
@@ -47,38 +41,37 @@ impl Problem {
 
     /// Like [`Self::invalid_field`], for a request that is not an election.
     pub(crate) fn about_field(code: Code, field: &str, reason: impl Display) -> Self {
-        Fault { detail: format!("{field}: {reason}"), field: field.to_owned(), limit: None }.note_as(code)
+        Self::new(code, format!("{field}: {reason}")).at(field.to_owned(), None)
     }
 
     /// Like [`Self::invalid_field`], with the whole detail.
     pub(crate) fn invalid_at(field: impl Into<String>, detail: impl Into<String>) -> Self {
-        Fault { detail: detail.into(), field: field.into(), limit: None }.note()
+        Self::new(Code::InvalidDefinition, detail).at(field.into(), None)
+    }
+
+    /// Returns the problem for a definition with these contests. With them, it can name the field that does not suit a method.
+    pub(crate) fn invalid_definition(error: &DefinitionError, contests: &[Contest]) -> Self {
+        let problem = Self::new(Code::InvalidDefinition, error.to_string());
+        match locate(error, contests) {
+            Some((path, limit)) => problem.at(path, limit),
+            None => problem,
+        }
+    }
+
+    fn at(mut self, path: String, limit: Option<usize>) -> Self {
+        self.details_mut().field = Some(Field { path, limit });
+        self
     }
 }
 
 impl From<DefinitionError> for Problem {
     fn from(error: DefinitionError) -> Self {
-        match locate(&error) {
-            Some((field, limit)) => Fault { detail: error.to_string(), field, limit }.note(),
-            None => Self::new(Code::InvalidDefinition, error.to_string()),
-        }
-    }
-}
-
-impl Fault {
-    fn note(self) -> Problem {
-        self.note_as(Code::InvalidDefinition)
-    }
-
-    fn note_as(self, code: Code) -> Problem {
-        let problem = Problem::new(code, &self.detail);
-        let _ = NOTED.try_with(|noted| noted.set(Some(self))); // does nothing outside a request
-        problem
+        Self::invalid_definition(&error, &[])
     }
 }
 
 /// Returns the path in the request that an error is about, and the most that is allowed there.
-fn locate(error: &DefinitionError) -> Option<(String, Option<usize>)> {
+fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Option<usize>)> {
     use DefinitionError as E;
     let within = |contest: &usize, field: &str| format!("contests[{contest}].{field}");
     Some(match error {
@@ -94,9 +87,9 @@ fn locate(error: &DefinitionError) -> Option<(String, Option<usize>)> {
         }
         E::Limits { contest, max, .. } => (within(contest, "min"), Some(usize::from(*max))),
         E::Seats { contest, most, .. } => (within(contest, "seats"), Some(*most)),
-        E::Method { contest, reason, .. } => {
-            let known = METHOD_CONSTRAINTS.iter().find(|(words, ..)| reason.contains(words));
-            known.map_or((within(contest, "method"), None), |(_, field, limit)| (within(contest, field), *limit))
+        E::Method { contest, .. } => {
+            let (field, limit) = contests.get(*contest).and_then(unsuited_field).unwrap_or(("method", None));
+            (within(contest, field), limit)
         }
         E::Settings { contest, .. } | E::Unsealable { contest, .. } => (within(contest, "method"), None),
         E::Unreachable { contest, .. } => (within(contest, "majority"), None),
@@ -109,22 +102,29 @@ fn locate(error: &DefinitionError) -> Option<(String, Option<usize>)> {
     })
 }
 
-/// Handles a request, and adds `field` and `limit` to its response if that is a problem with a noted field.
-pub(crate) async fn with_fields(handled: impl Future<Output = Response>) -> Response {
-    let (mut response, noted) = NOTED.scope(Cell::new(None), async { (handled.await, NOTED.with(Cell::take)) }).await;
-    let Some(fault) = noted.filter(|_| response.status() == StatusCode::UNPROCESSABLE_ENTITY) else { return response };
-    let bytes = response.take_body().into_vec().await.unwrap_or_default();
-    match serde_json::from_slice::<Value>(&bytes) {
-        Ok(mut body) if body["detail"] == fault.detail => {
-            body["field"] = fault.field.into();
-            if let Some(limit) = fault.limit {
-                body["limit"] = limit.into();
-            }
-            response.set_body(body.to_string());
-        }
-        _ => response.set_body(bytes),
-    }
-    response
+/// Returns the field that does not suit a contest's method, and its limit. `None` if the method is what must change.
+///
+/// [`DefinitionError::Method`] reports the first broken constraint, but only in words. So this keeps the order of the core's checks.
+fn unsuited_field(contest: &Contest) -> Option<(&'static str, Option<usize>)> {
+    let (method, thresholds) = (contest.method, contest.thresholds);
+    let (has_scores, ties_fail) = (method.form() == BallotForm::Scores, thresholds.ties() == Ties::Fail);
+    let refuses_thresholds =
+        thresholds.has_clauses() || (thresholds.demands() && !method.takes_thresholds()) || (ties_fail && method.is_list_method());
+    let constraints = [
+        (
+            method.form() == BallotForm::Ranking && contest.options.len() > MAX_RANKED_OPTIONS,
+            Some(("options", Some(MAX_RANKED_OPTIONS))),
+        ),
+        (method.fills_one_seat() && contest.seats != 1, Some(("seats", Some(1)))),
+        (method.is_list_method() && contest.max != 1, Some(("max", Some(1)))),
+        (has_scores && !(1..=MAX_SCORE).contains(&contest.max_score), Some(("max_score", Some(MAX_SCORE as usize)))),
+        (!has_scores && contest.max_score != 0, Some(("max_score", Some(0)))),
+        (refuses_thresholds, None),
+        (thresholds.quorum_percent > 100, Some(("quorum_percent", Some(100)))),
+        (ties_fail && !contest.settings().tie_order.is_empty(), None),
+        (!contest.withdrawn.is_empty(), Some(("withdrawn", None))),
+    ];
+    constraints.into_iter().find(|(is_broken, _)| *is_broken).and_then(|(_, field)| field)
 }
 
 /// Adds the two fields to the schema of a problem.
