@@ -2,12 +2,16 @@
 //!
 //! An API route is declared on its handler in [`api`]. All other routes are in [`PAGES`].
 
-use std::sync::{Arc, OnceLock};
+use std::collections::HashMap;
+use std::sync::{Arc, LazyLock};
 
 use poem::endpoint::BoxEndpoint;
+use poem::http::Method;
 use poem::middleware::CookieJarManager;
 use poem::{EndpointExt as _, IntoEndpoint as _, Route, RouteMethod, get, post};
-use poem_openapi::OpenApiService;
+use poem_openapi::registry::{MetaApi, Registry};
+use poem_openapi::{OpenApi, OpenApiService};
+use serde_json::Value;
 
 use crate::api::{self, spec};
 use crate::live;
@@ -30,8 +34,8 @@ const PAGES: &[(&str, MakeHandler)] = &[
     ("/manual/*path", |_| get(assets::manual_file)),
     ("/ws", |data| get(live::upgrade.data(data.state.clone()))),
     ("/style.css", |_| get(docs::style)),
-    ("/docs", |data| get(docs::page.data(data.reference.clone()))),
-    ("/openapi.json", |data| get(docs::openapi.data(data.reference.clone()))),
+    ("/docs", |_| get(docs::page.data(Arc::clone(&*REFERENCE)))),
+    ("/openapi.json", |_| get(docs::openapi.data(Arc::clone(&*REFERENCE)))),
     ("/healthz", |_| get(health::healthz)),
     ("/readyz", |data| get(health::readyz.data(data.state.clone()))),
     ("/metrics", |data| get(health::prometheus.data(data.state.clone()))),
@@ -49,51 +53,51 @@ type MakeHandler = fn(&PageData) -> RouteMethod;
 struct PageData {
     state: GatewayState,
     index: assets::Index,
-    reference: Arc<docs::Reference>,
 }
 
-/// What is derived from the OpenAPI description.
-struct Description {
-    paths: Vec<String>,
-    schemas: Schemas,
-    reference: Arc<docs::Reference>,
-}
+/// The OpenAPI description. It depends only on the handlers' types, so all gateways of a process share it. It is large, and only
+/// the reference and a malformed request need it.
+static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| spec::complete(&api_service(WithoutHandlers).spec(), &live::schemas()));
+static REFERENCE: LazyLock<Arc<docs::Reference>> = LazyLock::new(|| Arc::new(docs::Reference::new(&DESCRIPTION)));
+static SCHEMAS: LazyLock<Schemas> = LazyLock::new(|| Schemas::new(WithoutHandlers::meta(), &DESCRIPTION));
 
-impl Description {
-    /// The description depends only on the handlers' types, so all gateways of a process share it.
-    fn of(service: &OpenApiService<api::Api, ()>) -> &'static Self {
-        static DESCRIPTION: OnceLock<Description> = OnceLock::new();
-        DESCRIPTION.get_or_init(|| {
-            let spec = spec::complete(&service.spec(), &live::schemas());
-            Self { paths: spec::paths(&spec), schemas: Schemas::of(&spec), reference: Arc::new(docs::Reference::new(spec)) }
-        })
+/// Describes the API without a gateway's state, which a static would keep alive.
+struct WithoutHandlers;
+
+impl OpenApi for WithoutHandlers {
+    fn meta() -> Vec<MetaApi> {
+        <api::Api as OpenApi>::meta()
     }
+
+    fn register(registry: &mut Registry) {
+        <api::Api as OpenApi>::register(registry);
+    }
+
+    fn add_routes(self, _routes: &mut HashMap<String, HashMap<Method, BoxEndpoint<'static>>>) {}
 }
 
 /// Builds the whole service as a poem endpoint, for embedding and tests.
 #[must_use]
 pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
-    let service = api_service(state);
-    let description = Description::of(&service);
-    let api = service.into_endpoint().with(CookieJarManager::new()).boxed();
-    let routes = Routes { pages: page_routes(state, description).boxed(), page_methods, api };
-    let paths = PAGES.iter().map(|(pattern, _)| (*pattern).to_owned()).chain(description.paths.iter().cloned());
-    Pipeline::new(state, Prefix::new(&state.path, paths), &description.schemas, routes).into_endpoint()
+    let api = api_service(api::all(state)).into_endpoint().with(CookieJarManager::new()).boxed();
+    let routes = Routes { pages: page_routes(state).boxed(), page_methods, api };
+    let paths = PAGES.iter().map(|(pattern, _)| (*pattern).to_owned()).chain(SCHEMAS.paths());
+    Pipeline::new(state, Prefix::new(&state.path, paths), &SCHEMAS, routes).into_endpoint()
 }
 
-fn api_service(state: &GatewayState) -> OpenApiService<api::Api, ()> {
-    OpenApiService::new(api::all(state), "Voting gateway", env!("CARGO_PKG_VERSION")).description(spec::INTRODUCTION)
+fn api_service<T: OpenApi>(api: T) -> OpenApiService<T, ()> {
+    OpenApiService::new(api, "Voting gateway", env!("CARGO_PKG_VERSION")).description(spec::INTRODUCTION)
 }
 
 /// Returns the OpenAPI description as JSON.
 #[cfg(feature = "testing")]
-pub(crate) fn description(state: &GatewayState) -> &'static str {
-    Description::of(&api_service(state)).reference.json()
+pub(crate) fn description() -> &'static str {
+    REFERENCE.json()
 }
 
 /// Returns the routes outside the API.
-fn page_routes(state: &GatewayState, description: &Description) -> Route {
-    let data = PageData { state: state.clone(), index: assets::Index::of(state), reference: Arc::clone(&description.reference) };
+fn page_routes(state: &GatewayState) -> Route {
+    let data = PageData { state: state.clone(), index: assets::Index::of(state) };
     PAGES.iter().fold(Route::new(), |routes, (pattern, handler)| routes.at(pattern, handler(&data)))
 }
 

@@ -11,6 +11,6 @@ pub fn voter_list_fields() -> Vec<&'static str> {
 
 /// Returns what a gateway serves as `/openapi.json`, without a request that its metrics and limits would count.
 #[must_use]
-pub fn description(state: &crate::GatewayState) -> String {
-    crate::router::description(state).to_owned()
+pub fn description(_state: &crate::GatewayState) -> String {
+    crate::router::description().to_owned()
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use voting_gateway::CODES;
 
 use crate::support::Gateway;
-use crate::support::described::Description;
+use crate::support::described::{Description, Validator};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_description_is_complete_and_unambiguous() {
@@ -28,6 +28,7 @@ async fn the_description_is_complete_and_unambiguous() {
             assert!(!text("operationId").is_empty() && ids.insert(text("operationId")), "{method} {path} has an id of its own");
             assert!(operation["security"].is_array(), "{method} {path} says whether it needs a session");
             assert!(operation["responses"].as_object().is_some_and(|answers| !answers.is_empty()), "{method} {path}");
+            assert_eq!(operation["responses"]["429"], json!({"$ref": "#/components/responses/TooManyRequests"}), "{method} {path}");
         }
         references(methods, &mut models);
     }
@@ -35,9 +36,12 @@ async fn the_description_is_complete_and_unambiguous() {
     assert_eq!(served_spec["components"]["securitySchemes"]["session"]["scheme"], "bearer");
     references(&served_spec["components"], &mut models);
     for model in models {
-        let name = model.strip_prefix("#/components/schemas/").unwrap();
-        assert!(served_spec["components"]["schemas"][name].is_object(), "{name} is described");
+        assert!(served_spec.pointer(model.strip_prefix('#').unwrap()).is_some_and(Value::is_object), "{model} is described");
     }
+    // Other tests compile only the schemas that they meet.
+    let names = served_spec["components"]["schemas"].as_object().unwrap().keys();
+    let all: Vec<Value> = names.map(|name| json!({"$ref": format!("#/components/schemas/{name}")})).collect();
+    Validator::compile(&json!({"anyOf": all}), &served_spec);
     gateway.stop().await;
 }
 
@@ -51,8 +55,7 @@ async fn a_response_that_differs_from_the_description_is_noticed() {
     let (_, running) = gateway.get(&path, None).await;
     assert_eq!(running.pointer("/candidates/0/total"), Some(&Value::Null), "released clients get a null here");
 
-    let description = Description::of(&gateway.state);
-    let check = |status, kind, body: &Value| description.check(&Method::GET, &path, status, kind, body.to_string().as_bytes());
+    let check = |status, kind, body: &Value| Description::check(&Method::GET, &path, status, kind, body.to_string().as_bytes());
     let with = |pointer, value| {
         let mut changed = running.clone();
         *changed.pointer_mut(pointer).unwrap() = value;
@@ -71,7 +74,7 @@ async fn a_response_that_differs_from_the_description_is_noticed() {
         assert!(check(status, kind, &body).is_err(), "{status} {kind} {body}");
     }
     let (_, problem) = gateway.get("/nothing", None).await;
-    description.check(&Method::GET, "/network", 404, "application/problem+json", problem.to_string().as_bytes()).unwrap();
+    Description::check(&Method::GET, "/network", 404, "application/problem+json", problem.to_string().as_bytes()).unwrap();
     gateway.stop().await;
 }
 
@@ -91,6 +94,8 @@ async fn every_code_is_documented() {
     let gateway = Gateway::start().await;
     let page = fetch(&gateway, "/docs").await;
     let section = between(&page, "<h2 id=\"errors\">Errors</h2>", "<h2");
+    assert!(section.contains("<li><code>429</code> The caller has exceeded a rate limit."), "{section}");
+    assert_eq!(page.matches("<li><code>429</code>").count(), 1, "error responses are stated once");
     let table = between(section, "<tbody>", "</tbody>").replace("<code>", "`").replace("</code>", "`");
     let documented: Vec<&str> = table.split_terminator("</tr>").collect();
     let expected: Vec<String> =
@@ -145,6 +150,7 @@ mod generated {
     async fn the_committed_description_is_the_one_served() {
         let gateway = Gateway::start().await;
         let served = fetch(&gateway, "/openapi.json").await;
+        assert!(served == voting_gateway::testing::description(&gateway.state));
         let committed = read_or_rewrite("openapi.json", &served);
         let parse = |text| serde_json::from_str::<Value>(text).unwrap();
         assert_eq!(parse(&committed), parse(&served), "openapi.json is stale: run `make generate`");

@@ -13,6 +13,7 @@ mod clock;
 mod copy;
 mod elections;
 mod erasure;
+mod errors;
 mod factors;
 mod files;
 mod fill;

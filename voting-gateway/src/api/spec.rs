@@ -1,13 +1,11 @@
 //! Completes the OpenAPI description that the framework derives from the handlers.
 
-use poem_openapi::ApiResponse as _;
 use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
-use super::untyped;
+use super::{errors, untyped};
 use crate::auth::scopes::scope_of;
 use crate::jobs::LONG_OPERATIONS;
-use crate::problem::{Problem, describe_fields};
 
 /// The introduction of the API reference. `/docs` renders only paragraphs, `##` headings, `-` lists and backticks.
 pub(crate) const INTRODUCTION: &str = "\
@@ -121,7 +119,6 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
         spec["components"]["schemas"][name] = json!(schema);
     }
     untyped::describe(&mut spec["components"]["schemas"]);
-    describe_fields(&mut spec["components"]["schemas"]["ProblemBody"]);
     // Client generators take a field with a default for one that is always there.
     for date in ["start_date", "end_date"] {
         if let Some(schema) = spec["components"]["schemas"]["NewElection"]["properties"][date].as_object_mut() {
@@ -131,8 +128,6 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
     spec["components"]["securitySchemes"] = json!({
         "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives, or a program token."}
     });
-    // The middleware can refuse any request, even if its handler never fails.
-    let problems = json!(Problem::meta());
     for operation in spec["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut()).flat_map(methods) {
         let id = operation["operationId"].as_str().unwrap_or_default();
         let (scope, is_long) = (scope_of(id), LONG_OPERATIONS.contains(&id));
@@ -146,11 +141,6 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
         if let Some(scope) = scope {
             operation["x-token-scope"] = scope.as_str().into();
         }
-        for (status, problem) in problems.as_object().into_iter().flatten() {
-            if operation["responses"].get(status).is_none() {
-                operation["responses"][status] = problem.clone();
-            }
-        }
         if is_long {
             describe_job(operation);
         }
@@ -160,6 +150,7 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
             }
         }
     }
+    errors::describe(&mut spec);
     spec
 }
 
@@ -176,11 +167,6 @@ fn describe_job(operation: &mut Value) {
         "description": "The request goes on as a job. Only after `Prefer: respond-async`.",
         "content": {"application/json; charset=utf-8": {"schema": {"$ref": "#/components/schemas/Job"}}}
     });
-}
-
-/// Returns all paths in the description.
-pub(crate) fn paths(spec: &Value) -> Vec<String> {
-    spec["paths"].as_object().into_iter().flat_map(|paths| paths.keys().cloned()).collect()
 }
 
 fn methods(path: &mut Value) -> impl Iterator<Item = &mut Value> {

@@ -169,9 +169,9 @@ impl Pipeline {
                 }
                 response
             }
-            Err(error) => match self.schemas.fault(method.as_str(), path, &body).filter(|_| problem::is_schema_mismatch(&error)) {
-                Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
-                None => Box::pin(problem::error_response(error)).await,
+            Err(error) => match problem::is_schema_mismatch(&error).then(|| self.schemas.fault(method.as_str(), path, &body)) {
+                Some(Some(fault)) => Problem::new(Code::InvalidRequest, fault).into_response(),
+                _ => Box::pin(problem::error_response(error)).await,
             },
         }
     }

@@ -1,27 +1,25 @@
 //! Checks requests against the OpenAPI description, to name the invalid field. The framework reports only the expected type.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use serde_json::{Map, Value};
+use poem_openapi::registry::MetaApi;
+use serde_json::Value;
 
 /// The API's operations and the schemas of their request bodies.
 pub(crate) struct Schemas {
-    bodies: Vec<Body>,
     /// By the first segment of their paths, which is never a parameter.
     operations: BTreeMap<String, Vec<Operation>>,
-    schemas: Map<String, Value>,
+    /// Only [`Self::fault`] makes it.
+    description: &'static LazyLock<Value>,
 }
 
 struct Operation {
     id: String,
     method: String,
     path: Template,
-}
-
-struct Body {
-    method: String,
-    path: Template,
-    schema: Value,
+    /// The path as the description has it.
+    described: String,
 }
 
 /// The segments of a path such as `/elections/{id}`, with `None` for each parameter. Every request is compared with many templates,
@@ -45,24 +43,28 @@ impl Template {
 }
 
 impl Schemas {
-    /// Extracts them from an OpenAPI description.
-    pub(crate) fn of(spec: &Value) -> Self {
-        let schemas = spec["components"]["schemas"].as_object().cloned().unwrap_or_default();
-        let (mut bodies, mut operations) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
-        for (path, methods) in spec["paths"].as_object().into_iter().flatten() {
-            let related = operations.entry(path.split('/').nth(1).unwrap_or_default().to_owned()).or_default();
-            let path = Template::of(path);
-            for (method, operation) in methods.as_object().into_iter().flatten() {
-                let id = operation["operationId"].as_str().unwrap_or_default().to_owned();
-                related.push(Operation { id, method: method.to_uppercase(), path: path.clone() });
-                let kinds = operation["requestBody"]["content"].as_object().into_iter().flatten();
-                let json = kinds.filter(|(kind, _)| kind.starts_with("application/json")).map(|(_, body)| body["schema"].clone());
-                bodies.extend(json.map(|schema| Body { method: method.to_uppercase(), path: path.clone(), schema }));
-            }
+    /// Lists the operations of `apis`, which `description` describes.
+    pub(crate) fn new(apis: Vec<MetaApi>, description: &'static LazyLock<Value>) -> Self {
+        let mut operations = BTreeMap::<String, Vec<Operation>>::new();
+        for route in apis.into_iter().flat_map(|api| api.paths) {
+            let related = operations.entry(route.path.split('/').nth(1).unwrap_or_default().to_owned()).or_default();
+            related.extend(route.operations.iter().map(|operation| Operation {
+                id: operation.operation_id.unwrap_or_default().to_owned(),
+                method: operation.method.to_string(),
+                path: Template::of(&route.path),
+                described: route.path.clone(),
+            }));
         }
         // As in the router, a literal segment takes precedence over a parameter.
-        operations.values_mut().for_each(|related| related.sort_by_key(|operation| operation.path.parameters()));
-        Self { bodies, operations, schemas }
+        for related in operations.values_mut() {
+            related.sort_by_cached_key(|one| (one.path.parameters(), one.described.clone(), one.method.clone()));
+        }
+        Self { operations, description }
+    }
+
+    /// Returns the path of each operation.
+    pub(crate) fn paths(&self) -> impl Iterator<Item = String> {
+        self.operations.values().flatten().map(|operation| operation.described.clone())
     }
 
     /// Returns the `Allow` header for a path.
@@ -88,14 +90,15 @@ impl Schemas {
 
     /// Describes the first field of `body` that does not match the schema, if any.
     pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
-        let path = segments(path);
-        let body_of = |body: &&Body| body.method == method && body.path.matches(&path);
-        self.fault_of(&self.bodies.iter().find(body_of)?.schema, &serde_json::from_slice(body).ok()?, "")
+        let operation = self.operations_at(path).find(|operation| operation.method == method)?;
+        let content = &self.description["paths"][&operation.described][method.to_lowercase()]["requestBody"]["content"];
+        let (_, json) = content.as_object()?.iter().find(|(kind, _)| kind.starts_with("application/json"))?;
+        self.fault_of(&json["schema"], &serde_json::from_slice(body).ok()?, "")
     }
 
     fn fault_of(&self, schema: &Value, value: &Value, place: &str) -> Option<String> {
         let name = schema["$ref"].as_str().and_then(|name| name.rsplit('/').next());
-        if let Some(schema) = name.and_then(|name| self.schemas.get(name)) {
+        if let Some(schema) = name.and_then(|name| self.description["components"]["schemas"].get(name)) {
             return self.fault_of(schema, value, place);
         }
         if let Some(parts) = schema["allOf"].as_array() {
@@ -151,11 +154,24 @@ fn segments(path: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
+    use poem_openapi::OpenApi;
+
     use super::*;
+    use crate::api::Api;
+
+    #[test]
+    fn routing_does_not_need_the_description() {
+        static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| panic!("the description was made"));
+        let schemas = Schemas::new(<Api as OpenApi>::meta(), &DESCRIPTION);
+        assert_eq!(schemas.operation_id("HEAD", "/elections/0a"), Some("getElection"));
+        assert_eq!(schemas.methods("/elections"), "GET, HEAD, POST");
+        assert!(schemas.paths().any(|path| path == "/auth/login"));
+    }
 
     #[test]
     fn the_field_at_fault_is_named() {
-        let schemas = Schemas::of(&serde_json::from_str(include_str!("../../openapi.json")).unwrap());
+        static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| include_str!("../../openapi.json").parse().unwrap());
+        let schemas = Schemas::new(<Api as OpenApi>::meta(), &DESCRIPTION);
         let fault = |method: &str, path: &str, body: &str| schemas.fault(method, path, body.as_bytes());
         let election = |contests: &str| {
             let body = format!(r#"{{"title": "x", "start_date": "x", "end_date": "x", "contests": {contests}}}"#);

@@ -1,6 +1,6 @@
 //! Serves the API reference and the OpenAPI description.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use poem::web::Data;
 use poem::{Response, handler};
@@ -12,22 +12,22 @@ const STYLE: &str = include_str!("style.css");
 
 /// The API reference as HTML and as JSON. Most servers are never asked for either, so each is rendered at the first request.
 pub(crate) struct Reference {
-    spec: Value,
+    spec: &'static LazyLock<Value>,
     html: OnceLock<String>,
     json: OnceLock<String>,
 }
 
 impl Reference {
-    pub(crate) fn new(spec: Value) -> Self {
+    pub(crate) fn new(spec: &'static LazyLock<Value>) -> Self {
         Self { spec, html: OnceLock::new(), json: OnceLock::new() }
     }
 
     fn html(&self) -> &str {
-        self.html.get_or_init(|| reference::page(&self.spec))
+        self.html.get_or_init(|| reference::page(self.spec))
     }
 
     pub(crate) fn json(&self) -> &str {
-        self.json.get_or_init(|| format!("{:#}\n", self.spec))
+        self.json.get_or_init(|| format!("{:#}\n", **self.spec))
     }
 }
 

@@ -1,5 +1,6 @@
 //! Renders the OpenAPI description and the error codes as plain HTML, without scripts or external resources.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use serde_json::{Map, Value};
@@ -36,7 +37,7 @@ pub(super) fn page(spec: &Value) -> String {
     for (name, schema) in object(&spec["components"]["schemas"]) {
         model_html(&mut models, name, schema);
     }
-    let errors = errors_html();
+    let errors = errors_html(spec);
     let introduction = spec["info"]["description"].as_str().unwrap_or_default();
     let (lead, rules) = introduction.split_once("\n\n").unwrap_or((introduction, ""));
     let (lead, rules) = (blocks_html(lead), blocks_html(rules));
@@ -68,14 +69,21 @@ fn blocks_html(text: &str) -> String {
     html
 }
 
-/// Renders the table of error codes.
-fn errors_html() -> String {
+/// Renders the error responses that the operations share, and the table of error codes.
+fn errors_html(spec: &Value) -> String {
+    let operations = object(&spec["paths"]).flat_map(|(_, methods)| object(methods));
+    let responses = operations.flat_map(|(_, operation)| object(&operation["responses"]));
+    let shared: BTreeMap<&String, &Value> = responses
+        .filter_map(|(status, response)| Some((status, spec.pointer(response["$ref"].as_str()?.strip_prefix('#')?)?)))
+        .collect();
+    let shared: String = shared.into_iter().map(|(status, response)| answer_html(status, response)).collect();
     let mut rows = String::new();
     for (code, status, meaning) in CODES {
         let _ = write!(rows, "<tr><td><code>{code}</code></td><td>{status}</td><td>{}</td></tr>", prose(meaning));
     }
     format!(
-        "<p>The <code>code</code> of a <a href=\"#ProblemBody\">ProblemBody</a> is one of these.</p>\
+        "<p>Any request can get these responses.</p><ul>{shared}</ul>\
+         <p>The <code>code</code> of a <a href=\"#ProblemBody\">ProblemBody</a> is one of these.</p>\
          <article><table><thead><tr><th>Code</th><th>Status</th><th>Meaning</th></tr></thead>\
          <tbody>{rows}</tbody></table></article>"
     )
@@ -109,11 +117,9 @@ fn operation_html(html: &mut String, path: &str, method: &str, operation: &Value
     if !bodies.is_empty() {
         let _ = write!(html, "<p>Takes {}</p>", bodies.join(" or "));
     }
-    let (good, bad): (Vec<_>, Vec<_>) = object(&operation["responses"]).partition(|(status, _)| status.starts_with('2'));
-    let answers: Vec<String> = good.into_iter().map(|(status, answer)| answer_html(status, answer)).collect();
-    let _ = write!(html, "<p>Answers</p><ul>{}</ul>", answers.concat());
-    let errors: Vec<String> = bad.into_iter().map(|(status, answer)| answer_html(status, answer)).collect();
-    let _ = write!(html, "<details><summary>Errors</summary><ul>{}</ul></details></article>", errors.concat());
+    let own = object(&operation["responses"]).filter(|(_, answer)| answer.get("$ref").is_none());
+    let answers: String = own.map(|(status, answer)| answer_html(status, answer)).collect();
+    let _ = write!(html, "<p>Answers</p><ul>{answers}<li>An <a href=\"#errors\">error</a></li></ul></article>");
 }
 
 fn answer_html(status: &str, answer: &Value) -> String {

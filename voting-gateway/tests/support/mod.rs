@@ -130,7 +130,7 @@ impl Gateway {
         let (address, running) = listen(state.clone()).await;
         let url = format!("http://{address}").parse().unwrap();
         let http = voting_client::transport::with_tls(reqwest::Client::builder(), &url).timeout(PATIENCE).build().unwrap();
-        let http = ClientBuilder::new(http).with(Description::of(&state)).build();
+        let http = ClientBuilder::new(http).with(Description).build();
         Self { address, network, state, http, running }
     }
 
