@@ -50,7 +50,7 @@
 //! | handlers and background tasks | `api`, `live`, `pages`, `minutes`, `scheduler`, `backup`, `demo` |
 //! | composition | `state`, `config` |
 //! | services | `access`, `auth`, `mail`, `attendance`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
-//! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `table`, `meter` |
+//! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `table`, `durable`, `meter` |
 
 // The public `Problem` is large, and cannot be boxed without breaking programs.
 #![allow(clippy::result_large_err)]
@@ -81,6 +81,7 @@ pub mod config;
 pub mod credentials;
 pub mod demo;
 mod deprecated;
+mod durable;
 mod elections;
 mod erasure;
 mod files;

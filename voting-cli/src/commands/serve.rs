@@ -108,7 +108,7 @@ async fn init(dir: &std::path::Path, args: Args, context: &Context) -> Result<()
     if args.start {
         service::check_start(dir)?;
     }
-    let program = std::env::current_exe().map_err(|error| CliError::failure(error, "start `voting` with its full path"))?;
+    let program = copy::this_program()?;
     let has_domain = args.domain.is_some();
     let public_url = args.domain.map(|name| format!("https://{name}")).or(args.public_url);
     let new = NewServer { organisation: args.organisation, public_url, listen: args.listen.unwrap_or(DEFAULT_LISTEN) };

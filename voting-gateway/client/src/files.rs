@@ -121,6 +121,9 @@ fn ensure_parent(path: &Path) -> io::Result<()> {
 
 /// Makes the rename itself durable.
 fn sync_parent(path: &Path) -> Result<()> {
+    if !cfg!(unix) {
+        return Ok(()); // elsewhere folders cannot be opened as files
+    }
     File::open(parent(path))
         .and_then(|directory| directory.sync_all())
         .map_err(|error| StorageError::io("flush the directory of", path, error))

@@ -26,6 +26,7 @@ use voting_core::state::LedgerState;
 use voting_core::time::Timestamp;
 
 use super::{BackupError, RecordKind, blocking, classify};
+use crate::durable::sync_folder;
 use crate::elections::custody::{self, server_in};
 use crate::elections::forget::users_of;
 use crate::ledger::markers::{Marker, erased_at};
@@ -97,7 +98,7 @@ impl Erased {
         let written = private::create_folder(folder)
             .and_then(|()| private::write(&partial, text.as_bytes()))
             .and_then(|()| fs::rename(&partial, &path))
-            .and_then(|()| fs::File::open(folder)?.sync_all());
+            .and_then(|()| sync_folder(folder));
         written.map_err(BackupError::file(&path))
     }
 

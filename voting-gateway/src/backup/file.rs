@@ -39,6 +39,7 @@ use voting_core::time::Timestamp;
 use super::check::Check;
 use super::item::{Extent, Item};
 use super::{BackupError, Metadata, RecordKind, ServerSummary, Summary, blocking, classify};
+use crate::durable::sync_folder;
 
 /// The format name in the first line of every backup.
 pub const FORMAT: &str = "voting-backup";
@@ -311,17 +312,6 @@ fn private(file: &NamedTempFile) -> io::Result<()> {
 
 #[cfg(not(unix))]
 fn private(_: &NamedTempFile) -> io::Result<()> {
-    Ok(())
-}
-
-/// Syncs a folder, which makes a rename durable.
-#[cfg(unix)]
-fn sync_folder(folder: &Path) -> io::Result<()> {
-    File::open(folder)?.sync_all()
-}
-
-#[cfg(not(unix))]
-fn sync_folder(_: &Path) -> io::Result<()> {
     Ok(())
 }
 

@@ -9,7 +9,7 @@
 //! After an interruption the server still refuses to start, and the restore can be repeated. See
 //! `docs/adr/0026-a-restore-is-recorded-on-the-ledger.md`.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, BufWriter, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -36,6 +36,7 @@ use super::records::Scope;
 use super::restore::{check_network, restore_verified};
 use super::{AUDIT_FILE, AUDIT_NAME, BackupError, Options, RestoreSummary, ServerSummary, blocking, verify_server};
 use crate::audit::{Record, Trail, head_of};
+use crate::durable::sync_folder;
 
 /// The folder in which the files are put together.
 const STAGING_FOLDER: &str = "restoring";
@@ -60,8 +61,6 @@ pub(super) enum Origin {
 pub(super) struct Restored {
     pub(super) at: Timestamp,
     pub(super) from: Origin,
-    /// What was restored.
-    pub(super) extent: Extent,
     /// Present after a recovery from the copy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) seen: Option<Seen>,
@@ -105,7 +104,6 @@ pub struct Rebuild {
     file: PathBuf,
     data: PathBuf,
     summary: ServerSummary,
-    extent: Extent,
     origin: Origin,
     seen: Option<Seen>,
     identity: Identity,
@@ -155,7 +153,6 @@ impl Rebuild {
                 file: file.to_owned(),
                 data: data.to_owned(),
                 summary,
-                extent,
                 origin,
                 seen: None,
                 identity,
@@ -219,7 +216,7 @@ impl Rebuild {
         let store = restore_verified(store, &self.file, &self.summary.store, options, Scope::Server, self.erased).await?;
         if !options.dry_run {
             let line = Record::new(at, "restored", format!("as of {copied_at}"));
-            let restored = Restored { at, from: self.origin, extent: self.extent, seen: self.seen };
+            let restored = Restored { at, from: self.origin, seen: self.seen };
             self.staging.move_into(&self.data, &self.identity, &restored, line)?;
         }
         Ok(Rebuilt { store, elections })
@@ -315,7 +312,7 @@ impl Staging {
                 put(Path::new(&name))?;
             }
         }
-        File::open(data).and_then(|folder| folder.sync_all()).map_err(BackupError::file(data))
+        sync_folder(data).map_err(BackupError::file(data))
     }
 }
 

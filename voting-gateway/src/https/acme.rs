@@ -27,8 +27,9 @@ use voting_gateway_settings::HttpsSettings;
 use super::attempt::Attempt;
 use super::certificate::Certificate;
 use super::failure::Failure;
-use super::status::{FOLDER, readable, replace};
+use super::status::{FOLDER, readable};
 use super::transport::Transport;
+use crate::durable::replace;
 use crate::secrets::sha256_hex;
 
 const ACCOUNT_FILE: &str = "account.json";
@@ -143,12 +144,12 @@ impl Acme {
 
     fn keep(&self, pem: &str, now: Timestamp) -> Result<(), Failure> {
         let certificate = Certificate::from_pem(pem.as_bytes(), &self.host).map_err(Failure::Answer)?;
-        replace(&self.folder, CERTIFICATE_FILE, pem.as_bytes())?;
+        replace(&self.folder.join(CERTIFICATE_FILE), pem.as_bytes())?;
         if certificate.is_due(now) { Err(Failure::Clock) } else { Ok(()) }
     }
 
     fn write(&self, name: &str, value: &impl Serialize) -> std::io::Result<()> {
-        replace(&self.folder, name, &serde_json::to_vec(value)?)
+        replace(&self.folder.join(name), &serde_json::to_vec(value)?)
     }
 }
 

@@ -1,11 +1,12 @@
 //! What a server last knew about its certificate. It is a file, so that commands can read it while HTTPS does not work.
 
-use std::io::{self, Write as _};
+use std::io;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
-use voting_cluster::private;
 use voting_core::Timestamp;
+
+use crate::durable::replace;
 
 /// The folder for everything about HTTPS, within the data folder.
 pub(super) const FOLDER: &str = "https";
@@ -31,17 +32,8 @@ impl CertificateStatus {
     }
 
     pub(super) fn write(&self, data: &Path) -> io::Result<()> {
-        replace(&data.join(FOLDER), FILE, &serde_json::to_vec(self)?)
+        replace(&data.join(FOLDER).join(FILE), &serde_json::to_vec(self)?)
     }
-}
-
-/// Writes a file that only its owner can read. A crash leaves the old content or the new.
-pub(super) fn replace(folder: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
-    private::create_folder(folder)?;
-    let mut file = tempfile::NamedTempFile::new_in(folder)?;
-    file.write_all(bytes)?;
-    file.as_file().sync_all()?;
-    file.persist(folder.join(name)).map(drop).map_err(|failed| failed.error)
 }
 
 /// Returns a time as people read it.

@@ -13,6 +13,7 @@ use tempfile::NamedTempFile;
 use voting_cluster::private;
 
 use super::{Creation, Place, PlaceError};
+use crate::durable::sync_folder;
 
 pub(super) struct Folder {
     root: String,
@@ -45,14 +46,6 @@ fn unless_missing<T>(result: io::Result<T>) -> io::Result<Option<T>> {
     }
 }
 
-/// Flushes a folder's names. Some shares cannot, and have flushed them already.
-fn sync(folder: &Path) -> io::Result<()> {
-    match File::open(folder).and_then(|folder| folder.sync_all()) {
-        Err(error) if !cfg!(unix) || matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),
-        synced => synced,
-    }
-}
-
 /// Writes an object under a temporary name.
 fn draft(own: &Path, bytes: &[u8], may_begin: bool) -> io::Result<NamedTempFile> {
     if !own.is_dir() {
@@ -60,7 +53,7 @@ fn draft(own: &Path, bytes: &[u8], may_begin: bool) -> io::Result<NamedTempFile>
             return Err(io::Error::other("the copy is no longer in this folder, so its disk or share may not be mounted"));
         }
         private::create_folder(own)?;
-        sync(&own.with_file_name(""))?;
+        sync_folder(&own.with_file_name(""))?;
     }
     let mut file = NamedTempFile::new_in(own)?;
     file.write_all(bytes)?;
@@ -78,7 +71,7 @@ impl Place for Folder {
         let (name, may_begin) = (name.to_owned(), !self.has_written.load(Ordering::Relaxed));
         self.run(move |own| {
             draft(own, &bytes, may_begin)?.persist(own.join(name))?;
-            sync(own)
+            sync_folder(own)
         })
         .await?;
         self.has_written.store(true, Ordering::Relaxed);
@@ -88,7 +81,7 @@ impl Place for Folder {
     async fn create(&self, name: &str, bytes: Vec<u8>) -> Result<Creation, PlaceError> {
         let name = name.to_owned();
         let creating = self.run(move |own| match draft(own, &bytes, true)?.persist_noclobber(own.join(name)) {
-            Ok(_) => sync(own).map(|()| Creation::Created),
+            Ok(_) => sync_folder(own).map(|()| Creation::Created),
             Err(refused) if refused.error.kind() == ErrorKind::AlreadyExists => Ok(Creation::Exists),
             Err(refused) => Err(refused.error),
         });

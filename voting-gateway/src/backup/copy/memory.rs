@@ -1,8 +1,8 @@
 //! What a server knows, from its own disk, about the copies that it has owned.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write as _};
+use std::fs;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::time::SystemTime;
 
@@ -12,6 +12,7 @@ use voting_cluster::private;
 use voting_core::time::Timestamp;
 
 use crate::backup::{BackupError, IDENTITY_FILE};
+use crate::durable;
 
 const MEMORY_FILE: &str = "owner.json";
 /// While this file is there, the operator has allowed the server to take its copy.
@@ -113,14 +114,8 @@ impl Memory {
 
     pub(super) fn save(&self, data: &Path) -> Result<(), BackupError> {
         let path = data.join(MEMORY_FILE);
-        let save = || -> io::Result<()> {
-            let mut file = tempfile::NamedTempFile::new_in(data)?;
-            file.write_all(&serde_json::to_vec_pretty(self)?)?;
-            file.as_file().sync_all()?;
-            file.persist(&path)?;
-            if cfg!(unix) { File::open(data)?.sync_all() } else { Ok(()) }
-        };
-        save().map_err(BackupError::file(&path))
+        let json = serde_json::to_vec_pretty(self).map_err(io::Error::from);
+        json.and_then(|json| durable::replace(&path, &json)).map_err(BackupError::file(&path))
     }
 
     /// The last term that the server has held at a location. It is 0 for a copy from before there were terms.

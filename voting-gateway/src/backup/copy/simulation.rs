@@ -255,7 +255,7 @@ impl Drop for Machine {
 fn recover(world: &World) -> Image {
     let Some((end, extent)) = world.recoverable() else { return Image::default() };
     let (ledger, seen) = (world.ledger_of(&extent), Some(Seen { term: world.listing().term(), end: end.to_string() }));
-    let restored = Restored { at: world.now(0), from: Origin::Copy { waited: true }, extent, seen };
+    let restored = Restored { at: world.now(0), from: Origin::Copy { waited: true }, seen };
     Image { ledger, memory: Memory::default(), restored: Some(restored) }
 }
 

@@ -29,6 +29,7 @@ pub(crate) use self::parcel::fuzz;
 use self::parcel::{CHUNK_BYTES, Frame, Packer, Unpacker};
 use super::copy::{RecoveryKey, home};
 use super::{BackupError, IDENTITY_FILE, STORE_FILE, blocking};
+use crate::durable::sync_folder;
 
 /// While this file is in a data folder, no server runs on it.
 const MOVED_FILE: &str = "moved";
@@ -102,7 +103,7 @@ pub async fn leave(data: &Path, settings: PortableSettings, key: &RecoveryKey, t
     let beside = std::path::absolute(to).map_err(BackupError::file(to))?.with_file_name("");
     let draft = tempfile::NamedTempFile::new_in(beside).map_err(BackupError::file(to))?;
     let marker = data.join(MOVED_FILE);
-    private::write(&marker, &[]).and_then(|()| sync(data)).map_err(BackupError::file(&marker))?;
+    private::write(&marker, &[]).and_then(|()| sync_folder(data)).map_err(BackupError::file(&marker))?;
     wait_until_stopped(data).await?;
     let (folder, key, file) = (data.to_owned(), key.clone(), to.to_owned());
     blocking(to, move || Ok(pack(&folder, settings, &key, draft, &file))).await?
@@ -156,13 +157,9 @@ pub fn arrive(file: &Path, key: &RecoveryKey, data: &Path) -> Result<Arrival, Mo
     }
     let settings = settings.ok_or(MoveError::Damaged)?;
     home::note_stop(&folder)?;
-    let placed = folders.iter().try_for_each(|folder| sync(folder)).and_then(|()| fs::rename(&folder, data));
-    placed.and_then(|()| sync(&beside)).map_err(BackupError::file(data))?;
+    let placed = folders.iter().try_for_each(|folder| sync_folder(folder)).and_then(|()| fs::rename(&folder, data));
+    placed.and_then(|()| sync_folder(&beside)).map_err(BackupError::file(data))?;
     Ok(Arrival { settings, copy_folder: home::folder_of_copy(data) })
-}
-
-fn sync(folder: &Path) -> io::Result<()> {
-    if cfg!(unix) { File::open(folder)?.sync_all() } else { Ok(()) }
 }
 
 fn open(file: &Path, key: &RecoveryKey) -> Result<Unpacker<BufReader<File>>, MoveError> {
