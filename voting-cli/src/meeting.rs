@@ -29,7 +29,7 @@ pub(crate) fn find_vote(meeting: &Meeting, typed: &str) -> Result<ElectionId> {
 /// Like [`find_vote`], with a warning if the minutes give that number to another vote.
 pub(crate) fn find_vote_or_warn(meeting: &Meeting, typed: &str, out: &Output) -> Result<ElectionId> {
     if let Some(ambiguity) = ambiguity(meeting, typed) {
-        out.warn(format!("{ambiguity}; this command means the former"));
+        out.warn(format!("{ambiguity}; this command uses the numbers of `voting meetings show`"));
     }
     find_vote(meeting, typed)
 }

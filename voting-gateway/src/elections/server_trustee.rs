@@ -55,14 +55,27 @@ impl Elections {
                 let id = election.id();
                 if (server_duty(election).is_some() || has_nothing_to_count(election)) && busy.insert(id) {
                     turns.push(async move {
-                        if let Err(problem) = self.take_turn(id).await {
-                            warn!(election = %id, ?problem, "the server could not do its part as a trustee; it will try again");
-                            sleep(RETRY_DELAY).await;
-                        }
+                        self.take_turn_or_pause(id).await;
                         id
                     });
                 }
             }
+        }
+    }
+
+    /// Takes a turn, and pauses after a failure. The continuous copy may be away for hours, so that is logged only once.
+    async fn take_turn_or_pause(&self, id: ElectionId) {
+        let mut is_logged = false;
+        while let Err(problem) = self.take_turn(id).await {
+            if !problem.is(Code::NotCopiedYet) {
+                warn!(election = %id, ?problem, "the server could not do its part as a trustee; it will try again");
+                sleep(RETRY_DELAY).await;
+                return;
+            }
+            if !std::mem::replace(&mut is_logged, true) {
+                warn!(election = %id, "the count waits until the continuous copy has the end of this vote");
+            }
+            sleep(RETRY_DELAY).await;
         }
     }
 

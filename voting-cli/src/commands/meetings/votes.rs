@@ -106,7 +106,7 @@ pub(super) struct AnnounceArgs {
     which: VoteArg,
 }
 
-/// Publish the figures of a vote that were held back, although they show how members voted (organisers).
+/// Publish a vote's held-back figures, although they show how members voted (organisers).
 ///
 /// This cannot be undone, so a number is refused if the minutes give it to another vote.
 #[derive(Debug, clap::Args)]
@@ -287,7 +287,7 @@ impl VoteArg {
     async fn confirmed(&self, client: &Client, consent: Consent, out: &Output) -> Result<(Meeting, MeetingVote)> {
         let (meeting, vote, ambiguity) = self.find(client).await?;
         if let Some(ambiguity) = ambiguity {
-            out.warn(format!("{ambiguity}; this command means the former"));
+            out.warn(format!("{ambiguity}; this command uses the numbers of `voting meetings show`"));
             consent.confirm(out, "Go on with that vote?", "the vote stays as it is")?;
         }
         Ok((meeting, vote))
