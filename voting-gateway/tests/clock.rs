@@ -13,6 +13,7 @@ use voting_core::seams::Clock as _;
 use voting_core::time::Timestamp;
 use voting_gateway::Server;
 use voting_gateway::api::{DateConfirmation, DateState, DateStatus};
+use voting_gateway::backup::schedule::{Plan, Schedule};
 
 use crate::support::PATIENCE;
 
@@ -138,5 +139,34 @@ async fn a_ledger_that_is_far_ahead_is_named_with_the_way_out() {
     let found = status(&server).await;
     assert!(found.needs_help && found.detail.unwrap().contains("voting backup recover --at"));
     vote(&server, &again(&server, &election), 0).await.unwrap();
+    server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_backup_is_deleted_while_the_date_is_in_doubt() {
+    let (folder, backups, machine) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap(), machine(0));
+    let server = start(folder.path(), &machine).await;
+    let mut schedule = Schedule::new(Plan { folder: backups.path().to_owned(), every: Duration::from_hours(1), keep: 1 });
+    let files = || std::fs::read_dir(backups.path()).unwrap().map(|entry| entry.unwrap().path()).collect::<Vec<_>>();
+    // A backup's age is in its name. Dating them all back makes the next one due.
+    let date_back = |first_year: u32| {
+        for (year, path) in (first_year..).zip(files()) {
+            let (network, _) = path.file_name().unwrap().to_str().unwrap().rsplit_once('-').unwrap();
+            std::fs::rename(&path, path.with_file_name(format!("{network}-{year}0101T000000Z.backup"))).unwrap();
+        }
+    };
+    schedule.run_if_due(server.gateway()).await.expect("the first is due at once").unwrap();
+    date_back(2001);
+
+    machine.shift(5 * HOUR_MS);
+    assert!(schedule.run_if_due(server.gateway()).await.is_none(), "this doubt ends within minutes");
+    machine.shift(YEAR_MS);
+    schedule.run_if_due(server.gateway()).await.expect("this one may last").unwrap();
+    assert_eq!(files().len(), 2, "the older backup may be the way back");
+    date_back(2011);
+
+    machine.shift(-YEAR_MS - 5 * HOUR_MS);
+    schedule.run_if_due(server.gateway()).await.expect("it is due").unwrap();
+    assert_eq!(files().len(), 1);
     server.shutdown().await.unwrap();
 }

@@ -104,3 +104,7 @@ impl Erasures {
         }
     }
 }
+
+#[cfg(test)]
+#[path = "schedule_tests.rs"]
+mod tests;
