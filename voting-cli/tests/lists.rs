@@ -1,7 +1,8 @@
-//! Choosing how a voter list is read, and the notes on it.
+//! Choosing how a voter list is read, the notes on it, and the list of its voters' links.
 
 use voting_core::testing::workbooks::{Value, xlsx};
 
+use crate::support::Person;
 use crate::support::server::Server;
 
 #[test]
@@ -41,4 +42,38 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
     let added = add(&options).exits(0);
     assert!(added.stderr.contains("1 row is left out as you chose") && !added.stderr.contains("warning"), "{}", added.stderr);
     assert_eq!(added.json()["total"], 3);
+}
+
+#[test]
+fn links_are_printed_or_saved_as_text_for_a_spreadsheet() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    secretary.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    let roll = "Member number,Name,Email,Address\n7,\"Lee, Zoë\",lee@example.org,\n8,=1+1,,1 High Street\n";
+    secretary.with_stdin(roll, &["voters", "add", "Board", "-"]).exits(0);
+    secretary.line("elections publish Board").exits(0);
+    secretary.line("elections open Board").exits(0);
+
+    let listed = secretary.json(&["voters", "links", "Board"]);
+    let field = |row: usize, name: &str| listed["links"][row][name].as_str().unwrap().to_owned();
+    let link = field(1, "link");
+    secretary.line("voters links Board").exits(0).says(&format!("{link}  Lee, Zoë (7)"));
+    Person::at(&server.url).run(&["vote", &link, "--choice", "Ada"]).exits(0);
+
+    let path = secretary.path("links.csv");
+    let save = |more: &[&str]| secretary.run(&[&["voters", "links", "Board", "--csv", path.to_str().unwrap()], more].concat());
+    save(&[]).exits(0).says("wrote 2 links");
+    let expected = [
+        "\u{feff}label,name,email,postal_address,code,link\r\n".to_owned(),
+        format!("8,'=1+1,,1 High Street,{},{}\r\n", field(0, "code"), field(0, "link")),
+        format!("7,\"Lee, Zoë\",lee@example.org,,{},{link}\r\n", field(1, "code")),
+    ];
+    assert_eq!(std::fs::read_to_string(&path).unwrap(), expected.concat());
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt as _;
+        assert_eq!(std::fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
+    }
+    save(&[]).exits(2).says("exists already");
+    save(&["--force"]).exits(0);
 }

@@ -4,6 +4,7 @@ mod add;
 mod credentials;
 mod fill;
 mod late;
+mod links;
 mod remove;
 mod send;
 
@@ -37,6 +38,7 @@ enum Command {
     Fill(fill::FillArgs),
     Remove(remove::RemoveArgs),
     Late(late::LateArgs),
+    Links(links::LinksArgs),
     Import(ImportArgs),
     Credentials(credentials::CredentialsArgs),
     Register(RegisterArgs),
@@ -94,6 +96,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Fill(args) => fill::run(args, context).await,
         Command::Remove(args) => remove::run(args, context).await,
         Command::Late(args) => late::run(args, context).await,
+        Command::Links(args) => links::run(args, context).await,
         Command::Import(args) => import(args, context).await,
         Command::Credentials(args) => credentials::run(&args, context),
         Command::Register(args) => register(&args, context).await,

@@ -7,9 +7,12 @@
 //!
 //! No gateway learns a secret key or an address. This module is part of this crate because it uses a gateway's lists, templates
 //! and mail servers.
+//!
+//! If the gateway issues the links, [`links_csv`] lists them for an organiser who hands them out.
 
 mod error;
 mod folder;
+mod links;
 mod list;
 mod mailing;
 mod roll;
@@ -17,6 +20,7 @@ mod sent;
 
 pub use error::{CredentialError, ListError};
 pub use folder::{CredentialFolder, PUBLIC_FILE, PublicList, VOTERS_FILE};
+pub use links::links_csv;
 pub use list::{notes_on_voters, numbered_voters, read_voters};
 pub use mailing::{Mailing, MailingEvent, Message, Outcome, Unreached};
 pub use roll::RollCheck;

@@ -61,6 +61,10 @@ pub struct Invitation {
     pub name: String,
     /// Where to send the link, if the voter has an e-mail address.
     pub email: Option<String>,
+    /// The voter's postal address, with line breaks, if they have one.
+    pub postal: Option<String>,
+    /// The access code, which the voter can type instead of opening the link.
+    pub code: String,
     /// The link. It begins with `/vote/` if the gateway has no public URL.
     pub link: String,
 }
@@ -135,11 +139,13 @@ impl Election {
         loop {
             let path = with_query(&self.path("/links"), &[("limit", Some(PAGE_LEN)), ("after", after.as_deref())]);
             let VotingLinkPage { links, next } = self.client().get(&path).await?;
-            invitations.extend(links.into_iter().map(|VotingLink { label, name, email, code, url, .. }| Invitation {
+            invitations.extend(links.into_iter().map(|VotingLink { label, name, email, postal, code, url, .. }| Invitation {
                 label,
                 name,
                 email,
                 link: url.unwrap_or_else(|| format!("/vote/{}#{code}", self.id())),
+                postal,
+                code,
             }));
             if next.is_none() {
                 return Ok(invitations);

@@ -1,0 +1,78 @@
+//! `voting voters links`: the voters' personal links, for an organiser who hands them out.
+
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+use voting_client::office::Invitation;
+use voting_gateway::credentials::links_csv;
+
+use crate::context::Context;
+use crate::exit::Result;
+use crate::naming::managed;
+use crate::output::pluralize;
+use crate::state;
+
+/// Print each voter's voting link, or save the links for a mail merge (organisers).
+///
+/// Keep the links secret: anyone who has one can vote in that voter's place. Voters whose keys were generated offline are left out;
+/// they get theirs from `voting voters send`.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting voters links \"Board 2026\"
+  voting voters links \"Board 2026\" --csv links.csv")]
+pub(super) struct LinksArgs {
+    /// The election or meeting: its title, its id, or a prefix of either
+    election: String,
+    /// Write the links, with postal addresses and access codes, to a CSV file that only you can read
+    #[arg(long, value_name = "FILE")]
+    csv: Option<PathBuf>,
+    /// Replace the file if it exists
+    #[arg(long, requires = "csv")]
+    force: bool,
+}
+
+pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
+    let election = managed(&context.client()?, &args.election).await?;
+    let mut invitations = election.invitations().await?;
+    invitations.sort_by(|one, other| one.name.cmp(&other.name).then_with(|| one.label.cmp(&other.label)));
+    // A gateway without a public URL gives only the path.
+    for invitation in invitations.iter_mut().filter(|invitation| invitation.link.starts_with('/')) {
+        invitation.link.insert_str(0, election.client().address());
+    }
+    if invitations.is_empty() {
+        context.out.warn("nobody has a link: the roll is empty, or all its keys were generated offline");
+    } else {
+        context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
+    }
+    match &args.csv {
+        Some(path) => save(&invitations, path, args.force, context),
+        None => print(&invitations, context),
+    }
+}
+
+fn save(invitations: &[Invitation], path: &Path, force: bool, context: &Context) -> Result<()> {
+    let csv = links_csv(invitations);
+    if force {
+        state::write(path, csv.as_bytes())?;
+    } else if !state::write_new(path, csv.as_bytes())? {
+        return Err(state::exists_error(path));
+    }
+    let (file, count) = (path.display().to_string(), invitations.len() as u64);
+    context
+        .out
+        .result(&json!({ "file": file, "count": count }), || format!("wrote {} to {file}", pluralize(count, "link", "links")))
+}
+
+fn print(invitations: &[Invitation], context: &Context) -> Result<()> {
+    let object = |to: &Invitation| json!({ "label": to.label, "name": to.name, "email": to.email, "postal": to.postal, "code": to.code, "link": to.link });
+    let links: Vec<Value> = invitations.iter().map(object).collect();
+    // Not a table, which would break long links at the terminal's edge.
+    let lines = || invitations.iter().map(describe).collect::<Vec<_>>().join("\n");
+    context.out.result(&json!({ "links": links }), lines)
+}
+
+fn describe(to: &Invitation) -> String {
+    let who = if to.name.is_empty() { to.label.clone() } else { format!("{} ({})", to.name, to.label) };
+    format!("{}  {who}", to.link)
+}
