@@ -54,6 +54,7 @@ mod programs;
 mod providers;
 mod proxies;
 mod questions;
+mod refusals;
 mod released;
 mod restores;
 mod roles;

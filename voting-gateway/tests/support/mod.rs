@@ -13,6 +13,7 @@ pub(crate) mod passkey;
 pub(crate) mod provider;
 mod queued;
 pub(crate) mod site;
+pub(crate) mod straggler;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -124,7 +125,11 @@ impl Gateway {
 
     /// Like [`Self::on_network`], but it creates no accounts.
     pub(crate) async fn without_accounts(network: EmbeddedConfig, state: impl FnOnce(Backend) -> GatewayState) -> Self {
-        let network = Embedded::start(network).await.unwrap();
+        Self::beside(Embedded::start(network).await.unwrap(), state).await
+    }
+
+    /// Like [`Self::without_accounts`], on a network that already runs.
+    pub(crate) async fn beside(network: Embedded, state: impl FnOnce(Backend) -> GatewayState) -> Self {
         let backend = Backend { clock: Arc::clone(network.clock()), ..Backend::of(&network) };
         let state = state(backend);
         let (address, running) = listen(state.clone()).await;
