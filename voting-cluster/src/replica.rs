@@ -17,7 +17,8 @@ use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical;
 use voting_core::entry::{Entry, EntryBytes, VerifiedEntry};
 use voting_core::epoch::Epoch;
-use voting_core::ids::{BallotCode, BallotHash, ElectionId, EntryHash, Height};
+use voting_core::ids::{BallotCode, BallotHash, BlockHash, ElectionId, EntryHash, Height};
+use voting_core::mempool::Tip;
 use voting_core::seams::{BallotQueue, LedgerHead, QueueError, SubmitOutcome};
 use voting_core::state::{EntryEffect, LedgerState, Position};
 
@@ -54,7 +55,8 @@ pub enum EntryStatus {
     Pending,
     /// In a finalized block.
     Final(Position),
-    /// Will not be in any block.
+    /// Refused by an authority. One that lags may refuse what the others record, so a gateway waits for the
+    /// [height of the refusal](Replica::refused_at) and judges the entry itself.
     Refused {
         /// Stable code, as [`voting_core::state::Refusal::code`] or [`voting_core::entry::EntryError::code`] give it.
         code: Cow<'static, str>,
@@ -87,12 +89,15 @@ struct Snapshot {
 #[derive(Debug)]
 struct EntryTracker {
     statuses: LruCache<EntryHash, EntryStatus>,
+    /// The height at which each entry was last refused.
+    refused_at: LruCache<EntryHash, Height>,
     waiting: HashMap<EntryHash, Vec<oneshot::Sender<EntryStatus>>>,
 }
 
 impl EntryTracker {
     fn new() -> Self {
-        Self { statuses: LruCache::sparse(const { NonZeroUsize::new(REMEMBERED_ENTRIES).unwrap() }), waiting: HashMap::new() }
+        let capacity = const { NonZeroUsize::new(REMEMBERED_ENTRIES).unwrap() };
+        Self { statuses: LruCache::sparse(capacity), refused_at: LruCache::sparse(capacity), waiting: HashMap::new() }
     }
 
     /// Sets an entry's status, unless it is final. An update does not postpone its eviction.
@@ -171,6 +176,13 @@ impl Replica {
     #[must_use]
     pub fn head(&self) -> Option<LedgerHead> {
         self.snapshot.borrow().head
+    }
+
+    /// The latest finalized state, with the hash of its block.
+    #[must_use]
+    pub fn tip(&self) -> Tip {
+        let snapshot = self.snapshot.borrow();
+        Tip { hash: snapshot.head.map_or(BlockHash::GENESIS, |head| head.hash), state: snapshot.state.clone() }
     }
 
     /// Waits until the replica has reached `height`.
@@ -259,6 +271,18 @@ impl Replica {
         let mut entries = self.entries.lock();
         entries.wake(&hash, &status);
         entries.remember(hash, status);
+    }
+
+    /// Like [`Replica::note_refused`], for an authority that has judged the entry on its final state at `height`.
+    pub fn note_refused_at(&self, hash: EntryHash, height: Height, code: impl Into<Cow<'static, str>>, reason: String) {
+        self.entries.lock().refused_at.put(hash, height);
+        self.note_refused(hash, code, reason);
+    }
+
+    /// Returns the height at which an entry was last refused. Authorities up to 0.1.2 do not report it.
+    #[must_use]
+    pub fn refused_at(&self, hash: &EntryHash) -> Option<Height> {
+        self.entries.lock().refused_at.peek(hash).copied()
     }
 
     /// Returns an entry's cached status.

@@ -9,7 +9,8 @@ use tokio::sync::watch;
 use tracing::warn;
 use voting_core::board::{CheckpointError, Origin, SignedCheckpoint};
 use voting_core::ids::{AuthorityIndex, ElectionId, EntryHash, PartitionId};
-use voting_core::seams::{BallotQueue, Ledger, Store};
+use voting_core::seams::{BallotQueue, Clock as _, Ledger, Store};
+use voting_core::time::Timestamp;
 
 use crate::boards::Board;
 use crate::clock::{ClockReport, SyncedClock};
@@ -143,6 +144,12 @@ impl NetworkView {
     pub async fn quorum_alive(&self) {
         let mut members = self.members.clone();
         while !self.has_quorum() && members.changed().await.is_ok() {}
+    }
+
+    /// Returns the time on which the authorities agree, and by which they judge entries.
+    #[must_use]
+    pub fn now(&self) -> Timestamp {
+        self.clock.now()
     }
 
     /// Returns the status of the local clock.

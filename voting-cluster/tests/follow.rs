@@ -120,13 +120,16 @@ async fn who_waits_at_a_follower_learns_of_refusals() {
     let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
     let election = open(&network, 3).await;
     let follower = follow(&network, "gateway", Arc::new(MemoryLedger::new())).await;
-    reaches(&follower, network.replica().state().height()).await;
+    let before = network.replica().state().height();
+    reaches(&follower, before).await;
     must(&network, &vote(&network, &election, &key(0), 0)).await;
     let second = vote(&network, &election, &key(0), 1);
     let waiter = follower.replica().watch(second.to_bytes().hash());
     submit(&network, &second).await;
     let refused = waiter.wait(PATIENCE).await;
     assert!(matches!(&refused, EntryStatus::Refused { code, .. } if code == "already_voted"), "{refused:?}");
+    let height = follower.replica().refused_at(&second.to_bytes().hash()).unwrap();
+    assert!(height > before, "it was judged after the first ballot");
     follower.shutdown().await.unwrap();
     network.shutdown().await.unwrap();
 }

@@ -3,7 +3,7 @@
 //! ```text
 //!  follower ── Follow{from} every half second ──▶ authority (any, in turn)
 //!  follower ◀── Blocks as they become final ───── authority
-//!           ◀── Status: refused entries ───────── every authority
+//!           ◀── Status: refusals, and height ──── every authority
 //!  follower ── Inquiry, Holding ──────────────── every authority, if somebody waits for an entry
 //! ```
 //!
@@ -12,9 +12,11 @@
 //! over any [`voting_core::seams::Transport`].
 
 mod follower;
+mod refusals;
 mod server;
 
 pub use follower::{Follower, FollowerConfig, FollowerError, FollowerSeams};
+pub(crate) use refusals::{RefusedEntries, RefusedEntry};
 pub(crate) use server::Server;
 
 use std::time::Duration;
@@ -22,7 +24,7 @@ use std::time::Duration;
 use borsh::{BorshDeserialize, BorshSerialize};
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical;
-use voting_core::ids::{EntryHash, Height};
+use voting_core::ids::Height;
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 
 /// How often a follower repeats its request, which reports its height and keeps it registered.
@@ -53,22 +55,5 @@ pub(crate) struct Blocks {
 
 impl Canonical for Blocks {
     const TAG: &'static str = "voting/blocks/v1";
-    const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
-}
-
-/// Entries that were refused, reported by the authority that took them from the queue.
-#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-pub(crate) struct RefusedEntries(pub(crate) Vec<RefusedEntry>);
-
-/// A refused entry and the reason.
-#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-pub(crate) struct RefusedEntry {
-    pub(crate) entry: EntryHash,
-    pub(crate) code: String,
-    pub(crate) reason: String,
-}
-
-impl Canonical for RefusedEntries {
-    const TAG: &'static str = "voting/refused-entries/v1";
     const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
 }

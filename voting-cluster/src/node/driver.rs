@@ -366,9 +366,12 @@ impl Driver {
     }
 
     async fn expire_held(&self) {
-        let refused = self.shared.revalidate_mempool(&[], self.shared.tree.lock().finalized());
+        let (height, refused) = {
+            let tree = self.shared.tree.lock();
+            (tree.finalized().state.height(), self.shared.revalidate_mempool(&[], tree.finalized()))
+        };
         self.shared.note_work();
-        intake::refuse(&self.shared, refused).await;
+        intake::refuse(&self.shared, height, refused).await;
     }
 }
 

@@ -18,7 +18,7 @@ use tracing::{debug, warn};
 use voting_core::block::{EntryBytes, MAX_BLOCK_BYTES};
 use voting_core::codec::Canonical;
 use voting_core::entry::{Entry, EntryError, VerifiedEntry};
-use voting_core::ids::EntryHash;
+use voting_core::ids::{EntryHash, Height};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{BallotQueue, Delivery, MessageKind};
 use voting_core::state::Refusal;
@@ -210,7 +210,7 @@ async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
     let (mut settled, mut voters) = (Vec::new(), 0);
     let (entries, early): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| shared.may_admit(entry));
     let mut refused: Vec<_> = early.iter().map(|entry| (entry.hash(), Refusal::OtherChain)).collect();
-    {
+    let height = {
         let tree = shared.tree.lock();
         let mut mempool = shared.mempool();
         for entry in entries {
@@ -224,34 +224,37 @@ async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
                 Admission::Refused(refusal) => refused.push((hash, refusal)),
             }
         }
-    }
+        tree.finalized().state.height()
+    };
     (0..voters).for_each(|_| shared.pace.lock().note_arrival(now));
     shared.note_work();
     acknowledge(shared, settled.into_iter());
-    refuse(shared, refused).await;
+    refuse(shared, height, refused).await;
 }
 
-/// Reports entries that the ledger's rules refuse.
-pub(super) async fn refuse(shared: &Shared, refused: Vec<(EntryHash, Refusal)>) {
-    refuse_all(shared, refused.into_iter().map(|(hash, refusal)| (hash, refusal.code(), refusal.to_string())).collect()).await;
+/// Reports entries that the ledger's rules refuse in the final state at `height`.
+pub(super) async fn refuse(shared: &Shared, height: Height, refused: Vec<(EntryHash, Refusal)>) {
+    let refused = refused.into_iter().map(|(hash, refusal)| (hash, refusal.code(), refusal.to_string())).collect();
+    refuse_all(shared, height, refused).await;
 }
 
+/// Reports an entry that is invalid at every height.
 async fn refuse_entry(shared: &Shared, hash: EntryHash, error: &EntryError) {
-    refuse_all(shared, vec![(hash, error.code(), error.to_string())]).await;
+    refuse_all(shared, Height(0), vec![(hash, error.code(), error.to_string())]).await;
 }
 
 /// Notifies local waiters and followers, and acknowledges the entries. Only the authority that took an entry notifies followers,
 /// so they receive each refusal once.
-async fn refuse_all(shared: &Shared, refused: Vec<(EntryHash, &'static str, String)>) {
+async fn refuse_all(shared: &Shared, height: Height, refused: Vec<(EntryHash, &'static str, String)>) {
     for (hash, code, reason) in &refused {
         shared.hooks.refused(*hash, code, reason);
-        shared.replica.note_refused(*hash, *code, reason.clone());
+        shared.replica.note_refused_at(*hash, height, *code, reason.clone());
     }
     let mine: HashSet<_> = shared.taken.settle(refused.iter().map(|(hash, ..)| *hash)).into_iter().collect();
     let refused = refused.into_iter().filter(|(hash, ..)| mine.contains(hash));
     let refusals: Vec<_> = refused.map(|(entry, code, reason)| RefusedEntry { entry, code: code.to_owned(), reason }).collect();
     if !refusals.is_empty() {
-        let bytes = Bytes::from(RefusedEntries(refusals).to_canonical());
+        let bytes = Bytes::from(RefusedEntries::judged_at(height, refusals).to_canonical());
         if let Err(error) = shared.transport.broadcast(MessageKind::Status, bytes).await {
             debug!(%error, "followers were not told of refused entries; they will see them pending");
         }

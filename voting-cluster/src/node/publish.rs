@@ -35,7 +35,7 @@ pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, can
     shared.replica.publish(committed);
     shared.note_progress();
     acknowledge(shared, candidate.entries.iter().map(|entry| entry.hash()));
-    refuse(shared, refused).await;
+    refuse(shared, candidate.tip.state.height(), refused).await;
 }
 
 /// Hooks that do nothing.

@@ -1,0 +1,60 @@
+//! The message by which an authority tells followers of the entries that it has refused, and at which height.
+//!
+//! Released followers read only a plain list of refusals, and a second message could be lost on its own. So the height is the list's
+//! first item, under a hash that no entry has. They take it for the refusal of an entry that nobody waits for.
+
+use borsh::{BorshDeserialize, BorshSerialize};
+use voting_core::codec::Canonical;
+use voting_core::ids::{EntryHash, Height};
+use voting_core::seams::transport::MAX_MESSAGE_BYTES;
+
+/// Marks the item whose `reason` is the height, in decimal.
+const NO_ENTRY: EntryHash = EntryHash([0; 32]);
+
+/// Entries that were refused, reported by the authority that took them from the queue.
+#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub(crate) struct RefusedEntries(pub(crate) Vec<RefusedEntry>);
+
+/// A refused entry and the reason.
+#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub(crate) struct RefusedEntry {
+    pub(crate) entry: EntryHash,
+    pub(crate) code: String,
+    pub(crate) reason: String,
+}
+
+impl Canonical for RefusedEntries {
+    const TAG: &'static str = "voting/refused-entries/v1";
+    const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
+}
+
+impl RefusedEntries {
+    /// Reports refusals that were judged on the final state at `height`.
+    pub(crate) fn judged_at(height: Height, refusals: Vec<RefusedEntry>) -> Self {
+        let first = RefusedEntry { entry: NO_ENTRY, code: "height".to_owned(), reason: height.to_string() };
+        Self(std::iter::once(first).chain(refusals).collect())
+    }
+
+    /// Returns the height, which released authorities do not send, and the refusals.
+    pub(crate) fn into_parts(self) -> (Option<Height>, Vec<RefusedEntry>) {
+        let (marked, refusals): (Vec<_>, Vec<_>) = self.0.into_iter().partition(|item| item.entry == NO_ENTRY);
+        (marked.first().and_then(|item| item.reason.parse().ok()).map(Height), refusals)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn released_and_new_processes_read_each_others_refusals() {
+        let released = (EntryHash([4; 32]), "inquorate".to_owned(), "too few".to_owned());
+        let refusal = RefusedEntry { entry: released.0, code: released.1.clone(), reason: released.2.clone() };
+        let read = |bytes: &[u8]| RefusedEntries::from_canonical(bytes).unwrap().into_parts();
+
+        let sent = RefusedEntries::judged_at(Height(7), vec![refusal.clone()]).to_canonical();
+        assert_eq!(read(&sent), (Some(Height(7)), vec![refusal.clone()]));
+        assert!(borsh::from_slice::<Vec<(EntryHash, String, String)>>(&sent).unwrap().contains(&released));
+        assert_eq!(read(&borsh::to_vec(&vec![released]).unwrap()), (None, vec![refusal]));
+    }
+}
