@@ -92,7 +92,7 @@ impl VotesApi {
             reason: None,
             receipt_url: None,
         };
-        let status = match self.0.ledgers.ballot_status(hash) {
+        let status = match self.0.ledgers.review_ballot(hash).await {
             EntryStatus::Final(position) => BallotStatus {
                 status: "final".to_owned(),
                 height: Some(position.height.0),

@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 use tokio::sync::{mpsc, oneshot};
-use tokio::time::timeout;
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::Entitlement;
 use voting_core::entry::{Act, AttendanceChange, AttendanceStep, CertifiedVoter, MAX_ATTENDANCE_STEPS};
@@ -16,13 +15,9 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::{ElectionState, Refusal};
 
 use crate::codes::Code;
-use crate::ledger::Ledgers;
-use crate::ledger::submit::REPLICA_LAG;
+use crate::ledger::{Ledgers, Plan};
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
-
-/// How often other gateways' entries may overtake a batch before its requests are told.
-const MAX_ATTEMPTS: usize = 8;
 
 /// A step that a request asks for.
 pub(super) enum Step {
@@ -127,35 +122,20 @@ impl Queues {
 
     /// Records the acceptable steps in one act, and returns the outcome of each request.
     async fn record(&self, id: ElectionId, batch: &[Request]) -> Result<Vec<Result<(), Problem>>, Problem> {
-        let mut heights = self.ledgers.chains().of(id).replica.heights();
-        for attempt in 1.. {
-            heights.mark_unchanged();
-            let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
-            let steps = steps_of(&election, batch);
-            let verdicts = self.sift(&election, &steps);
-            let accepted = steps.iter().zip(&verdicts).filter(|(_, verdict)| verdict.is_ok());
-            match self.act(id, accepted.map(|(step, _)| *step).collect()).await {
-                Ok(()) => return Ok(steps.iter().zip(verdicts).map(|(step, verdict)| outcome(&election, step, verdict)).collect()),
-                Err(problem) if attempt == MAX_ATTEMPTS || matches!(problem, Problem::Unavailable(..)) => return Err(problem),
-                // Another entry came first. Its refusal can arrive before the block that caused it.
-                Err(_) => drop(timeout(REPLICA_LAG, heights.changed()).await),
-            }
-        }
-        unreachable!("the last attempt returns")
-    }
-
-    fn sift(&self, election: &ElectionState, steps: &[AttendanceStep]) -> Vec<Result<(), Refusal>> {
-        let state = self.ledgers.chains().of(election.id()).replica.state();
-        let votes: Vec<_> = state.votes_of(election).map(Arc::as_ref).collect();
-        election.sift_attendance_beside(steps, &votes)
-    }
-
-    async fn act(&self, id: ElectionId, steps: Vec<AttendanceStep>) -> Result<(), Problem> {
-        if steps.is_empty() {
-            return Ok(());
-        }
-        let still_hold = |now: Option<&ElectionState>| Ok(now.map_or(Ok(()), |now| now.check_attendance(&steps))?);
-        self.ledgers.act_if(id, Act::Attendance(steps.clone()), &still_hold).await
+        let mut outcomes: Vec<Result<(), Problem>> = Vec::new();
+        self.ledgers
+            .ensure(id, &mut |now| {
+                let election = now.election()?;
+                let votes: Vec<_> = now.state().votes_of(election).map(Arc::as_ref).collect();
+                let steps = steps_of(election, batch);
+                let verdicts = election.sift_attendance_beside(&steps, &votes);
+                let accepted: Vec<_> =
+                    steps.iter().zip(&verdicts).filter(|(_, verdict)| verdict.is_ok()).map(|(step, _)| *step).collect();
+                outcomes = steps.iter().zip(verdicts).map(|(step, verdict)| outcome(election, step, verdict)).collect();
+                Ok(if accepted.is_empty() { Plan::Done } else { Plan::submit(now.act(Act::Attendance(accepted))) })
+            })
+            .await?;
+        Ok(outcomes)
     }
 }
 

@@ -2,13 +2,11 @@
 
 use std::sync::Arc;
 
-use voting_cluster::EntryStatus;
 use voting_core::entry::{Act, VerifiedEntry};
 use voting_core::state::{ElectionState, Position, SealedState};
 
 use super::service::Elections;
 use crate::codes::Code;
-use crate::ledger::submit::undecided;
 use crate::problem::Problem;
 
 impl Elections {
@@ -16,10 +14,7 @@ impl Elections {
     pub(crate) async fn record(&self, verified: VerifiedEntry) -> Result<Position, Problem> {
         let verified = Arc::new(verified);
         self.ledgers.check_entry(&verified).await?;
-        match self.ledgers.submit(verified.entry(), self.ledgers.act_wait()).await? {
-            EntryStatus::Final(position) => Ok(position),
-            status => Err(undecided(status)),
-        }
+        self.ledgers.record(verified.entry()).await
     }
 
     /// Stops waiting for the trustees who have not taken part in the ceremony's current phase.

@@ -17,6 +17,7 @@ use super::preconditions;
 use super::server_trustee::{has_nothing_to_count, lacks_only_server};
 use super::service::Elections;
 use crate::codes::Code;
+use crate::ledger::has_reached;
 use crate::ledger::members::roll_id;
 use crate::ledger::visibility::DELETED_REASON;
 use crate::problem::Problem;
@@ -118,7 +119,7 @@ impl Elections {
 
     /// Moves an election's end. Repeating it changes nothing.
     pub(crate) async fn prolong(&self, election: &ElectionState, until: Timestamp) -> Result<(), Problem> {
-        if election.closes_at() == until { Ok(()) } else { self.ledgers.act(election.id(), Act::Prolong { until }).await }
+        self.ledgers.act_unless(election.id(), Act::Prolong { until }, &|now| now.closes_at() == until).await
     }
 
     /// Closes an election and counts it, unless that needs trustees or takes long.
@@ -141,7 +142,7 @@ impl Elections {
         }
         let decrypted = now()?;
         if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() {
-            self.ledgers.step_to(&decrypted, Phase::Tallied, self.certify_result(id)).await?;
+            self.certify_result(id).await?;
         }
         let counted = now()?;
         if publishes && counted.phase() == Phase::Tallied && (may_reveal || Disclosure::of(&counted).is_none()) {
@@ -153,11 +154,15 @@ impl Elections {
         Ok(())
     }
 
-    /// Counts a closed election and submits the report's digest. The authorities certify it if their own count agrees.
+    /// Counts a closed election and submits the report's digest, unless somebody else has. The authorities certify it if their own
+    /// count agrees.
     pub(crate) async fn certify_result(&self, id: ElectionId) -> Result<(), Problem> {
         let chain = self.ledgers.chains().of(id);
         let snapshot = chain.replica.state();
         let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
+        if has_reached(election, Phase::Tallied)? {
+            return Ok(());
+        }
         if election.awaits_paper() {
             return Err(Code::PaperUnfinished.into());
         }
@@ -175,7 +180,7 @@ impl Elections {
             let valid = election.sealed().map_or(0, |sealed| sealed.parts().len());
             Problem::from(Refusal::NotDecrypted { valid, needed })
         })?;
-        self.ledgers.act(id, Act::Tally { report: report.digest() }).await
+        self.ledgers.reach(id, Phase::Tallied, Act::Tally { report: report.digest() }).await
     }
 
     /// Makes a counted election's result public.

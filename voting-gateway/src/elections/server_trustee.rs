@@ -10,9 +10,9 @@ use std::time::Duration;
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
 use tokio::sync::watch;
-use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
-use voting_cluster::{EntryStatus, shutdown};
+use voting_cluster::shutdown;
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{Phase, Precedence, SecrecyLevel, Timing};
 use voting_core::entry::{Entry, TrusteeAct};
@@ -23,7 +23,6 @@ use voting_core::time::Timestamp;
 use super::custody::{CountOrder, server_in};
 use super::service::Elections;
 use crate::codes::Code;
-use crate::ledger::submit::{REPLICA_LAG, undecided};
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 
@@ -123,19 +122,9 @@ impl Elections {
         let steps = computed.await.map_err(Problem::internal)?.map_err(Problem::internal)?;
         let (chain, has_steps) = (self.ledgers.chains().of(id).replica.state().chain(), !steps.is_empty());
         for step in steps {
-            self.submit_step(&Entry::trustee(TrusteeAct { chain, election: id, step, trustee: key.public() }, &key)).await?;
+            self.ledgers.record(&Entry::trustee(TrusteeAct { chain, election: id, step, trustee: key.public() }, &key)).await?;
         }
         Ok(has_steps)
-    }
-
-    async fn submit_step(&self, entry: &Entry) -> Result<(), Problem> {
-        loop {
-            match self.ledgers.submit(entry, self.ledgers.act_wait()).await? {
-                EntryStatus::Final(_) => return Ok(()),
-                EntryStatus::Refused { code, .. } if code == Code::MixBlockFull.as_str() => sleep(REPLICA_LAG).await,
-                status => return Err(undecided(status)),
-            }
-        }
     }
 
     /// Returns the server's key in an election, or `None` if it is no trustee there.
@@ -146,13 +135,10 @@ impl Elections {
 
     /// Holds the ceremony of an election whose only trustee is the server.
     pub(crate) async fn hold_ceremony(&self, id: ElectionId) -> Result<(), Problem> {
-        let mut heights = self.ledgers.chains().of(id).replica.heights();
         loop {
             let before = self.ledgers.chains().election(id).map(|election| election.digest());
-            heights.mark_unchanged();
             let Err(problem) = self.take_turn(id).await else { return Ok(()) };
             // The gateway on duty may have sent the same step first.
-            drop(timeout(REPLICA_LAG, heights.changed()).await);
             if self.ledgers.chains().election(id).map(|election| election.digest()) == before {
                 return Err(problem);
             }

@@ -1,6 +1,5 @@
 //! Certifies voters' signing keys, and replaces a key when its voter moves to another device.
 
-use tokio::time::timeout;
 use voting_core::crypto::PublicKey;
 use voting_core::election::Entitlement;
 use voting_core::entry::CertifiedVoter;
@@ -9,12 +8,9 @@ use voting_core::state::{ElectionState, Refusal};
 
 use super::service::Elections;
 use crate::codes::Code;
-use crate::ledger::submit::REPLICA_LAG;
+use crate::ledger::Plan;
 use crate::problem::Problem;
 use crate::roll::{ImportSummary, List, ListedVoter, Voter};
-
-/// Attempts when another request certifies a key for the same voter at the same time.
-const MAX_ATTEMPTS: usize = 3;
 
 /// The result of certifying a voter's key.
 pub(crate) struct VoterKey {
@@ -33,47 +29,40 @@ impl Elections {
         key: PublicKey,
         entitlement: Entitlement,
     ) -> Result<VoterKey, Problem> {
+        self.ledgers.election(&election.to_string(), false)?;
         let certified = CertifiedVoter { pseudonym: voter, key, weight: entitlement.to_certified() };
-        let mut heights = self.ledgers.chains().of(election).replica.heights();
-        for attempt in 1.. {
-            heights.mark_unchanged();
-            let now = self.ledgers.election(&election.to_string(), false)?;
-            let record = now.voter(&voter);
-            let asked = match &record {
-                Some(record) if record.key == key => return Ok(VoterKey { weight: record.weight, is_new: attempt > 1 }),
-                _ if let Some((holder, _)) = now.voter_of_key(&key) => return Err(key_conflict(&voter, &holder)),
-                Some(record) => self.ledgers.replace_key(election, record.key, key).await,
-                None => self.certify_first_key(&now, &certified).await,
-            };
-            let Err(problem) = asked else {
-                return Ok(VoterKey { weight: record.map_or(entitlement.weight, |record| record.weight), is_new: true });
-            };
-            match Code::parse(problem.code()) {
-                // A concurrent request came first. Wait for its block, then check again.
-                Some(Code::AlreadyCertified | Code::RollFull | Code::AudienceFull | Code::KeyReplaced | Code::KeyInUse)
-                    if attempt < MAX_ATTEMPTS =>
-                {
-                    let _ = timeout(REPLICA_LAG, heights.changed()).await;
-                }
-                Some(Code::KeyStays) => {
-                    return Err(Code::KeyAlreadyCertified.into());
-                }
-                _ => return Err(problem),
+        let (mut weight, mut is_new, mut is_mended) = (entitlement.weight, false, false);
+        loop {
+            let mut must_mend = false;
+            let outcome = self
+                .ledgers
+                .ensure(election, &mut |now| {
+                    let roll = now.election()?;
+                    let record = roll.voter(&voter);
+                    weight = record.as_ref().map_or(entitlement.weight, |record| record.weight);
+                    let entry = match &record {
+                        Some(record) if record.key == key => return Ok(Plan::Done),
+                        _ if let Some((holder, _)) = roll.voter_of_key(&key) => return Err(key_conflict(&voter, &holder)),
+                        Some(record) => now.replacement(record.key, key),
+                        None => now.certification(vec![certified]),
+                    };
+                    // A gateway may have crashed between adding late voters and counting them. Mend that first: the authorities
+                    // would hold the entry for a second, and then refuse it.
+                    must_mend = !is_mended
+                        && record.is_none()
+                        && !roll.terms().audiences().is_empty()
+                        && matches!(now.refusal_of(&entry)?, Some(Refusal::Audience(_)));
+                    is_new = true;
+                    Ok(if must_mend { Plan::Done } else { Plan::submit(entry) })
+                })
+                .await;
+            outcome.map_err(|problem| if problem.is(Code::KeyStays) { Code::KeyAlreadyCertified.into() } else { problem })?;
+            if !must_mend {
+                return Ok(VoterKey { weight, is_new });
             }
+            self.rolls.assign_audiences(election).await?;
+            is_mended = true;
         }
-        unreachable!("the last attempt returns")
-    }
-
-    async fn certify_first_key(&self, election: &ElectionState, voter: &CertifiedVoter) -> Result<(), Problem> {
-        let (id, voters) = (election.id(), std::slice::from_ref(voter));
-        // A gateway may have crashed between adding late voters and counting them. Mend that first: an entry that has been refused
-        // is not judged again while the queue lists it.
-        if !election.terms().audiences().is_empty()
-            && matches!(self.ledgers.rehearse_certification(id, voters)?, Some(Refusal::Audience(_)))
-        {
-            self.rolls.assign_audiences(id).await?;
-        }
-        self.ledgers.certify(id, voters).await
     }
 
     /// Puts voters who have made their keys offline on the roll, and certifies those keys.

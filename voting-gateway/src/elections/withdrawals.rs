@@ -89,15 +89,8 @@ impl Elections {
 
     /// Withdraws an option, unless that has already happened.
     async fn withdraw(&self, id: ElectionId, withdrawal: &Withdrawal) -> Result<(), Problem> {
-        let is_applied = || self.ledgers.chains().election(id).is_some_and(|election| withdrawal.is_applied(&election));
-        if is_applied() {
-            return Ok(());
-        }
         let Withdrawal { contest, option, reason } = withdrawal.clone();
-        match self.ledgers.act(id, Act::Withdraw { contest, option, reason }).await {
-            Err(_) if is_applied() => Ok(()),
-            done => done,
-        }
+        self.ledgers.act_unless(id, Act::Withdraw { contest, option, reason }, &|now| withdrawal.is_applied(now)).await
     }
 
     /// Returns an election's requests for withdrawals, oldest first.

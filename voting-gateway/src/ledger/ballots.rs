@@ -9,9 +9,10 @@ use voting_core::entry::{CertifiedVoter, Entry, EntryBytes, VerifiedEntry};
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
 
-use super::caches::SubmittedBallot;
+use super::caches::{SubmittedBallot, Unrecorded};
+use super::confirm::{Verdict, enqueue, outcome, review};
 use super::service::Ledgers;
-use super::submit::{REPLICA_LAG, enqueue, outcome};
+use super::submit::CLIENT_LEAD;
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -22,7 +23,7 @@ impl Ledgers {
     /// this briefly waits for new blocks before it refuses.
     pub(crate) async fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
         let replica = &self.chains.of(ballot.election).replica;
-        let (mut heights, until) = (replica.heights(), Instant::now() + REPLICA_LAG);
+        let (mut heights, until) = (replica.heights(), Instant::now() + CLIENT_LEAD);
         loop {
             let state = replica.state();
             let election = state.election(ballot.election).ok_or(Refusal::UnknownElection { election: ballot.election })?;
@@ -40,7 +41,7 @@ impl Ledgers {
     /// Signs the certification of a voter's first key, and returns it if the next block could hold both it and the ballot.
     pub(crate) async fn certification_for(&self, voter: &CertifiedVoter, ballot: &Ballot) -> Option<EntryBytes> {
         let chain = self.chains.of(ballot.election);
-        let (state, entry) = (chain.replica.state(), self.certification(ballot.election, std::slice::from_ref(voter)));
+        let (state, entry) = (chain.replica.state(), self.basis(ballot.election).certification(vec![*voter]));
         let verified = chain.replica.verifier().verify_all(vec![entry.to_bytes()], &state).await.pop()?.ok()?;
         state.check_ballot_after(&verified, ballot).is_ok().then(|| verified.bytes().clone())
     }
@@ -67,22 +68,48 @@ impl Ledgers {
         let chain = self.chains.of(election);
         self.submitted_ballots.insert(ballot, SubmittedBallot { election, entry: entry.hash() });
         // The ballot goes first: it waits for its certification, whereas that would start a block without it.
-        let submitted = enqueue(&chain, entry.clone()).await?;
+        let submitted = enqueue(&chain, entry).await?;
+        self.unrecorded_ballots.insert(ballot, entry.clone());
         if let Some(certification) = certification {
             chain.queue.submit(certification).await?;
         }
-        Ok(outcome(&chain, entry.hash(), submitted, self.waits.ballot).await)
+        let status = outcome(&chain, entry, submitted, self.waits.ballot).await;
+        self.unrecorded_ballots.note(ballot, &status);
+        Ok(status)
     }
 
-    /// Returns the status of a ballot, as far as this gateway knows.
+    /// Like [`Self::ballot_status`], but first reviews a refusal that came after the ballot's request had ended. A ballot that may
+    /// still be recorded is submitted again.
+    pub(crate) async fn review_ballot(&self, ballot: BallotHash) -> EntryStatus {
+        if let Some(Unrecorded::Undecided(entry)) = self.unrecorded_ballots.get(&ballot)
+            && let Some(submitted) = self.submitted_ballots.get(&ballot)
+        {
+            let chain = self.chains.of(submitted.election);
+            if let EntryStatus::Refused { code, reason } = chain.replica.status(&submitted.entry) {
+                let verdict = review(&chain, &entry, &code, &reason).await;
+                match verdict {
+                    Verdict::Decided(status) => self.unrecorded_ballots.note(ballot, &status),
+                    // If the queue does not take it, the next question tries again.
+                    Verdict::Overruled => drop(enqueue(&chain, &entry).await),
+                    Verdict::Behind => {}
+                }
+            }
+        }
+        self.ballot_status(ballot)
+    }
+
+    /// Returns the status of a ballot, as far as this gateway knows. It is pending until a refusal is confirmed.
     pub(crate) fn ballot_status(&self, ballot: BallotHash) -> EntryStatus {
         if let Some((election, position)) = self.chains.find_ballot(ballot) {
             return if self.is_safe(election, position.height) { EntryStatus::Final(position) } else { EntryStatus::Pending };
         }
-        match self.submitted_ballots.get(&ballot).map(|ballot| self.chains.of(ballot.election).replica.status(&ballot.entry)) {
-            Some(EntryStatus::Final(_)) => EntryStatus::Pending, // the state is about to show it
-            Some(status) => status,
-            None => EntryStatus::Unknown,
+        let Some(submitted) = self.submitted_ballots.get(&ballot) else { return EntryStatus::Unknown };
+        match (self.chains.of(submitted.election).replica.status(&submitted.entry), self.unrecorded_ballots.get(&ballot)) {
+            (EntryStatus::Final(_), _) => EntryStatus::Pending, // the state is about to show it
+            (_, Some(Unrecorded::Refused(status))) => status,
+            (EntryStatus::Refused { .. }, Some(Unrecorded::Undecided(_))) => EntryStatus::Pending,
+            (EntryStatus::Refused { .. }, None) => EntryStatus::Unknown, // its bytes are forgotten, so its sender must repeat it
+            (status, _) => status,
         }
     }
 

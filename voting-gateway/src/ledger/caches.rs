@@ -5,12 +5,17 @@ use std::sync::Arc;
 
 use lru::LruCache;
 use parking_lot::Mutex;
+use voting_cluster::EntryStatus;
+use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
+use voting_core::entry::EntryBytes;
 use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId};
 use voting_core::receipt::BlockReceipts;
 
 /// As many as the replica remembers the status of.
 const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
+/// As many as a queue usually holds. These keep their bytes, so they cost far more.
+const MAX_UNRECORDED_BALLOTS: NonZeroUsize = NonZeroUsize::new(QUEUE_CAPACITY).expect("not zero");
 /// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
 const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
 
@@ -35,6 +40,41 @@ impl SubmittedBallots {
 
     pub(crate) fn get(&self, ballot: &BallotHash) -> Option<SubmittedBallot> {
         self.0.lock().peek(ballot).copied()
+    }
+}
+
+/// What is known of a ballot that was not seen recorded.
+#[derive(Clone)]
+pub(super) enum Unrecorded {
+    /// Its entry, which is needed to review a refusal.
+    Undecided(EntryBytes),
+    /// Its confirmed refusal.
+    Refused(EntryStatus),
+}
+
+/// The newest ballots that this gateway has submitted and not seen recorded.
+pub(crate) struct UnrecordedBallots(Mutex<LruCache<BallotHash, Unrecorded>>);
+
+impl UnrecordedBallots {
+    pub(super) fn new() -> Self {
+        Self(Mutex::new(LruCache::sparse(MAX_UNRECORDED_BALLOTS)))
+    }
+
+    pub(super) fn insert(&self, ballot: BallotHash, entry: EntryBytes) {
+        self.0.lock().put(ballot, Unrecorded::Undecided(entry));
+    }
+
+    /// Notes a ballot's confirmed status.
+    pub(super) fn note(&self, ballot: BallotHash, status: &EntryStatus) {
+        match status {
+            EntryStatus::Final(_) => drop(self.0.lock().pop(&ballot)),
+            EntryStatus::Refused { .. } => drop(self.0.lock().put(ballot, Unrecorded::Refused(status.clone()))),
+            EntryStatus::Pending | EntryStatus::Unknown => {}
+        }
+    }
+
+    pub(super) fn get(&self, ballot: &BallotHash) -> Option<Unrecorded> {
+        self.0.lock().peek(ballot).cloned()
     }
 }
 

@@ -3,12 +3,10 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use tokio::time::{Instant, timeout_at};
-use voting_cluster::EntryStatus;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, VerifiedEntry};
 
 use super::service::Ledgers;
-use super::submit::undecided;
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -21,14 +19,12 @@ impl Ledgers {
         let Entry::Change(change) = &entry else { return Err(wrong("an entry of another kind".to_owned())) };
         let main = self.chains.main().replica.state().chain();
         VerifiedEntry::verify_across_chains(entry.to_bytes(), main)?;
-        match self.submit(&entry, self.waits.act).await? {
-            EntryStatus::Final(_) if change.content.chain == main => self.handed_over(change.content.epoch.number).await,
-            EntryStatus::Final(_) => {
-                let _ = timeout_at(Instant::now() + self.waits.act, self.follows_all_chains()).await; // the chain exists anyway
-                Ok(())
-            }
-            status => Err(undecided(status)),
+        self.record(&entry).await?;
+        if change.content.chain == main {
+            return self.handed_over(change.content.epoch.number).await;
         }
+        let _ = timeout_at(Instant::now() + self.waits.act, self.follows_all_chains()).await; // the chain exists anyway
+        Ok(())
     }
 
     async fn follows_all_chains(&self) {

@@ -3,7 +3,6 @@
 use voting_api::Scale;
 use voting_core::entry::Act;
 use voting_core::ids::ElectionId;
-use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::markers::{Marker, marked_scale};
@@ -37,14 +36,7 @@ impl Ledgers {
             Act::Cancel { reason: marker.reason.to_owned() },
         ];
         for (earlier, act) in acts.into_iter().enumerate() {
-            let is_done = |now: Option<&ElectionState>| now.is_some_and(|record| record.acts().len() > earlier);
-            let is_due = |now: Option<&ElectionState>| {
-                if is_done(now) { Err(Problem::new(Code::ActSequence, "the marker is set")) } else { Ok(()) }
-            };
-            let outcome = self.act_if(id, act, &is_due).await;
-            if !is_done(self.chains.election(id).as_deref()) {
-                outcome?;
-            }
+            self.act_unless(id, act, &|record| record.acts().len() > earlier).await?;
         }
         Ok(())
     }

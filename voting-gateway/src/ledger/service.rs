@@ -14,7 +14,7 @@ use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
 
-use super::caches::{ReceiptCache, SubmittedBallots};
+use super::caches::{ReceiptCache, SubmittedBallots, UnrecordedBallots};
 use super::chains::Chains;
 use super::privacy::Privacy;
 use super::visibility::{is_visible, unknown_election};
@@ -32,6 +32,8 @@ pub(crate) struct Ledgers {
     pub(super) waits: Waits,
     /// Entries of ballots that were submitted here and may not be final yet.
     pub(super) submitted_ballots: SubmittedBallots,
+    /// Those of them whose requests have not seen them recorded.
+    pub(super) unrecorded_ballots: UnrecordedBallots,
     /// Receipts of the newest blocks.
     pub(super) receipts: ReceiptCache,
     /// Serialises this gateway's acts on each chain, so that they do not compete for a sequence number.
@@ -73,6 +75,7 @@ impl Ledgers {
             signers,
             waits,
             submitted_ballots: SubmittedBallots::new(),
+            unrecorded_ballots: UnrecordedBallots::new(),
             receipts: ReceiptCache::new(),
             act_locks: Mutex::default(),
             copy: parking_lot::RwLock::default(),
@@ -98,10 +101,6 @@ impl Ledgers {
 
     pub(crate) fn registrar(&self) -> PublicKey {
         self.signers.registrar.public()
-    }
-
-    pub(crate) const fn act_wait(&self) -> Duration {
-        self.waits.act
     }
 
     pub(crate) const fn ballot_wait(&self) -> Duration {

@@ -47,7 +47,10 @@ pub(super) async fn poll(state: WeakState, hub: mpsc::WeakSender<Command>, mut d
 }
 
 async fn inquire(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(BallotHash, Value)> {
-    let statuses: Vec<_> = ballots.into_iter().map(|ballot| (ballot, state.ledgers.ballot_status(ballot))).collect();
+    let mut statuses = Vec::with_capacity(ballots.len());
+    for ballot in ballots {
+        statuses.push((ballot, state.ledgers.review_ballot(ballot).await));
+    }
     let pending = statuses.iter().filter(|(_, status)| *status == EntryStatus::Pending);
     let submitted =
         pending.filter_map(|(ballot, _)| Some((*ballot, state.ledgers.submitted_ballot(ballot)?))).take(MAX_POLLED_BALLOTS);

@@ -91,8 +91,8 @@ impl Meetings {
             return Err(Problem::new(Code::WrongPhase, detail));
         }
         // A reason that the ledger refuses must not cost the votes.
-        let act = Act::Cancel { reason: reason.clone() };
-        match self.ledgers.rehearse(meeting.id(), act)? {
+        let now = self.ledgers.basis(meeting.id());
+        match now.refusal_of(&now.act(Act::Cancel { reason: reason.clone() }))? {
             None | Some(Refusal::Meeting(MeetingRefusal::VotesUnfinished)) => {}
             Some(refusal) => return Err(refusal.into()),
         }

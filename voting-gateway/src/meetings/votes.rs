@@ -17,7 +17,7 @@ use super::service::Meetings;
 use super::view::is_called;
 use crate::codes::Code;
 use crate::elections::phases::Publish;
-use crate::ledger::ActCheck;
+use crate::ledger::{ActCheck, Plan};
 use crate::problem::Problem;
 
 impl Meetings {
@@ -74,7 +74,18 @@ impl Meetings {
     /// Carries out an act that opens or calls a vote, unless the authorities would hold it back in the hope of more members. The
     /// chair would wait for nothing, or be surprised by a vote that opens later.
     async fn act_now(&self, meeting: &ElectionState, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
-        match self.ledgers.rehearse(id, act.clone())? {
+        let mut early: Option<Refusal> = None;
+        let outcome = self
+            .ledgers
+            .ensure(id, &mut |now| {
+                check(now.find())?;
+                let entry = now.act(act.clone());
+                // This replica may lag, so the authorities judge the rest.
+                early = now.refusal_of(&entry)?.filter(|refusal| !refusal.is_permanent());
+                Ok(if early.is_some() { Plan::Done } else { Plan::submit(entry) })
+            })
+            .await;
+        match early {
             Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
             Some(Refusal::SealedWeight { weight, most, .. }) => {
                 let scale = self.rolls.units(meeting).await.scale();
@@ -84,9 +95,8 @@ impl Meetings {
                 );
                 Err(Problem::new(Code::SealedWeight, detail))
             }
-            Some(refusal) if !refusal.is_permanent() => Err(refusal.into()),
-            // This replica may lag, so the authorities judge the rest.
-            _ => match self.ledgers.act_if(id, act, check).await {
+            Some(refusal) => Err(refusal.into()),
+            None => match outcome {
                 Err(problem) if problem.code() == "inquorate" => Err(self.in_votes(meeting, problem).await),
                 outcome => outcome,
             },

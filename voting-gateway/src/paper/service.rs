@@ -2,21 +2,14 @@
 
 use std::sync::Arc;
 
-use tokio::time::timeout;
 use voting_core::entry::{Act, PaperStep};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, PaperState};
 
 use crate::codes::Code;
-use crate::ledger::Ledgers;
-use crate::ledger::submit::REPLICA_LAG;
+use crate::ledger::{Ledgers, Plan};
 use crate::problem::Problem;
 use crate::roll::Rolls;
-
-/// How often a step may be overtaken by others before its caller is told.
-const MAX_ATTEMPTS: usize = 8;
-/// The refusals which can mean that somebody else took the same step, or a part of it, first.
-const OVERTAKEN: [Code; 5] = [Code::PaperMarked, Code::PaperUnmarked, Code::PaperSettled, Code::PaperContest, Code::ActSequence];
 
 /// Carries out what the office and the tellers do with paper ballots. Whether they may is for its callers to check.
 pub(crate) struct Paper {
@@ -43,27 +36,14 @@ impl Paper {
         id: ElectionId,
         due: impl Fn(&PaperState) -> Result<Option<PaperStep>, Problem> + Send + Sync,
     ) -> Result<Option<PaperStep>, Problem> {
-        let mut heights = self.ledgers.chains().of(id).replica.heights();
-        let due_now = || due(paper_of(self.election(id)?.as_ref())?);
-        let mut step = due_now()?;
-        for _ in 0..MAX_ATTEMPTS {
-            let Some(taken) = step else { return Ok(None) };
-            let is_unchanged = || due_now().is_ok_and(|now| now.as_ref() == Some(&taken));
-            let is_still_due = |_: Option<&ElectionState>| if is_unchanged() { Ok(()) } else { Err(Code::ActSequence.into()) };
-            let Err(problem) = self.ledgers.act_if(id, Act::Paper(taken.clone()), &is_still_due).await else {
-                return Ok(Some(taken));
-            };
-            if !OVERTAKEN.iter().any(|code| problem.is(*code)) {
-                return Err(problem);
-            }
-            // The refusal can arrive before the block that caused it.
-            drop(timeout(REPLICA_LAG, heights.wait_for(|_| !is_unchanged())).await);
-            if is_unchanged() && !problem.is(Code::ActSequence) {
-                return Err(problem);
-            }
-            step = due_now()?;
-        }
-        Err(Code::ChangedMeanwhile.into())
+        let mut step: Option<PaperStep> = None;
+        self.ledgers
+            .ensure(id, &mut |now| {
+                step = due(paper_of(now.election()?)?)?;
+                Ok(step.clone().map_or(Plan::Done, |step| Plan::submit(now.act(Act::Paper(step)))))
+            })
+            .await?;
+        Ok(step)
     }
 }
 

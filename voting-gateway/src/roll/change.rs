@@ -28,9 +28,7 @@
 //! A refused change leaves no trace. If the ledger does not decide, the whole change stays pending.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use tokio::time::timeout;
 use voting_cluster::EntryStatus;
 use voting_core::count::Roll;
 use voting_core::election::Phase;
@@ -50,8 +48,6 @@ use super::{Change, Difference, ImportSummary, List, Size, len, pending, registe
 use crate::codes::Code;
 use crate::problem::Problem;
 
-/// How long to wait for a final act to reach this replica.
-const REPLICA_TIMEOUT: Duration = Duration::from_secs(5);
 /// Attempts when other acts take the sequence number first.
 pub(super) const MAX_ATTEMPTS: usize = 20;
 
@@ -149,7 +145,7 @@ impl Rolls {
     ) -> Result<bool, Problem> {
         let (store, id, act) = (self.store.as_ref(), election.id(), self.ledgers.next_act(election, act));
         let Some(slot) = pending::begin(store, id, free, &act, changes).await? else { return Ok(false) };
-        match self.decide(id, &act).await? {
+        match self.decide(&act).await? {
             ActOutcome::Final => {
                 let written = async {
                     write(store, id, changes, sequence_of(&act), progress).await?;
@@ -211,7 +207,7 @@ impl Rolls {
                 continue;
             }
             let act = if is_weighed { Act::Advance { to } } else { size_act(size.roll()) };
-            match self.decide(id, &self.ledgers.next_act(&election, act)).await? {
+            match self.decide(&self.ledgers.next_act(&election, act)).await? {
                 ActOutcome::Final | ActOutcome::Overtaken => {}
                 ActOutcome::Refused(problem) => return Err(*problem),
                 ActOutcome::Undecided => return Err(Code::NoQuorum.into()),
@@ -233,7 +229,7 @@ impl Rolls {
         loop {
             let slot = pending::read(store, id).await?;
             let Some(change) = &slot.pending else { return Ok(slot.condition) };
-            match self.decide(id, &change.act()?).await? {
+            match self.decide(&change.act()?).await? {
                 ActOutcome::Final => {
                     if let Some(changes) = pending::changes(store, id, change).await? {
                         write(store, id, &changes, sequence_of(&change.act()?), &Progress::default()).await?;
@@ -245,7 +241,7 @@ impl Rolls {
                 ActOutcome::Refused(_) => {
                     let election = self.current_election(id)?;
                     if let ActOutcome::Refused(problem) =
-                        self.decide(id, &self.ledgers.next_act(&election, no_op_act(&election))).await?
+                        self.decide(&self.ledgers.next_act(&election, no_op_act(&election))).await?
                     {
                         return Err(*problem);
                     }
@@ -262,47 +258,21 @@ impl Rolls {
     }
 
     /// Submits an act and waits for its outcome.
-    async fn decide(&self, id: ElectionId, entry: &Entry) -> Result<ActOutcome, Problem> {
-        let Entry::Act(act) = entry else { return Err(Problem::internal("what is pending is no act")) };
-        let (hash, sequence) = (entry.to_bytes().hash(), act.content.sequence as usize);
-        // Watch for any act with this number. The replica shows it even if the refusal never arrives.
-        let mut heights = self.ledgers.chains().of(id).replica.heights();
-        let taken = async {
-            loop {
-                match self.current_election(id) {
-                    Ok(election) if election.acts().len() < sequence => {}
-                    found => return found.map(|election| election.entry_position(hash).is_some()),
-                }
-                if heights.changed().await.is_err() {
-                    std::future::pending::<()>().await; // the replica ends with the gateway
-                }
-            }
-        };
-        tokio::pin!(taken);
-        let outcome = |is_final: bool| if is_final { ActOutcome::Final } else { ActOutcome::Overtaken };
-        let wait = self.ledgers.act_wait();
-        let status = tokio::select! {
-            biased;
-            is_final = &mut taken => return Ok(outcome(is_final?)),
-            status = self.ledgers.submit(entry, wait) => status?,
-        };
-        match status {
-            EntryStatus::Refused { code, reason } if code != Code::ActSequence.as_str() => {
-                Ok(ActOutcome::Refused(Box::new(Problem::refused(&code, reason))))
-            }
-            // This gateway is about to see the act that came first, or has just missed its own.
-            _ => Ok(timeout(REPLICA_TIMEOUT, taken).await.map_or(Ok(ActOutcome::Undecided), |is_final| is_final.map(outcome))?),
-        }
+    async fn decide(&self, entry: &Entry) -> Result<ActOutcome, Problem> {
+        Ok(match self.ledgers.submit(entry).await? {
+            EntryStatus::Final(_) => ActOutcome::Final,
+            EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => ActOutcome::Overtaken,
+            EntryStatus::Refused { code, reason } => ActOutcome::Refused(Box::new(Problem::refused(&code, reason))),
+            EntryStatus::Pending | EntryStatus::Unknown => ActOutcome::Undecided,
+        })
     }
 
     /// Fixes the voters' keys, so that no further one can be certified. Returns the election afterwards.
     pub(crate) async fn freeze(&self, before: &ElectionState) -> Result<Arc<ElectionState>, Problem> {
         let id = before.id();
-        match self.ledgers.act(id, Act::FreezeRoll).await {
-            // A concurrent request froze it.
-            Err(problem) if problem.is(Code::RollFrozen) && before.frozen_roll().is_none() => {}
-            frozen => frozen?,
-        }
+        // A concurrent request may freeze it first. A repeated one is refused.
+        let is_overtaken = |now: &ElectionState| before.frozen_roll().is_none() && now.frozen_roll().is_some();
+        self.ledgers.act_unless(id, Act::FreezeRoll, &is_overtaken).await?;
         self.ledgers.election(&id.to_string(), true)
     }
 }

@@ -1,6 +1,9 @@
 //! A gateway whose replica lags, and which receives refusals before the blocks that caused them.
+//!
+//! The refusals name no height, like those of authorities up to 0.1.2.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use async_trait::async_trait;
 use tokio::sync::watch;
@@ -20,6 +23,8 @@ pub(crate) struct Lag {
     ahead: Arc<Replica>,
     behind: Arc<Replica>,
     is_behind: watch::Sender<bool>,
+    /// How often it has fallen behind. The refusal of an earlier entry must not end a later lag.
+    round: AtomicUsize,
     feeding: JoinHandle<()>,
 }
 
@@ -40,7 +45,7 @@ impl Lag {
             }
         });
         backend.replica = Arc::clone(&behind);
-        let lag = Arc::new(Self { ahead, behind, is_behind, feeding });
+        let lag = Arc::new(Self { ahead, behind, is_behind, round: AtomicUsize::new(0), feeding });
         backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: RefusalForwarder(Arc::clone(&lag)) });
         lag
     }
@@ -48,6 +53,7 @@ impl Lag {
     /// Brings the replica up to date, then holds further blocks back.
     pub(crate) async fn fall_behind(&self) {
         self.behind.reached(self.ahead.state().height()).await;
+        self.round.fetch_add(1, Ordering::SeqCst);
         self.is_behind.send_replace(true);
     }
 
@@ -67,14 +73,14 @@ struct RefusalForwarder(Arc<Lag>);
 impl OnSubmit for RefusalForwarder {
     async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         let (hash, lag) = (entry.hash(), Arc::clone(&self.0));
-        let waiter = lag.ahead.watch(hash);
+        let (waiter, round) = (lag.ahead.watch(hash), lag.round.load(Ordering::SeqCst));
         // Two gateways may submit an identical act.
         let is_known = matches!(lag.ahead.status(&hash), EntryStatus::Final(_));
         tokio::spawn(async move {
             if !is_known && let EntryStatus::Refused { code, reason } = waiter.wait(PATIENCE).await {
                 lag.behind.note_refused(hash, code, reason);
             }
-            lag.is_behind.send_replace(false);
+            lag.is_behind.send_modify(|is_behind| *is_behind &= lag.round.load(Ordering::SeqCst) != round);
         });
         queue.submit(entry).await
     }

@@ -1,0 +1,137 @@
+//! The one way in which the gateway signs and writes entries: a caller states its goal as a plan.
+//!
+//! ```text
+//!  newest state ─▶ plan ─▶ Submit ─▶ final ─▶ Ok
+//!       ▲           ├────▶ Done ─────────────▶ Ok
+//!       │           └────▶ a problem ────────▶ Err
+//!       └── after a confirmed refusal
+//! ```
+//!
+//! A plan that asks again for the entry that was just refused ends with that refusal.
+
+use std::sync::Arc;
+
+use futures_util::future::BoxFuture;
+use voting_cluster::EntryStatus;
+use voting_core::crypto::PublicKey;
+use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, KeyReplacement, OfficerAct, VerifiedEntry};
+use voting_core::ids::{BlockHash, ElectionId, EntryHash};
+use voting_core::state::{ElectionState, LedgerState, Refusal};
+
+use super::service::Ledgers;
+use super::submit::undecided;
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// How many entries one request may lose to others. Each loss is a block in which somebody else got ahead.
+const MAX_ATTEMPTS: usize = 20;
+
+/// What it takes to reach a goal. A plan refuses by returning a [`Problem`] instead.
+pub(crate) enum Plan {
+    /// The goal is reached.
+    Done,
+    /// This entry would reach it.
+    Submit(Box<Entry>),
+}
+
+impl Plan {
+    pub(crate) fn submit(entry: Entry) -> Self {
+        Self::Submit(Box::new(entry))
+    }
+}
+
+/// Makes a plan for a state. It may be called several times, and its last answer counts.
+pub(crate) type Planner<'a> = dyn FnMut(&Basis<'_>) -> Result<Plan, Problem> + Send + 'a;
+
+/// The state on which a plan for one election is made. It signs the plan's entries.
+pub(crate) struct Basis<'a> {
+    ledgers: &'a Ledgers,
+    state: LedgerState,
+    id: ElectionId,
+}
+
+impl Ledgers {
+    /// Carries out what `plan` finds due in an election's newest state, and returns once the goal is reached. No other act can come
+    /// between the state that the plan saw and its own.
+    pub(crate) fn ensure<'a>(&'a self, id: ElectionId, plan: &'a mut Planner<'a>) -> BoxFuture<'a, Result<(), Problem>> {
+        Box::pin(async move {
+            let mut turn = None;
+            let mut refused: Option<(EntryHash, EntryStatus)> = None;
+            for _ in 0..MAX_ATTEMPTS {
+                let Plan::Submit(entry) = plan(&self.basis(id))? else { return Ok(()) };
+                if let Entry::Act(signed) = entry.as_ref() {
+                    self.check_date_for(&signed.content.act)?;
+                    if turn.is_none() {
+                        let partition = self.chains.of(id).partition;
+                        let lock = Arc::clone(self.act_locks.lock().entry(partition).or_default());
+                        turn = Some(lock.lock_owned().await);
+                        continue; // the acts that it has waited for may have changed the plan
+                    }
+                }
+                let hash = entry.to_bytes().hash();
+                if let Some((_, refusal)) = refused.take_if(|(earlier, _)| *earlier == hash) {
+                    return Err(undecided(refusal));
+                }
+                match self.submit(&entry).await? {
+                    EntryStatus::Final(_) => return Ok(()),
+                    refusal @ EntryStatus::Refused { .. } => refused = Some((hash, refusal)),
+                    status => return Err(undecided(status)),
+                }
+            }
+            Err(Problem::new(Code::ActSequence, "somebody else is changing this election; check it and try again"))
+        })
+    }
+
+    /// Returns the newest state, as a plan would get it.
+    pub(crate) fn basis(&self, id: ElectionId) -> Basis<'_> {
+        Basis { ledgers: self, state: self.chains.of(id).replica.state(), id }
+    }
+
+    /// Signs an act that is valid only as the next act of this election state.
+    pub(crate) fn next_act(&self, election: &ElectionState, act: Act) -> Entry {
+        self.basis(election.id()).act_after(election.acts().len(), act)
+    }
+}
+
+impl Basis<'_> {
+    pub(crate) const fn state(&self) -> &LedgerState {
+        &self.state
+    }
+
+    /// Returns the election, if it exists yet.
+    pub(crate) fn find(&self) -> Option<&ElectionState> {
+        self.state.election(self.id).map(Arc::as_ref)
+    }
+
+    pub(crate) fn election(&self) -> Result<&ElectionState, Problem> {
+        self.find().ok_or_else(|| Problem::no_election(self.id))
+    }
+
+    /// Signs the election's next act.
+    pub(crate) fn act(&self, act: Act) -> Entry {
+        self.act_after(self.find().map_or(0, |election| election.acts().len()), act)
+    }
+
+    fn act_after(&self, earlier: usize, act: Act) -> Entry {
+        let (chain, officer) = (self.state.chain(), &self.ledgers.signers.officer);
+        Entry::act(OfficerAct { chain, election: self.id, sequence: earlier as u32 + 1, act, officer: officer.public() }, officer)
+    }
+
+    /// Signs the certification of voters' keys.
+    pub(crate) fn certification(&self, voters: Vec<CertifiedVoter>) -> Entry {
+        let (chain, registrar) = (self.state.chain(), &self.ledgers.signers.registrar);
+        Entry::certify(Certification { chain, election: self.id, voters, registrar: registrar.public() }, registrar)
+    }
+
+    /// Signs the replacement of a voter's key.
+    pub(crate) fn replacement(&self, from: PublicKey, to: PublicKey) -> Entry {
+        let (chain, registrar) = (self.state.chain(), &self.ledgers.signers.registrar);
+        Entry::replace(KeyReplacement { chain, election: self.id, from, to, registrar: registrar.public() }, registrar)
+    }
+
+    /// Returns the refusal that an entry would meet in this state. Not for a tally, whose lots need the hash of the last block.
+    pub(crate) fn refusal_of(&self, entry: &Entry) -> Result<Option<Refusal>, Problem> {
+        let entry = VerifiedEntry::verify(entry.to_bytes(), self.state.chain())?;
+        Ok(self.state.could_follow_at(BlockHash::GENESIS, self.ledgers.clock.now(), &entry).err())
+    }
+}
