@@ -96,7 +96,9 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
         }
     };
     assert_eq!(result["data"]["final"], true);
-    let (_, same) = gateway.get(&format!("/elections/{id}/results"), Some(&alice)).await;
+    let (_, mut same) = gateway.get(&format!("/elections/{id}/results"), Some(&alice)).await;
+    let accounts = same.as_object_mut().unwrap().remove("accounts").unwrap();
+    assert_eq!(accounts[0]["verdict"], "elected", "only the answer has them, because frames lack the roll's units");
     assert_eq!(result["data"], same, "frames and answers say the same");
     assert_eq!(of_carol.follow(&channel("results")).await["t"], "snapshot", "what is published is for everyone");
     gateway.stop().await;

@@ -57,6 +57,8 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
     // Bob has two votes.
     let report = gateway.get(&format!("/elections/{id}/results"), None).await.1["report"].as_str().unwrap().to_owned();
     let text = pdf_text(&gateway, &path, None).await;
+    let result = gateway.get(&format!("/elections/{id}/results"), None).await.1;
+    assert_eq!((&result["contests"][2]["decision"], &result["accounts"][2]["verdict"]), (&json!("elected"), &json!("rejected")));
     assert_has(&text, &["Minutes: Board", "Open ballot.", "At least two thirds", "Elected: Ελένη", "Ελένη 3 100.0% Elected"]);
     assert_has(&text, &["Majority needed: 2", "Quorum: met", "1. Дмитрий 3 2 – 3 3 Elected", "The motion is rejected.", "For 0"]);
     assert_has(&text, &[&format!("Result fingerprint {report}"), &format!("/app/elections/{id}/board")]);

@@ -9,14 +9,14 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_client::api::{LevelOfSecrecy, Scale, UnopenedNotes};
+use voting_client::api::{LevelOfSecrecy, ResultAccount, Scale};
 use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
 use voting_core::bundle::BundleReader;
-use voting_core::election::{BallotForm, Contest, Phase};
+use voting_core::election::{CountMethodId, Phase};
 use voting_core::state::{ElectionState, Restore};
-use voting_core::tally::{ContestReport, ElectionReport, OptionResult};
+use voting_core::tally::ElectionReport;
 use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summary};
 use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
@@ -26,10 +26,10 @@ use self::paper::PaperPart;
 use crate::advice::invalid_receipt;
 use crate::bundle::verify;
 use crate::context::Context;
-use crate::decision::{ContestSummary, Electorate};
+use crate::decision::Wording;
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, join_with_and, sanitize, table};
+use crate::output::{fields, table};
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -196,63 +196,18 @@ fn describe(report: &Report, election: Option<&ElectionState>, votes: &[VotePart
     text
 }
 
-/// Combines a recounted contest with its rules.
-fn summarize<'a>(
-    place: usize,
-    contest: &'a ContestReport,
-    rules: &'a Contest,
-    election: &'a ElectionState,
-    scale: Scale,
-) -> ContestSummary<'a> {
-    let (roll, terms) = (election.roll_of(place), election.terms());
-    let question = terms.question(place);
-    let stands = |option: &&OptionResult| !rules.withdrawn.contains(&option.option);
-    let most = contest.options.iter().filter(stands).map(|option| option.votes).max();
-    // A report does not list the options that tied at the end of a ranked count.
-    let is_ranked = contest.method.form() == BallotForm::Ranking;
-    let tied = contest.options.iter().filter(stands).filter(|option| !is_ranked && Some(option.votes) == most);
-    let unopened = UnopenedNotes::of(election).in_contest(place);
-    ContestSummary {
-        rules,
-        roll,
-        ballots: contest.counts.ballots,
-        weight: contest.counts.weight,
-        blank: contest.counts.blank,
-        invalid: contest.counts.overvotes.saturating_sub(unopened.map_or(0, |unopened| unopened.weight)),
-        share_of: contest.share_of(rules, roll),
-        verdict: contest.verdict,
-        decision: Some(contest.decision()),
-        tied: tied.map(|option| option.name.as_str()).collect(),
-        won: contest.options.iter().filter(|option| option.elected()).map(|option| (option.option, option.seats)).collect(),
-        electorate: Electorate {
-            audience: question.audience.and_then(|at| terms.audiences().get(usize::from(at))).map(String::as_str),
-            is_by_head: question.is_by_head,
-            scale: scale.in_question(question.is_by_head),
-            is_withheld: election.is_withheld(place),
-            paper: PaperPart::of(election).and_then(|paper| paper.in_contest(place)),
-            unopened,
-        },
+fn describe_contest(account: &ResultAccount) -> String {
+    let (title, words) = (&account.title, Wording(account));
+    if account.options.is_empty() {
+        return format!("\n{title}\n{}", words.lines());
     }
-}
-
-fn describe_contest(contest: &ContestReport, summary: &ContestSummary<'_>) -> String {
-    if !summary.electorate.has_figures() {
-        return format!("\n{}\n{}", contest.title, summary.lines());
-    }
-    let rows = contest.options.iter().map(|option| {
-        let is_list = option.elected() && contest.method.is_list_method();
-        let outcome = if is_list { format!("{} seats", option.seats) } else { summary.label(option.option) };
-        let scale = summary.electorate.scale;
-        [option.name.clone(), scale.format(option.votes), scale.of_totals(contest.method).format_amount(option.total), outcome]
-    });
-    let options = table(["option", "votes", "decided by", ""], rows);
-    let mut text = format!("\n{}, recounted here by {}\n{options}\n{}", contest.title, contest.method, summary.lines());
-    let tied: Vec<_> = contest.options.iter().filter(|option| contest.decided_by_lot.contains(&option.option)).collect();
-    if contest.method.lot_mattered(tied.iter().map(|option| (u128::from(option.votes), option.seats))) {
-        let names: Vec<_> = tied.iter().map(|option| sanitize(&option.name)).collect();
-        text.push_str(&format!("A tie was decided by lot between {}.\n", join_with_and(&names)));
-    }
-    if summary.rules.thresholds.quorum_percent == 0 && contest.verdict.is_some_and(|verdict| !verdict.is_quorate()) {
+    let rows = account
+        .options
+        .iter()
+        .map(|option| [option.name.clone(), account.scale().format(option.votes), option.deciding.clone(), words.label(option)]);
+    let (options, method) = (table(["option", "votes", "decided by", ""], rows), CountMethodId::from(account.method));
+    let mut text = format!("\n{title}, recounted here by {method}\n{options}\n{}", words.lines());
+    if account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(
             "This contest has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
              The certified result stands.\n",
@@ -332,10 +287,8 @@ fn describe_units(election: &ElectionState, scale: Scale) -> Option<String> {
 
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
 fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale) -> String {
-    let contests = report.into_iter().flat_map(|report| &report.contests).zip(&election.rules().contests).enumerate();
-    let mut text: String = contests
-        .map(|(place, (contest, rules))| describe_contest(contest, &summarize(place, contest, rules, election, scale)))
-        .collect();
+    let accounts = if report.is_some() { ResultAccount::of_election(election, scale) } else { Vec::new() };
+    let mut text: String = accounts.iter().map(describe_contest).collect();
     text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text

@@ -9,6 +9,7 @@ mod model;
 mod pages;
 mod particulars;
 mod pdf;
+mod phrase;
 mod units;
 mod unopened;
 mod wording;
@@ -18,6 +19,7 @@ pub use font::FontError;
 pub use held::HeldVote;
 pub use model::*;
 pub use particulars::Particulars;
+pub use phrase::Phrase;
 pub use units::Units;
 pub use unopened::Unopened;
 

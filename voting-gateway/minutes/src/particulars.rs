@@ -15,10 +15,18 @@ pub struct Particulars {
     pub has_weak_threshold: bool,
     /// Whether all authorities run on one server, so that their signatures are one operator's.
     pub is_single_server: bool,
+    /// Whether a majority [of the roll](crate::Base::Entitled) includes members who were absent, and so not entitled to vote.
+    pub majorities_include_absent: bool,
 }
 
 impl Default for Particulars {
     fn default() -> Self {
-        Self { held: Vec::new(), units: Units::WHOLE, has_weak_threshold: false, is_single_server: false }
+        Self {
+            held: Vec::new(),
+            units: Units::WHOLE,
+            has_weak_threshold: false,
+            is_single_server: false,
+            majorities_include_absent: false,
+        }
     }
 }

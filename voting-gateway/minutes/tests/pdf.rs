@@ -292,3 +292,14 @@ fn a_meeting_has_each_vote_with_those_who_were_there() {
     assert_has(&text, &["Present: 40 (votes: 55)", "Quorum: met", "Ada (by proxy) M-1 Abstained", "Not put to the vote", "Picnic"]);
     assert_has(&text, &[&format!("Result fingerprint: {REPORT}")]);
 }
+
+#[test]
+fn a_majority_of_all_members_does_not_call_the_absent_entitled() {
+    let mut dissolve = motion();
+    dissolve.rule.majority = Some(Majority { fraction: (1, 2), is_inclusive: false, base: Base::Entitled, needed: Some(751) });
+    let (minutes, mut particulars) = (election(vec![dissolve]), Particulars::default());
+    assert_has(&read("of-the-roll", &minutes, "en").concat(), &["More than half of the votes of everyone entitled to vote"]);
+    particulars.majorities_include_absent = true;
+    let text = pages_of("of-all-members", &minutes.to_pdf_with(Language::ENGLISH, &particulars).unwrap()).concat();
+    assert_has(&text, &["More than half of the votes of all members, present or not"]);
+}

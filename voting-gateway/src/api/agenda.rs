@@ -238,7 +238,8 @@ impl AgendaApi {
     #[oai(path = "/meetings/:id/votes/:vote/names", method = "get", operation_id = "listVoteNames")]
     async fn names(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<VoteNames>, Problem> {
         let (caller, meeting) = self.chair(headers, &id).await?;
-        let members = self.0.meetings.names(&meeting, &*self.vote_of(&meeting, &vote)?).await?;
+        let named = self.0.meetings.names(&meeting, &*self.vote_of(&meeting, &vote)?).await?;
+        let members: Vec<_> = named.into_iter().filter_map(|member| member.into_online_ballot()).collect();
         if members.len() > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }

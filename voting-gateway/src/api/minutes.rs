@@ -6,7 +6,6 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Binary;
 use poem_openapi::{ApiResponse, OpenApi, ResponseContent};
-use voting_api::NamedBallot;
 use voting_core::election::{Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -15,6 +14,7 @@ use super::meetings::as_meeting;
 use super::results::ResultsApi;
 use crate::access::viewer::Viewer;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
+use crate::meetings::NamedVote;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -98,7 +98,7 @@ impl MinutesApi {
     async fn respond(
         &self,
         election: &ElectionState,
-        names: BTreeMap<ElectionId, Vec<NamedBallot>>,
+        names: BTreeMap<ElectionId, Vec<NamedVote>>,
         Wishes { headers, language, time_zone }: Wishes<'_>,
     ) -> Result<MinutesResponse, Problem> {
         use crate::minutes::{Issuer, Reader};
@@ -125,7 +125,7 @@ impl MinutesApi {
     async fn respond(
         &self,
         _: &ElectionState,
-        _: BTreeMap<ElectionId, Vec<NamedBallot>>,
+        _: BTreeMap<ElectionId, Vec<NamedVote>>,
         _: Wishes<'_>,
     ) -> Result<MinutesResponse, Problem> {
         Err(Problem::new(crate::codes::Code::UnknownFile, "this gateway was built without support for minutes"))

@@ -33,6 +33,7 @@ pub(crate) type NotedListItem = Noted<ElectionListItem, ListItemNotes>;
 pub(crate) type NotedNewElection = Noted<NewElection, NewElectionNotes>;
 pub(crate) type NotedNewVote = Noted<NewVote, NewVoteNotes>;
 pub(crate) type NotedResult = Noted<Noted<ElectionResult, ResultNotes>, UnopenedNotes>;
+pub(crate) type AccountedResult = WithUnits<Noted<NotedResult, ResultAccounts>>;
 pub(crate) type NotedPaper = Noted<PaperStatus, UnopenedNotes>;
 pub(crate) type NotedMeeting = Noted<Meeting, MeetingDisclosure>;
 pub(crate) type NotedVote = Noted<MeetingVote, VoteDisclosure>;
@@ -110,6 +111,8 @@ impl Notes for ResultNotes {
         move_properties(registry, &ContestResultNotes::name(), &ContestResult::name());
     }
 }
+
+impl Notes for ResultAccounts {}
 
 impl Notes for UnopenedNotes {}
 

@@ -12,7 +12,7 @@ use serde_json::Value;
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
 use voting_core::count::{Amount, Outcome, Pairs, Round, Step, Tie, TieBreak, TiePurpose, Verdict, share};
-use voting_core::election::{Headcount, Phase};
+use voting_core::election::Phase;
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, Position};
@@ -21,9 +21,9 @@ use voting_core::time::Timestamp;
 
 use super::elections::refuse_meeting;
 use super::models::{
-    BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted, NotedEvents,
-    NotedResult, PairsModel, PaperShare, ResultNotes, RollModel, RoundModel, TieModel, UnopenedNotes, VerdictModel, VoteRecord,
-    WithUnits, WithdrawalModel, is_counted, word,
+    AccountedResult, BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted,
+    NotedEvents, NotedResult, PairsModel, PaperShare, ResultAccount, ResultNotes, RollModel, RoundModel, TieModel, UnopenedNotes,
+    VerdictModel, VoteRecord, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
 use crate::codes::Code;
@@ -44,6 +44,8 @@ impl ResultsApi {
     /// A published result is public. Before that, the election's `results` setting decides who sees it. A cancelled election has
     /// none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger order,
     /// starting after the cursor `votes_after`. It lists at most 1,000 counted ballots, each under its voter's pseudonym.
+    ///
+    /// Read what was decided from `accounts`. A contest's `decision` is `elected` whenever an option has won, even Against.
     #[oai(path = "/elections/:id/results", method = "get", operation_id = "getResults")]
     async fn results(
         &self,
@@ -51,7 +53,7 @@ impl ResultsApi {
         id: Path<String>,
         votes: Query<Option<usize>>,
         votes_after: Query<Option<String>>,
-    ) -> Result<Json<WithUnits<NotedResult>>, Problem> {
+    ) -> Result<Json<AccountedResult>, Problem> {
         refuse_meeting(&*self.0.ledgers.election(&id, false)?)?;
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
@@ -67,7 +69,8 @@ impl ResultsApi {
             result.0.0.votes = scan.found.into_iter().flatten().collect();
             result.0.0.votes_next = Some(cursor::format(scan.until));
         }
-        Ok(Json(Noted(result, self.0.rolls.units(&election).await)))
+        let units = self.0.rolls.units(&election).await;
+        Ok(Json(Noted(Noted(result, ResultAccount::of_election(&election, units.scale()).into()), units)))
     }
 
     /// List an election's events
@@ -270,10 +273,6 @@ pub(crate) fn result_model(election: &ElectionState) -> NotedResult {
 
 fn contest_notes(election: &ElectionState, place: usize) -> ContestResultNotes {
     let (terms, question) = (election.terms(), election.terms().question(place));
-    let paper = election.paper().and_then(|paper| paper.contests().get(place)).and_then(|paper| {
-        let (Headcount { voters, weight }, (tellers, _)) = (paper.turnout(), paper.agreed()?);
-        Some(PaperShare { ballots: voters, weight, tellers: tellers.map(str::to_owned).into() })
-    });
     ContestResultNotes {
         required_majority: election.rules().contests.get(place).and_then(|rules| rules.thresholds.required()).map(Into::into),
         motion: question.is_motion.then_some(true),
@@ -281,7 +280,7 @@ fn contest_notes(election: &ElectionState, place: usize) -> ContestResultNotes {
         by_head: question.is_by_head.then_some(true),
         audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned()),
         withheld: election.is_withheld(place).then_some(true),
-        paper,
+        paper: PaperShare::of(election, place),
     }
 }
 

@@ -18,8 +18,7 @@ use crate::ledger::markers::{Marker, erased_at};
 /// The title of the draft that holds a restore if no election can.
 const HOLDER_TITLE: &str = "Restore of the server";
 /// The public reason for cancelling an election that was erased after the backup.
-const ERASED_LATER: &str =
-    "The server was restored from a backup made before this election ended. Its personal data has since been erased.";
+const ERASED_LATER: &str = voting_api::ServerReason::ErasedLater.as_str();
 
 /// What the ledger is told about a restore.
 pub(super) struct Note {

@@ -33,7 +33,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(3);
 /// How long a request to close waits for the decryption. The certification must still fit into the request's timeout.
 const CLOSE_WAIT: Duration = Duration::from_secs(15);
 /// The public reason for cancelling an election that has nothing to decrypt.
-const NO_BALLOTS: &str = "Nobody voted.";
+const NO_BALLOTS: &str = voting_api::ServerReason::NobodyVoted.as_str();
 
 impl Elections {
     /// Does the server's duties in all elections until `stop` becomes true.

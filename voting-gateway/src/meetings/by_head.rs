@@ -11,7 +11,7 @@ use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The public reason for cancelling the weighted vote.
-const CALLED_AGAIN: &str = "This vote was called again, with one vote for each member.";
+const CALLED_AGAIN: &str = voting_api::ServerReason::CalledAgain.as_str();
 
 impl Meetings {
     /// Returns the id of the vote that is counted by head. A vote on the agenda is changed. One that has been called is cancelled

@@ -21,6 +21,7 @@ pub(crate) use disclosure::Planned;
 pub(crate) use feed::Interest;
 #[cfg(feature = "minutes")]
 pub(crate) use held::{announced_at, is_held};
+pub(crate) use names::NamedVote;
 pub(crate) use service::Meetings;
 pub(crate) use view::audience_name;
 #[cfg(feature = "minutes")]

@@ -1,8 +1,7 @@
 //! Shows how each member voted in a vote by name, but not before it is published.
 
-use voting_api::{NamedBallot, VoteObstacle};
-use voting_core::ballot::{Selection, split_sequence};
-use voting_core::election::{Contest, Phase, Secrecy};
+use voting_api::{MemberVote, NamedAnswer, NamedBallot, VoteObstacle};
+use voting_core::election::{Phase, Secrecy};
 use voting_core::state::ElectionState;
 
 use super::service::Meetings;
@@ -12,9 +11,28 @@ use crate::limits::MAX_PAGE_LEN;
 use crate::problem::Problem;
 use crate::roll::Voter;
 
+/// A member, and their ballot that counts.
+pub(crate) struct NamedVote {
+    pub(crate) label: String,
+    pub(crate) name: String,
+    pub(crate) vote: MemberVote,
+}
+
+impl NamedVote {
+    /// Returns the API's model, which has only online ballots, and an empty text wherever nothing was chosen.
+    pub(crate) fn into_online_ballot(self) -> Option<NamedBallot> {
+        let Self { label, name, vote } = self;
+        if vote.is_on_paper {
+            return None;
+        }
+        let text = |answer: NamedAnswer| if let NamedAnswer::Chose(text) = answer { text } else { String::new() };
+        Some(NamedBallot { label, name, by_proxy: vote.is_by_proxy, choices: vote.answers.into_iter().map(text).collect() })
+    }
+}
+
 impl Meetings {
-    /// Returns the online ballots that count, ordered by label.
-    pub(crate) async fn names(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<Vec<NamedBallot>, Problem> {
+    /// Returns the ballots that count, online or on paper, ordered by label.
+    pub(crate) async fn names(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<Vec<NamedVote>, Problem> {
         if vote.definition().secrecy != Secrecy::Open {
             return Err(Problem::new(Code::ResultsHidden, "this vote is secret: nobody knows how a member voted"));
         }
@@ -23,9 +41,8 @@ impl Meetings {
         }
         let secret = self.rolls.secret(meeting.id()).await?;
         let named = |Voter { label, name, .. }| {
-            let counted = vote.voter(&secret.pseudonym(&label))?.counted?;
-            let choices = vote.definition().contests.iter().zip(counted.selections()?).map(choice_text).collect();
-            Some(NamedBallot { label, name, by_proxy: split_sequence(counted.sequence).0 > 0, choices })
+            let vote = MemberVote::of(vote, &secret.pseudonym(&label))?;
+            Some(NamedVote { label, name, vote })
         };
         let (mut ballots, mut after) = (Vec::new(), None::<String>);
         loop {
@@ -52,21 +69,6 @@ impl Meetings {
                 Err(Problem::new(Code::ResultsHidden, detail))
             }
             _ => Ok(()),
-        }
-    }
-}
-
-/// Writes a selection without words of any language, such as `Ada > Grace = Alan`.
-fn choice_text((contest, selection): (&Contest, &Selection)) -> String {
-    let name = |option: u16| contest.options.get(usize::from(option)).map_or("", |option| option.name.as_str());
-    match selection {
-        Selection::Blank | Selection::Sealed(_) => String::new(),
-        Selection::Marks(marks) => marks.iter().map(|mark| name(*mark)).collect::<Vec<_>>().join(", "),
-        Selection::Scores(scores) => {
-            scores.iter().map(|(option, score)| format!("{}: {score}", name(*option))).collect::<Vec<_>>().join(", ")
-        }
-        Selection::Ranking(ranking) => {
-            ranking.tiers().map(|tier| tier.options().map(name).collect::<Vec<_>>().join(" = ")).collect::<Vec<_>>().join(" > ")
         }
     }
 }

@@ -16,9 +16,9 @@ use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The public reasons for cancelling votes along with their meeting, or at its end.
-const NOT_CALLED: &str = "The meeting ended before this vote was called.";
-const TOO_FEW_BALLOTS: &str = "Too few members voted for the ballots to be counted in secret.";
-const MEETING_CANCELLED: &str = "The meeting was cancelled.";
+const NOT_CALLED: &str = voting_api::ServerReason::NotCalled.as_str();
+const TOO_FEW_BALLOTS: &str = voting_api::ServerReason::TooFewBallots.as_str();
+const MEETING_CANCELLED: &str = voting_api::ServerReason::MeetingCancelled.as_str();
 
 impl Meetings {
     /// Publishes a meeting, so that its links work. With trustees, the first call only starts their ceremony.

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use voting_api::NamedBallot;
+use voting_api::{NamedAnswer, ServerReason};
 use voting_core::election::{self, Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Call, ElectionState, LedgerState, VoteState};
-use voting_minutes::{End, Headcount, HeldVote, Meeting, Quorum, Vote};
+use voting_minutes::{End, Headcount, HeldVote, Meeting, NamedBallot, Phrase, Quorum, Vote};
 
 use super::{Reader, roll, secrecy};
 use crate::ledger::visibility::is_visible;
-use crate::meetings::{announced_at, is_held, vote_model};
+use crate::meetings::{NamedVote, announced_at, is_held, vote_model};
 
 /// How each member voted, for the votes in which the minutes name them.
-pub(crate) type RollCalls = BTreeMap<ElectionId, Vec<NamedBallot>>;
+pub(crate) type RollCalls = BTreeMap<ElectionId, Vec<NamedVote>>;
 
 impl Reader {
     pub(super) fn meeting(self, meeting: &ElectionState, votes: &[Arc<ElectionState>], mut names: RollCalls) -> Meeting {
@@ -73,18 +73,48 @@ impl Reader {
     }
 
     /// Only a published result is recorded, since everybody who sees the meeting may read its minutes.
-    fn end(self, vote: &ElectionState, names: Vec<NamedBallot>) -> End {
-        let named = |NamedBallot { label, name, by_proxy, choices, .. }| voting_minutes::NamedBallot {
-            name,
-            label,
-            is_by_proxy: by_proxy,
-            choices,
-        };
+    fn end(self, vote: &ElectionState, names: Vec<NamedVote>) -> End {
         match (vote.phase(), self.count(vote)) {
-            (Phase::Published, Some(count)) => End::Counted { count, names: names.into_iter().map(named).collect() },
-            (Phase::Cancelled, _) => End::Cancelled(vote.cancel_reason().unwrap_or_default().to_owned()),
+            (Phase::Published, Some(count)) => End::Counted { count, names: self.named(names) },
+            (Phase::Cancelled, _) => End::Cancelled(self.reason(vote.cancel_reason().unwrap_or_default())),
             _ => End::Unfinished,
         }
+    }
+
+    fn named(self, names: Vec<NamedVote>) -> Vec<NamedBallot> {
+        let answer = self.answers();
+        let named = |NamedVote { label, name, vote }| NamedBallot {
+            name,
+            label,
+            is_by_proxy: vote.is_by_proxy,
+            choices: vote.answers.into_iter().map(&answer).collect(),
+        };
+        names.into_iter().map(named).collect()
+    }
+
+    /// Returns the wording of answers. It looks its phrases up once, because a roll call can have thousands of rows.
+    fn answers(self) -> impl Fn(NamedAnswer) -> String {
+        let [not_entitled, on_paper] = [Phrase::NotEntitled, Phrase::OnPaper].map(|phrase| phrase.text(self.language));
+        move |answer| match answer {
+            NamedAnswer::Chose(text) => text,
+            NamedAnswer::NotEntitled => not_entitled.clone(),
+            NamedAnswer::OnPaper => on_paper.clone(),
+            _ => String::new(),
+        }
+    }
+
+    /// Translates the server's own reasons. A person's words stay as they are.
+    fn reason(self, reason: &str) -> String {
+        let phrase = match ServerReason::of(reason) {
+            Some(ServerReason::NobodyVoted) => Phrase::NobodyVoted,
+            Some(ServerReason::TooFewBallots) => Phrase::TooFewBallots,
+            Some(ServerReason::NotCalled) => Phrase::NotCalled,
+            Some(ServerReason::MeetingCancelled) => Phrase::MeetingCancelled,
+            Some(ServerReason::CalledAgain) => Phrase::CalledAgain,
+            Some(ServerReason::ErasedLater) => Phrase::ErasedLater,
+            _ => return reason.to_owned(),
+        };
+        phrase.text(self.language)
     }
 
     fn title(self, vote: &ElectionState) -> String {
@@ -101,4 +131,28 @@ fn in_order_of_call<'a>(votes: impl Iterator<Item = &'a Arc<ElectionState>>) -> 
 
 const fn headcount(members: election::Headcount) -> Headcount {
     Headcount { people: members.voters, votes: members.weight }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_minutes::Language;
+
+    use super::*;
+
+    fn reader(tag: &str) -> Reader {
+        Reader { language: Language::find(tag).unwrap(), zone: chrono_tz::UTC }
+    }
+
+    #[test]
+    fn the_servers_reasons_are_translated_and_the_chairs_are_not() {
+        assert_eq!(reader("en").reason("Nobody voted."), "Nobody voted.");
+        assert_eq!(reader("de").reason("Nobody voted."), "Niemand hat abgestimmt.");
+        assert_eq!(reader("de").reason("Wrong wording"), "Wrong wording");
+    }
+
+    #[test]
+    fn only_an_abstention_is_recorded_as_one() {
+        let answers = [NamedAnswer::NotEntitled, NamedAnswer::OnPaper, NamedAnswer::Abstained];
+        assert_eq!(answers.map(reader("en").answers()), ["Not entitled to vote", "Voted on paper", ""]);
+    }
 }

@@ -5,7 +5,7 @@ mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
-use voting_api::RollUnits;
+use voting_api::{ResultAccount, RollUnits, Scale};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::ElectionState;
@@ -67,6 +67,7 @@ impl Issuer<'_> {
         (particulars.held, particulars.units) = (held, units);
         particulars.has_weak_threshold = election.definition().secrecy.has_weak_threshold();
         particulars.is_single_server = self.is_single_server;
+        particulars.majorities_include_absent = includes_absent(election) || votes.iter().any(|vote| includes_absent(vote));
         let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with(reader.language, &particulars)).await;
         pdf.map_err(Problem::internal)?.map_err(Problem::internal)
     }
@@ -117,8 +118,9 @@ impl Reader {
         let report = election.report().filter(|_| matches!(election.phase(), Phase::Tallied | Phase::Published))?;
         let texts = election.charter().definition_in(self.language.tag());
         Some(Count {
-            questions: (0..report.contests.len())
-                .map(|place| question::of(election, &texts, self.language.tag(), place))
+            questions: accounts(election)
+                .iter()
+                .map(|account| question::of(account, election, &texts, self.language))
                 .collect::<Option<_>>()?,
             incidents: self.incidents(election),
             is_mixed: election.definition().is_mixed(),
@@ -164,6 +166,15 @@ impl Reader {
             zone: if zone.starts_with(['+', '-']) { format!("UTC{zone}") } else { zone },
         }
     }
+}
+
+/// The minutes apply the roll's units themselves.
+fn accounts(election: &ElectionState) -> Vec<ResultAccount> {
+    ResultAccount::of_election(election, Scale::WHOLE)
+}
+
+fn includes_absent(election: &ElectionState) -> bool {
+    accounts(election).iter().filter_map(|account| account.majority).any(|majority| majority.includes_absent)
 }
 
 fn roll(election: &ElectionState) -> Headcount {

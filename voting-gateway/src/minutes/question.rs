@@ -1,134 +1,133 @@
-//! A counted contest, as the minutes record it.
+//! Copies the account of a contest into the minutes' model, with its texts and the steps of its count.
 
-use voting_core::count::{self, BallotForm, Comparison, MajorityBase, Outcome, QuorumOf, TiePurpose, Ties, asks_a_question, share};
-use voting_core::election::{Contest, ElectionDefinition};
+use voting_api::{
+    DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, QuestionKind,
+    QuorumAccount, QuorumBase, ResultAccount, TieAccount, TieEnding, TieStake, UnopenedBallots, UnopenedEffectModel,
+};
+use voting_core::count::{self, BallotForm, CountMethodId};
+use voting_core::election::ElectionDefinition;
 use voting_core::state::ElectionState;
-use voting_core::tally::{self, ContestReport};
 use voting_minutes::{
     Base, Choice, Decision, Headcount, Kind, Language, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
     Unopened,
 };
 
-use crate::meetings::audience_name;
-
-/// Describes the contest at `place`. `texts` is the definition in `language`. Returns `None` if it is not counted.
-pub(super) fn of(election: &ElectionState, texts: &ElectionDefinition, language: &str, place: usize) -> Option<Question> {
-    let (rules, texts) = (election.rules().contests.get(place)?, texts.contests.get(place)?);
-    let (report, outcome) = (election.report()?.contests.get(place)?, election.outcomes().get(place)?);
-    let (terms, roll) = (election.terms().question(place), election.roll_of(place));
-    let kind = kind(rules, terms.is_motion);
-    let share_of = report.share_of(rules, roll).filter(|whole| *whole > 0);
+/// Describes a contest. `texts` is the definition in `language`. Returns `None` if it is not counted.
+pub(super) fn of(
+    account: &ResultAccount,
+    election: &ElectionState,
+    texts: &ElectionDefinition,
+    language: Language,
+) -> Option<Question> {
+    let place = usize::from(account.contest);
+    let (texts, outcome, terms) = (texts.contests.get(place)?, election.outcomes().get(place)?, election.terms().question(place));
+    let (kind, rule) = (kind(account.kind), rule(account));
     // The rounds of a list method only hand out one seat after the other.
     let rounds = if kind == Kind::Lists { &[][..] } else { outcome.rounds.as_slice() };
-    let has_totals = rules.method.form() == BallotForm::Ranking
-        && report.options.iter().any(|option| option.total.to_string() != option.votes.to_string());
-
-    let mut listed: Vec<_> = report.options.iter().collect();
-    if kind == Kind::Motion {
-        listed.sort_by_key(|option| option.option);
-    }
-    let order: Vec<u16> = listed.iter().map(|option| option.option).collect();
-    let options = listed.iter().map(|option| {
-        let (at, is_withdrawn) = (usize::from(option.option), rules.withdrawn.contains(&option.option));
+    let has_totals = rule.unit == Unit::FirstPreferences && account.figure != DecidingFigure::FirstPreferences;
+    let order: Vec<u16> = account.options.iter().map(|option| option.option).collect();
+    let choice = |option: &OptionAccount| {
+        let at = usize::from(option.option);
         let preferences =
             outcome.pairs.as_ref().and_then(|pairs| pairs.preferences.chunks(order.len()).nth(at)).unwrap_or_default();
         Choice {
             name: texts.options.get(at).map_or(&option.name, |translated| &translated.name).clone(),
             votes: option.votes,
-            share: share_of.filter(|_| !is_withdrawn).map(|whole| share(option.votes.into(), whole)),
-            total: has_totals.then(|| option.total.to_string()),
+            share: option.share.clone(),
+            total: has_totals.then(|| option.deciding.clone()),
             after_steps: rounds.iter().filter_map(|round| Some(round.votes.get(at)?.to_string())).collect(),
             preferred_to: order.iter().filter_map(|other| preferences.get(usize::from(*other)).copied()).collect(),
-            seats: option.seats,
-            reopens: terms.reopen == Some(option.option),
-            is_withdrawn,
+            // The model says that a motion is carried by giving its first option a seat.
+            seats: if account.verdict == PlainVerdict::Carried { u16::from(at == 0) } else { option.seats },
+            reopens: option.mark == Some(OptionMark::Vacant),
+            is_withdrawn: option.mark == Some(OptionMark::Withdrawn),
         }
-    });
-    let paper = election.paper().and_then(|paper| paper.contests().get(place)).and_then(|paper| {
-        let (tellers, _) = paper.agreed()?;
-        Some((paper.turnout().voters, tellers.map(str::to_owned).into()))
-    });
-    let translation = election.terms().languages().and_then(|languages| languages.translation(language));
+    };
+    let translation = election.terms().languages().and_then(|languages| languages.translation(language.tag()));
     let wording = translation.and_then(|translation| Some(&translation.contests.get(place)?.text));
-    let decision = if election.is_withheld(place) { Decision::Withheld } else { decision(report) };
-    let unopened = election.unopened_beside_paper(place);
     let mut question = Question {
         title: texts.title.clone(),
         wording: wording.filter(|text| !text.is_empty()).unwrap_or(&terms.text).clone(),
         attachments: terms.attachments.iter().map(|file| (file.name.clone(), file.sha256.to_string())).collect(),
         kind,
-        rule: rule(rules, report, terms.is_by_head),
-        audience: audience_name(election, place).map(|name| (name.clone(), election.entitled_in(place).voters)),
-        ballots: Headcount { people: report.counts.ballots, votes: report.counts.weight },
-        blank: report.counts.blank,
-        invalid: report.counts.overvotes.saturating_sub(unopened.map_or(0, |unopened| unopened.weight)),
-        paper: paper.filter(|(ballots, _)| *ballots > 0),
-        options: options.collect(),
-        share_of: share_of.and_then(|whole| whole.try_into().ok()),
-        decision,
+        rule,
+        audience: account.audience.clone().map(|name| (name, account.entitled.voters)),
+        ballots: Headcount { people: account.ballots, votes: account.weight },
+        blank: account.blank,
+        invalid: account.invalid,
+        paper: account.paper.clone().map(|paper| (paper.ballots, paper.tellers)),
+        options: account.options.iter().map(choice).collect(),
+        share_of: account.share_of,
+        decision: decision(account.verdict),
         steps: rounds.iter().map(|round| step(&round.step, &order)).collect(),
-        ties: if kind == Kind::Motion { Vec::new() } else { ties(outcome, rules, decision, &order) },
+        ties: account.ties.iter().map(|one| tie(one, &order)).collect(),
     };
-    if let Some((unopened, effect)) = unopened.zip(election.unopened_effect(place)) {
+    if let Some(UnopenedBallots { ballots, effect: Some(effect), .. }) = account.unopened {
         let effect = match effect {
-            tally::UnopenedEffect::Harmless => Unopened::Harmless,
-            tally::UnopenedEffect::Decisive => Unopened::Decisive,
+            UnopenedEffectModel::Harmless => Unopened::Harmless,
+            UnopenedEffectModel::Decisive => Unopened::Decisive,
             _ => Unopened::NotRuledOut,
         };
-        question.state_unopened(unopened.voters, effect, Language::find(language).unwrap_or(Language::ENGLISH));
+        question.state_unopened(ballots, effect, language);
     }
     Some(question)
 }
 
-fn kind(rules: &Contest, is_motion: bool) -> Kind {
-    if is_motion {
-        Kind::Motion
-    } else if rules.method.is_list_method() {
-        Kind::Lists
-    } else if asks_a_question(rules.options.iter().map(|option| &option.name)) {
-        Kind::Answers
-    } else {
-        Kind::Candidates
+const fn kind(kind: QuestionKind) -> Kind {
+    match kind {
+        QuestionKind::Motion => Kind::Motion,
+        QuestionKind::Lists => Kind::Lists,
+        QuestionKind::Answers => Kind::Answers,
+        _ => Kind::Candidates,
     }
 }
 
-fn rule(rules: &Contest, report: &ContestReport, is_by_head: bool) -> Rule {
-    let majority = rules.thresholds.required().map(|required| Majority {
-        fraction: (required.numerator(), required.denominator()),
-        is_inclusive: required.comparison() == Comparison::AtLeast,
-        base: match required.base() {
-            MajorityBase::WithAbstentions => Base::WithAbstentions,
-            MajorityBase::Entitled => Base::Entitled,
-            MajorityBase::Present => Base::Present,
-            _ => Base::Cast,
-        },
-        needed: report.verdict.as_ref().and_then(|verdict| verdict.needed?.try_into().ok()),
-    });
-    let figure = |figure: u64| match rules.thresholds.quorum_of() {
-        QuorumOf::Voters => Headcount { people: figure, votes: 0 },
-        QuorumOf::Weight => Headcount { people: 0, votes: figure },
-    };
+fn rule(account: &ResultAccount) -> Rule {
+    let method = CountMethodId::from(account.method);
     Rule {
-        method: rules.method.as_str().to_owned(),
-        unit: match rules.method.form() {
+        method: method.as_str().to_owned(),
+        unit: match method.form() {
             BallotForm::Marks => Unit::Votes,
             BallotForm::Scores => Unit::Points,
             BallotForm::Ranking => Unit::FirstPreferences,
         },
-        seats: rules.seats,
-        majority,
-        quorum: report.verdict.as_ref().map(|verdict| Quorum { needed: figure(verdict.quorum), counted: figure(verdict.ballots) }),
-        is_by_head,
+        seats: account.seats,
+        majority: account.majority.map(majority),
+        quorum: account.quorum.map(quorum),
+        is_by_head: account.by_head,
     }
 }
 
-fn decision(report: &ContestReport) -> Decision {
-    match report.decision() {
-        tally::Decision::Elected => Decision::Decided,
-        tally::Decision::NoQuorum => Decision::NoQuorum,
-        tally::Decision::NoMajority => Decision::NoMajority,
-        tally::Decision::Tied => Decision::Tied,
-        tally::Decision::NoVotes => Decision::NoVotes,
+fn majority(MajorityAccount { rule, needed, .. }: MajorityAccount) -> Majority {
+    Majority {
+        fraction: (rule.numerator, rule.denominator),
+        is_inclusive: rule.comparison == MajorityComparison::AtLeast,
+        base: match rule.base {
+            MajorityOf::Cast => Base::Cast,
+            MajorityOf::WithAbstentions => Base::WithAbstentions,
+            MajorityOf::Entitled => Base::Entitled,
+            MajorityOf::Present => Base::Present,
+        },
+        needed,
+    }
+}
+
+fn quorum(QuorumAccount { of, needed, cast, .. }: QuorumAccount) -> Quorum {
+    let figure = |figure: u64| match of {
+        QuorumBase::Voters => Headcount { people: figure, votes: 0 },
+        QuorumBase::Weight => Headcount { people: 0, votes: figure },
+    };
+    Quorum { needed: figure(needed), counted: figure(cast) }
+}
+
+const fn decision(verdict: PlainVerdict) -> Decision {
+    match verdict {
+        PlainVerdict::NoQuorum => Decision::NoQuorum,
+        PlainVerdict::NoMajority => Decision::NoMajority,
+        PlainVerdict::Tied => Decision::Tied,
+        PlainVerdict::NoVotes => Decision::NoVotes,
+        PlainVerdict::Withheld => Decision::Withheld,
+        _ => Decision::Decided,
     }
 }
 
@@ -142,36 +141,19 @@ fn step(step: &count::Step, order: &[u16]) -> Step {
     }
 }
 
-/// Returns the ties that affected the outcome. One that only ordered the table is left out.
-fn ties(outcome: &Outcome, rules: &Contest, decision: Decision, order: &[u16]) -> Vec<Tie> {
-    let described = outcome.ties.iter().filter_map(|tie| {
-        let by = match tie.by {
-            count::TieBreak::EarlierRound(_) => TieBreak::EarlierStep,
-            count::TieBreak::Lot => TieBreak::Lot,
-            count::TieBreak::Order => TieBreak::Order,
-            count::TieBreak::Fails => TieBreak::Nothing,
-        };
-        let purpose = match tie.purpose {
-            TiePurpose::Exclusion => Purpose::Exclusion,
-            TiePurpose::Surplus => Purpose::Surplus,
-            TiePurpose::Election if decision == Decision::Decided => Purpose::Precedence,
-            TiePurpose::Election if decision == Decision::Tied && rules.thresholds.ties() == Ties::Fail => Purpose::Precedence,
-            TiePurpose::Election | TiePurpose::Order => return None,
-        };
-        // A tie-break may order all the tied options, but only those with a seat have won it.
-        let has_seat = |option: &u16| outcome.seats.get(usize::from(*option)).is_some_and(|seats| *seats > 0);
-        let winners: Vec<_> =
-            tie.picked.iter().copied().filter(|option| purpose == Purpose::Precedence && has_seat(option)).collect();
-        let picked = if winners.is_empty() { &tie.picked } else { &winners };
-        Some(Tie { between: rows(&tie.options, order), picked: rows(picked, order), purpose, by })
-    });
-    let by_votes = outcome.list_ties(rules.method).into_iter().filter(count::ListTie::decides_a_seat).map(|tie| Tie {
-        between: rows(&tie.options, order),
-        picked: rows(&tie.picked, order),
-        purpose: Purpose::Precedence,
-        by: TieBreak::EarlierStep,
-    });
-    described.chain(by_votes).collect()
+fn tie(tie: &TieAccount, order: &[u16]) -> Tie {
+    let purpose = match tie.stake {
+        TieStake::Exclusion => Purpose::Exclusion,
+        TieStake::Surplus => Purpose::Surplus,
+        _ => Purpose::Precedence,
+    };
+    let by = match tie.ended_by {
+        TieEnding::Lot => TieBreak::Lot,
+        TieEnding::Order => TieBreak::Order,
+        TieEnding::EarlierRound | TieEnding::MoreVotes => TieBreak::EarlierStep,
+        _ => TieBreak::Nothing,
+    };
+    Tie { between: rows(&tie.between, order), picked: rows(&tie.picked, order), purpose, by }
 }
 
 /// Finds options in the table, which lists them in this order.

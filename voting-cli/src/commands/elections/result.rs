@@ -14,7 +14,7 @@ use crate::naming::readable;
 #[derive(Serialize)]
 struct Shown<'a> {
     #[serde(flatten)]
-    result: &'a crate::result::Reported,
+    result: &'a voting_client::AccountedResult,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     restores: &'a [RestoreModel],
 }

@@ -171,7 +171,7 @@ struct Shown<'a> {
     #[serde(flatten)]
     disclosure: &'a VoteDisclosure,
     #[serde(skip_serializing_if = "Option::is_none")]
-    result: Option<&'a result::Reported>,
+    result: Option<&'a voting_client::AccountedResult>,
 }
 
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {

@@ -73,11 +73,6 @@ impl<'a> PaperPart<'a> {
         })
     }
 
-    /// Returns the number of paper ballots in a contest, and its tellers.
-    pub(super) fn in_contest(&self, contest: usize) -> Option<(u64, Vec<&'a str>)> {
-        self.contests.iter().find(|counted| counted.contest == contest).map(|counted| (counted.ballots, counted.tellers.to_vec()))
-    }
-
     pub(super) fn describe(&self) -> String {
         let mut lines = vec![match self.ballots {
             0 => "No paper ballot counts.".to_owned(),

@@ -16,8 +16,8 @@ use crate::units::Units;
 type Fact = (String, String);
 
 pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Catalogue) -> Document {
-    let Particulars { ref held, units, has_weak_threshold, is_single_server } = *particulars;
-    let words = Words { texts, units, has_weak_threshold };
+    let Particulars { ref held, units, has_weak_threshold, is_single_server, majorities_include_absent } = *particulars;
+    let words = Words { texts, units, has_weak_threshold, majorities_include_absent };
     let title = texts.fill("title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
     let (body, hashes, chair) = match &minutes.subject {
@@ -49,6 +49,7 @@ struct Words<'a> {
     texts: &'a Catalogue,
     units: Units,
     has_weak_threshold: bool,
+    majorities_include_absent: bool,
 }
 
 impl Words<'_> {

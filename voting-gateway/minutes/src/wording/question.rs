@@ -42,7 +42,7 @@ impl Words<'_> {
     fn rule(self, Question { rule, kind, audience, .. }: &Question) -> String {
         let texts = self.texts;
         let needs = match rule.majority {
-            Some(majority) => Some(self.majority(majority, rule.unit)),
+            Some(majority) => Some(self.majority(majority, rule.unit, audience.is_some())),
             None => (*kind == Kind::Motion).then(|| texts.text("rule.moreFor")),
         };
         let method = texts.find(&format!("methods.{}", rule.method)).unwrap_or(&rule.method);
@@ -56,7 +56,8 @@ impl Words<'_> {
         texts.labelled("rule.label", &parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
     }
 
-    fn majority(self, Majority { fraction: (numerator, denominator), is_inclusive, base, .. }: Majority, unit: Unit) -> String {
+    fn majority(self, majority: Majority, unit: Unit, is_for_group: bool) -> String {
+        let Majority { fraction: (numerator, denominator), is_inclusive, base, .. } = majority;
         let texts = self.texts;
         let fraction = format!("{numerator}/{denominator}");
         let part = match texts.find(&format!("parts.{fraction}")) {
@@ -72,6 +73,8 @@ impl Words<'_> {
         let base = match base {
             Base::Cast => "cast",
             Base::WithAbstentions => "withAbstentions",
+            Base::Entitled if self.majorities_include_absent && is_for_group => "group",
+            Base::Entitled if self.majorities_include_absent => "members",
             Base::Entitled => "entitled",
             Base::Present => "present",
         };

@@ -1,10 +1,10 @@
-//! An election's result, in words and figures for a mail.
+//! The account of a result, in words and figures for a mail.
 
-use voting_api::Scale;
-use voting_core::count::{BallotForm, share};
+use voting_api::{
+    DecidingFigure, OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, Scale, TieEnding, UnopenedEffectModel,
+};
 use voting_core::election::{Contest, Phase};
-use voting_core::state::ElectionState;
-use voting_core::tally::{ContestReport, Decision, OptionResult, UnopenedEffect};
+use voting_core::state::{ElectionState, VoteState};
 
 use super::Language;
 use crate::elections::disclosure::Disclosure;
@@ -35,20 +35,24 @@ pub(super) struct Row {
 }
 
 impl Figures {
-    /// Returns the results of those elections that are published. Not even an organiser's preview shows any other.
+    /// Returns the results of those elections that are published. Not even an organiser's preview shows any other. A meeting's
+    /// votes come in the order in which they were called.
     pub(crate) fn published<'a>(
         elections: impl IntoIterator<Item = &'a ElectionState>,
         scale: Scale,
         language: Language,
     ) -> Vec<Self> {
+        let mut elections: Vec<_> = elections.into_iter().collect();
+        elections.retain(|election| election.phase() == Phase::Published && Disclosure::of(election).is_none());
+        elections.sort_by_key(|election| election.vote().and_then(VoteState::call).map(|call| call.position));
         let (mut all, mut room) = (Vec::new(), MAX_ROWS_IN_ALL);
         for election in elections {
-            let is_published = election.phase() == Phase::Published && Disclosure::of(election).is_none();
-            let Some(report) = election.report().filter(|_| is_published) else { continue };
             let definition = election.charter().definition_in(language.as_str());
-            for (place, (report, texts)) in report.contests.iter().zip(&definition.contests).enumerate() {
-                let scale = scale.in_question(election.terms().question(place).is_by_head);
-                let figures = Question { election, place, report, texts, scale, language }.figures(room.min(MAX_ROWS));
+            for (account, texts) in ResultAccount::of_election(election, scale).iter().zip(&definition.contests) {
+                let mut figures = Question { account, texts, language }.figures(room.min(MAX_ROWS));
+                if election.vote().is_some() {
+                    figures.title = heading(&definition.title, &texts.title, definition.contests.len());
+                }
                 room -= figures.rows.len();
                 all.push(figures);
             }
@@ -57,107 +61,171 @@ impl Figures {
     }
 }
 
+/// Names a question of a meeting's vote. All rounds ask the same question, and only the vote's title tells them apart.
+fn heading(vote: &str, question: &str, questions: usize) -> String {
+    if questions == 1 && vote.starts_with(question) { one_line(vote) } else { one_line(&format!("{vote}: {question}")) }
+}
+
 struct Question<'a> {
-    election: &'a ElectionState,
-    place: usize,
-    report: &'a ContestReport,
+    account: &'a ResultAccount,
     /// The contest in the reader's language.
     texts: &'a Contest,
-    scale: Scale,
     language: Language,
 }
 
 impl Question<'_> {
     fn figures(&self, max_rows: usize) -> Figures {
-        let unit = match self.report.method.form() {
-            BallotForm::Ranking => "firstPreferences",
-            BallotForm::Scores => "points",
-            BallotForm::Marks => "votes",
+        let account = self.account;
+        let unit = match account.figure {
+            DecidingFigure::Points => "points",
+            DecidingFigure::FirstPreferences => "firstPreferences",
+            DecidingFigure::FinalRound => "finalRound",
+            DecidingFigure::Victories => "victories",
+            _ => "votes",
         };
-        let (title, columns) = (one_line(&self.texts.title), [self.word("option"), self.word(unit)]);
-        if self.election.is_withheld(self.place) {
-            let note = self.unopened().unwrap_or_default();
-            return Figures { title, outcome: self.word("withheld").to_owned(), columns, rows: Vec::new(), note };
+        let (title, outcome, columns) = (one_line(&self.texts.title), self.outcome(), [self.word("option"), self.word(unit)]);
+        if account.verdict == PlainVerdict::Withheld {
+            return Figures { title, outcome, columns, rows: Vec::new(), note: self.unopened().unwrap_or_default() };
         }
-        let (mut rows, counts) = (self.rows(), &self.report.counts);
-        let (ballots, blank) = (self.language.number(counts.ballots), self.votes(counts.blank));
-        let turnout = if counts.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
+        let mut rows = self.rows();
+        let (ballots, blank) = (self.language.number(account.ballots), self.votes(account.blank));
+        let turnout = if account.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
         let mut note = vec![self.language.say(turnout, &[("ballots", &ballots), ("blank", &blank)])];
+        let vacant = self.language.number(account.vacant_seats.into());
+        note.extend((account.vacant_seats > 0).then(|| self.language.say("figures.vacant", &[("seats", &vacant)])));
         note.extend(self.unopened());
-        let drawn = self.report.options.iter().filter(|line| self.report.decided_by_lot.contains(&line.option));
-        let lot_mattered = self.report.method.lot_mattered(drawn.map(|line| (u128::from(line.votes), line.seats)));
-        note.extend(lot_mattered.then(|| self.word("lot").to_owned()));
+        note.extend(account.tied(TieEnding::Lot).next().map(|_| self.word("lot").to_owned()));
         note.extend((rows.len() > max_rows).then(|| self.word("more").to_owned()));
         rows.truncate(max_rows);
-        Figures { title, outcome: self.outcome(), columns, rows, note: note.join(" ") }
+        Figures { title, outcome, columns, rows, note: note.join(" ") }
     }
 
     fn unopened(&self) -> Option<String> {
-        let ballots = self.language.number(self.election.unopened_beside_paper(self.place)?.voters);
-        let effect = match self.election.unopened_effect(self.place)? {
-            UnopenedEffect::Harmless => "harmless",
-            UnopenedEffect::Decisive => "decisive",
+        let unopened = self.account.unopened?;
+        let effect = match unopened.effect? {
+            UnopenedEffectModel::Harmless => "harmless",
+            UnopenedEffectModel::Decisive => "decisive",
             _ => "notRuledOut",
         };
+        let ballots = self.language.number(unopened.ballots);
         Some(format!("{} {}", self.language.say("figures.unopened", &[("ballots", &ballots)]), self.word(effect)))
     }
 
     fn rows(&self) -> Vec<Row> {
-        let Some(rules) = self.election.rules().contests.get(self.place) else { return Vec::new() };
-        let whole = self.report.share_of(rules, self.election.roll_of(self.place)).filter(|whole| *whole > 0);
-        let row = |line: &OptionResult| {
-            let share = whole.map(|whole| format!(" ({})", self.language.percent(&share(line.votes.into(), whole))));
-            let votes = self.votes(line.votes) + &share.unwrap_or_default();
-            Row { name: self.name(line), votes, has_won: line.elected() && !self.is_motion() }
+        let row = |option: &OptionAccount| Row {
+            name: self.name(option),
+            votes: self.figure(option),
+            has_won: option.mark == Some(OptionMark::Won),
         };
-        let mut lines: Vec<_> = self.report.options.iter().filter(|line| !rules.withdrawn.contains(&line.option)).collect();
-        if self.is_motion() {
-            lines.sort_by_key(|line| line.option);
-        }
         let abstentions = self.is_motion().then(|| Row {
             name: self.word("abstentions").to_owned(),
-            votes: self.votes(self.report.counts.blank),
+            votes: self.votes(self.account.blank),
             has_won: false,
         });
-        lines.into_iter().map(row).chain(abstentions).collect()
+        let standing = self.account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn));
+        standing.map(row).chain(abstentions).collect()
+    }
+
+    fn figure(&self, option: &OptionAccount) -> String {
+        if option.mark == Some(OptionMark::Excluded) {
+            return self.word("excluded").to_owned();
+        }
+        // Transfers are counted to five or more decimals, which are mostly zeros.
+        let figure = option.deciding.as_str();
+        let figure = if figure.contains('.') { figure.trim_end_matches('0').trim_end_matches('.') } else { figure };
+        let share = option.share.as_ref().map(|share| format!(" ({})", self.language.percent(share)));
+        self.language.decimal(figure) + &share.unwrap_or_default()
     }
 
     fn outcome(&self) -> String {
-        let winners = || self.report.options.iter().filter(|line| line.elected());
+        let winners = self.account.winners();
         let listed = |path: &str, names: Vec<String>| self.language.say(path, &[("names", &names.join(", "))]);
-        let word = match self.report.decision() {
-            Decision::NoQuorum => "noQuorum",
-            _ if self.report.counts.ballots == 0 => "noVotes",
-            _ if self.is_motion() && winners().any(|line| line.option == 0) => "carried",
-            _ if self.is_motion() => "rejected",
-            Decision::Elected if self.report.method.is_list_method() => {
-                return listed("figures.seats", winners().map(|line| format!("{} ({})", self.name(line), line.seats)).collect());
+        let word = match self.account.verdict {
+            PlainVerdict::Elected if self.account.kind == QuestionKind::Lists => {
+                return listed("figures.seats", winners.map(|list| format!("{} ({})", self.name(list), list.seats)).collect());
             }
-            Decision::Elected => return listed("figures.winners", winners().map(|line| self.name(line)).collect()),
-            Decision::NoMajority => "noMajority",
-            Decision::Tied => "tied",
-            Decision::NoVotes => "noVotes",
+            PlainVerdict::Elected | PlainVerdict::Answered => {
+                return listed("figures.winners", winners.map(|option| self.name(option)).collect());
+            }
+            PlainVerdict::Carried => "carried",
+            PlainVerdict::Rejected => "rejected",
+            PlainVerdict::NoQuorum => "noQuorum",
+            PlainVerdict::NoMajority => "noMajority",
+            PlainVerdict::Tied => "tied",
+            PlainVerdict::NoVotes => "noVotes",
+            PlainVerdict::Withheld => "withheld",
+            _ => "nobody",
         };
         self.word(word).to_owned()
     }
 
-    fn name(&self, line: &OptionResult) -> String {
-        match (self.is_motion(), line.option) {
+    fn name(&self, option: &OptionAccount) -> String {
+        match (self.is_motion(), option.option) {
             (true, 0) => self.word("for").to_owned(),
             (true, _) => self.word("against").to_owned(),
-            (false, option) => one_line(self.texts.options.get(usize::from(option)).map_or(&line.name, |option| &option.name)),
+            (false, at) => one_line(self.texts.options.get(usize::from(at)).map_or(&option.name, |translated| &translated.name)),
         }
     }
 
     fn votes(&self, units: u64) -> String {
-        self.language.decimal(&self.scale.format(units))
+        self.language.decimal(&self.account.scale().format(units))
     }
 
     fn is_motion(&self) -> bool {
-        self.election.terms().question(self.place).is_motion
+        self.account.kind == QuestionKind::Motion
     }
 
     fn word(&self, key: &str) -> &'static str {
         self.language.text(&format!("figures.{key}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::Digest;
+    use voting_core::ballot::Selection;
+    use voting_core::count::{CountMethodId, MajorityBase, Roll};
+    use voting_core::election::ElectionDefinition;
+    use voting_core::entry::AttendanceChange;
+    use voting_core::ranking::Ranking;
+    use voting_core::tally::ElectionTally;
+    use voting_core::testing::{TestChain, definition, meetings};
+
+    use super::*;
+
+    #[test]
+    fn a_ranked_count_shows_the_round_that_decided() {
+        let texts = Contest::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob", "Cyd"]);
+        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
+        let mut tally = ElectionTally::new(&rules);
+        for (weight, ranking) in [(22, Ranking::strict([0])), (28, Ranking::strict([1])), (13, Ranking::strict([2, 0]))] {
+            tally.add(&rules, &[Selection::Ranking(ranking)], weight).unwrap();
+        }
+        let (report, outcomes) = tally.count(&rules, Digest([0; 32]), 3);
+        let account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], Roll { voters: 3, weight: None });
+        let figures = Question { account: &account, texts: &texts, language: Language::ENGLISH }.figures(MAX_ROWS);
+        let rows: Vec<_> = figures.rows.iter().map(|row| format!("{} {}", row.name, row.votes)).collect();
+        assert_eq!(rows, ["Ada 35", "Bob 28", "Cyd excluded"]);
+        assert_eq!((figures.outcome.as_str(), figures.columns[1]), ("Outcome: Ada", "Votes in the final round"));
+    }
+
+    #[test]
+    fn a_meetings_votes_come_in_the_order_of_their_calls() {
+        let mut meeting = meetings::announce(TestChain::new(1), meetings::charter(1)).unwrap();
+        meeting.advance(Phase::Open).unwrap();
+        meeting.attend(0..6, AttendanceChange::Arrive).unwrap();
+        let [first, second] = [2, 3].map(|number| {
+            let id = meeting.ask(meeting.motion(number, false, MajorityBase::Cast), false).unwrap();
+            meeting.cast_in(id, (0, 0), 0).unwrap();
+            meeting.conclude(id).unwrap()
+        });
+        let figures = Figures::published([&second, &first], Scale::WHOLE, Language::ENGLISH);
+        assert!(figures[0].title.ends_with("Motion 2") && figures[1].title.ends_with("Motion 3"), "{figures:?}");
+    }
+
+    #[test]
+    fn rounds_of_one_question_have_headings_of_their_own() {
+        assert_eq!(heading("Vice-chair (round 2)", "Vice-chair", 1), "Vice-chair (round 2)");
+        assert_eq!(heading("Discharge", "Treasurer", 2), "Discharge: Treasurer");
     }
 }

@@ -1,0 +1,277 @@
+//! The one place that interprets a contest's rules and figures.
+
+use voting_core::count::{BallotForm, CountMethodId, MajorityBase, Roll, asks_a_question, share};
+use voting_core::election::Contest;
+use voting_core::tally::{ContestReport, Decision, OptionResult};
+
+use super::model::{
+    DecidingFigure, MajorityAccount, OptionAccount, OptionMark, PlainVerdict, QuestionKind, QuorumAccount, ResultAccount,
+    TieAccount, TieEnding, TieStake,
+};
+use crate::{PaperShare, RestoreModel, RollModel, Scale, UnopenedBallots, WithdrawalModel};
+
+/// What is known about one contest.
+pub(super) struct Facts<'a> {
+    /// The contest as it is counted, with its clauses and withdrawals.
+    pub(super) rules: &'a Contest,
+    pub(super) report: &'a ContestReport,
+    pub(super) roll: Roll,
+    pub(super) share_of: Option<u128>,
+    /// `None` until the count is certified.
+    pub(super) count: Option<Count>,
+    pub(super) circumstances: Circumstances,
+}
+
+/// How a certified count went.
+pub(super) struct Count {
+    pub(super) decision: Decision,
+    pub(super) rounds: usize,
+    pub(super) excluded: Vec<u16>,
+    /// All ties but those that only ordered the table.
+    pub(super) ties: Vec<TieAccount>,
+}
+
+/// What only the election knows.
+#[derive(Default)]
+pub(super) struct Circumstances {
+    pub(super) contest: u16,
+    /// The scale of the whole roll.
+    pub(super) scale: Scale,
+    /// Those who could answer, if they are known apart from the roll.
+    pub(super) entitled: Option<Roll>,
+    pub(super) audience: Option<String>,
+    pub(super) is_by_head: bool,
+    pub(super) is_in_meeting: bool,
+    pub(super) is_withheld: bool,
+    pub(super) represented: u64,
+    pub(super) paper: Option<PaperShare>,
+    pub(super) unopened: Option<UnopenedBallots>,
+    /// Those of the whole election.
+    pub(super) withdrawals: Vec<WithdrawalModel>,
+    pub(super) restores: Vec<RestoreModel>,
+}
+
+/// Turns the facts into an account.
+pub(super) fn judge(facts: Facts<'_>) -> ResultAccount {
+    let (kind, scale) = (facts.kind(), facts.scale());
+    let (verdict, figure, share_of) = (facts.verdict(), facts.figure(), facts.share_base());
+    let (options, ties) = (facts.options(), facts.ties(verdict));
+    let (majority, quorum) = (facts.majority(verdict), facts.quorum());
+    let vacant_seats = options.iter().filter(|option| option.mark == Some(OptionMark::Vacant)).map(|option| option.seats).sum();
+    let unfilled_seats = if options.iter().any(|option| option.seats > 0) { facts.seats_left() } else { 0 };
+    let Facts { rules, report, roll, circumstances: known, .. } = facts;
+    let size = |Roll { voters, weight }: Roll| RollModel { voters, weight };
+    ResultAccount {
+        contest: known.contest,
+        title: report.title.clone(),
+        kind,
+        verdict,
+        method: rules.method.into(),
+        seats: rules.seats,
+        vacant_seats,
+        unfilled_seats,
+        decimals: scale.decimals(),
+        figure,
+        options,
+        ballots: report.counts.ballots,
+        weight: report.counts.weight,
+        blank: report.counts.blank,
+        // The ledger counts unopened ballots among the invalid ones.
+        invalid: match known.unopened {
+            Some(unopened) => report.counts.overvotes.saturating_sub(unopened.weight),
+            None if known.is_withheld => 0,
+            None => report.counts.overvotes,
+        },
+        share_of: share_of.and_then(|whole| whole.try_into().ok()),
+        majority,
+        quorum,
+        entitled: size(known.entitled.unwrap_or(roll)),
+        roll: size(roll),
+        audience: known.audience,
+        by_head: known.is_by_head,
+        ties,
+        paper: known.paper.filter(|paper| paper.ballots > 0),
+        unopened: known.unopened,
+        represented: (known.represented > 0).then_some(known.represented),
+        withdrawals: known.withdrawals.into_iter().filter(|withdrawal| withdrawal.contest == known.contest).collect(),
+        restores: known.restores,
+    }
+}
+
+impl Facts<'_> {
+    fn kind(&self) -> QuestionKind {
+        if self.rules.thresholds.is_motion() {
+            QuestionKind::Motion
+        } else if self.rules.method.is_list_method() {
+            QuestionKind::Lists
+        } else if asks_a_question(self.rules.options.iter().map(|option| &option.name)) {
+            QuestionKind::Answers
+        } else {
+            QuestionKind::Candidates
+        }
+    }
+
+    fn verdict(&self) -> PlainVerdict {
+        if self.circumstances.is_withheld {
+            return PlainVerdict::Withheld;
+        }
+        let Some(count) = &self.count else { return PlainVerdict::Pending };
+        let mut won = self.report.options.iter().filter(|line| line.elected()).map(|line| line.option);
+        match (count.decision, self.kind()) {
+            (Decision::NoQuorum, _) => PlainVerdict::NoQuorum,
+            (_, QuestionKind::Motion) if self.report.counts.ballots == 0 => PlainVerdict::NoVotes,
+            (_, QuestionKind::Motion) if won.next() == Some(0) => PlainVerdict::Carried,
+            (_, QuestionKind::Motion) => PlainVerdict::Rejected,
+            (Decision::NoVotes, _) => PlainVerdict::NoVotes,
+            (Decision::NoMajority, _) => PlainVerdict::NoMajority,
+            (Decision::Tied, _) => PlainVerdict::Tied,
+            (Decision::Elected, _) if won.all(|option| self.rules.thresholds.reopen() == Some(option)) => PlainVerdict::Vacant,
+            (Decision::Elected, QuestionKind::Answers) => PlainVerdict::Answered,
+            (Decision::Elected, _) => PlainVerdict::Elected,
+        }
+    }
+
+    fn scale(&self) -> Scale {
+        self.circumstances.scale.in_question(self.circumstances.is_by_head)
+    }
+
+    fn share_base(&self) -> Option<u128> {
+        self.share_of.filter(|whole| *whole > 0 && !self.circumstances.is_withheld)
+    }
+
+    fn seats_left(&self) -> u16 {
+        self.report.options.iter().fold(self.rules.seats, |left, line| left.saturating_sub(line.seats))
+    }
+
+    fn figure(&self) -> DecidingFigure {
+        match (self.rules.method.form(), &self.count) {
+            (BallotForm::Marks, _) => DecidingFigure::Votes,
+            (BallotForm::Scores, _) => DecidingFigure::Points,
+            (BallotForm::Ranking, None) => DecidingFigure::FirstPreferences,
+            (BallotForm::Ranking, Some(count)) => match self.rules.method {
+                CountMethodId::Schulze | CountMethodId::RankedPairs => DecidingFigure::Victories,
+                CountMethodId::Borda => DecidingFigure::Points,
+                _ if count.rounds > 1 => DecidingFigure::FinalRound,
+                _ => DecidingFigure::FirstPreferences,
+            },
+        }
+    }
+
+    /// A withheld contest has figures only if its paper was counted.
+    fn options(&self) -> Vec<OptionAccount> {
+        if self.circumstances.is_withheld && self.circumstances.unopened.is_none() {
+            return Vec::new();
+        }
+        let mut options: Vec<_> = self.report.options.iter().map(|line| self.option(line)).collect();
+        if self.rules.thresholds.is_motion() {
+            options.sort_by_key(|option| option.option);
+        }
+        options
+    }
+
+    fn option(&self, line: &OptionResult) -> OptionAccount {
+        let is_withdrawn = self.rules.withdrawn.contains(&line.option);
+        let seats = if self.count.is_none() || self.rules.thresholds.is_motion() { 0 } else { line.seats };
+        let mark = match seats {
+            _ if is_withdrawn => Some(OptionMark::Withdrawn),
+            0 => self.count.as_ref().filter(|count| count.excluded.contains(&line.option)).map(|_| OptionMark::Excluded),
+            _ if self.rules.thresholds.reopen() == Some(line.option) => Some(OptionMark::Vacant),
+            _ => Some(OptionMark::Won),
+        };
+        OptionAccount {
+            option: line.option,
+            name: line.name.clone(),
+            votes: line.votes,
+            share: self.share_base().filter(|_| !is_withdrawn).map(|whole| share(line.votes.into(), whole)),
+            deciding: if self.count.is_some() {
+                self.scale().of_totals(self.rules.method).format_amount(line.total)
+            } else {
+                self.scale().format(line.votes)
+            },
+            seats,
+            mark,
+        }
+    }
+
+    fn majority(&self, verdict: PlainVerdict) -> Option<MajorityAccount> {
+        let required = self.rules.thresholds.required()?;
+        let decision = self.count.as_ref().map(|count| count.decision);
+        let has_decided = matches!(decision, Some(Decision::Elected | Decision::NoMajority)) && verdict != PlainVerdict::Withheld;
+        Some(MajorityAccount {
+            rule: required.into(),
+            includes_absent: self.circumstances.is_in_meeting && required.base() == MajorityBase::Entitled,
+            needed: self.needed().and_then(|needed| needed.try_into().ok()),
+            reached: has_decided.then_some(decision == Some(Decision::Elected) && verdict != PlainVerdict::Rejected),
+        })
+    }
+
+    fn needed(&self) -> Option<u128> {
+        self.report.verdict?.needed
+    }
+
+    fn quorum(&self) -> Option<QuorumAccount> {
+        let thresholds = self.rules.thresholds;
+        let checked = self.report.verdict.filter(|checked| thresholds.quorum_percent > 0 || checked.quorum > 0)?;
+        Some(QuorumAccount {
+            percent: thresholds.quorum_percent,
+            of: thresholds.quorum_of().into(),
+            needed: checked.quorum,
+            cast: checked.ballots,
+            reached: checked.is_quorate(),
+        })
+    }
+
+    fn ties(&self, verdict: PlainVerdict) -> Vec<TieAccount> {
+        let is_void = matches!(verdict, PlainVerdict::Withheld | PlainVerdict::NoQuorum | PlainVerdict::NoVotes);
+        let Some(count) = self.count.as_ref().filter(|_| !is_void) else { return Vec::new() };
+        let mut ties: Vec<_> = count.ties.iter().filter(|tie| self.mattered(tie)).map(|tie| self.with_winners(tie)).collect();
+        if verdict == PlainVerdict::Tied && ties.iter().all(|tie| tie.ended_by != TieEnding::Nothing) {
+            ties = self.unrecorded_tie(count).into_iter().collect();
+        }
+        ties
+    }
+
+    /// In a ranked count, even a tie among losers can change who wins. Sums are tied first, and measured against the majority later.
+    fn mattered(&self, tie: &TieAccount) -> bool {
+        let method = self.rules.method;
+        if method.form() == BallotForm::Ranking {
+            return true;
+        }
+        let mut tied = self.report.options.iter().filter(|line| tie.between.contains(&line.option));
+        match tie.ended_by {
+            TieEnding::MoreVotes => true,
+            // A motion that does not have more votes for it is rejected, with no tie to break.
+            TieEnding::Nothing if self.rules.thresholds.is_motion() => false,
+            TieEnding::Nothing => {
+                let is_enough =
+                    |votes: u64| self.report.verdict.is_none() || self.needed().is_some_and(|least| u128::from(votes) >= least);
+                self.seats_left() > 0 && tied.any(|line| is_enough(line.votes))
+            }
+            // Tied lists take the next seats in turn, so their order matters only if the seats run out.
+            _ if method.is_list_method() && tie.round as usize + tie.between.len() <= usize::from(self.rules.seats) => false,
+            _ => method.lot_mattered(tied.map(|line| (u128::from(line.votes), line.seats))),
+        }
+    }
+
+    /// A tie-break may order all the tied options, but only those with a seat have won it.
+    fn with_winners(&self, tie: &TieAccount) -> TieAccount {
+        let has_seat = |option: &u16| self.report.options.iter().any(|line| line.option == *option && line.elected());
+        let mut tie = tie.clone();
+        if tie.stake == TieStake::Precedence && tie.picked.iter().any(has_seat) {
+            tie.picked.retain(has_seat);
+        }
+        tie
+    }
+
+    /// Finds who was level if a gateway of an earlier release does not say which tie failed.
+    fn unrecorded_tie(&self, count: &Count) -> Option<TieAccount> {
+        let between = if self.rules.method.form() == BallotForm::Ranking {
+            count.ties.last()?.between.clone()
+        } else {
+            let standing = || self.report.options.iter().filter(|line| !self.rules.withdrawn.contains(&line.option));
+            let most = standing().map(|line| line.votes).max()?;
+            standing().filter(|line| line.votes == most).map(|line| line.option).collect()
+        };
+        Some(TieAccount { round: 0, between, stake: TieStake::Precedence, ended_by: TieEnding::Nothing, picked: Vec::new() })
+    }
+}

@@ -1,0 +1,332 @@
+//! The statements of an account. Each is a field, so that a reader ignores those that it does not know.
+
+use serde::{Deserialize, Serialize};
+
+use crate::models::fields::invalid_as_default;
+use crate::{
+    AnnouncedOutcome, AnnouncedVerdict, AnnouncedWinner, MajorityModel, Method, PaperShare, QuorumBase, RestoreModel, RollModel,
+    Scale, UnopenedBallots, UnopenedEffectModel, WithdrawalModel,
+};
+
+/// A further field in the JSON of a result.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct ResultAccounts {
+    /// What each contest decided, and why. Omitted by older gateways, and in live frames.
+    // It is read as empty if it has a word that this version does not know. A client then works the accounts out itself.
+    #[serde(default, deserialize_with = "invalid_as_default")]
+    pub accounts: Vec<ResultAccount>,
+}
+
+impl From<Vec<ResultAccount>> for ResultAccounts {
+    fn from(accounts: Vec<ResultAccount>) -> Self {
+        Self { accounts }
+    }
+}
+
+/// What one contest decided, and why. Weights and votes that are numbers are in the ledger's units: see `decimals`.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct ResultAccount {
+    /// Index of the contest, from 0.
+    pub contest: u16,
+    /// The question.
+    pub title: String,
+    /// What its options are.
+    pub kind: QuestionKind,
+    /// What was decided.
+    pub verdict: PlainVerdict,
+    /// The count method.
+    pub method: Method,
+    /// Number of seats to fill.
+    pub seats: u16,
+    /// The seats that went to "re-open nominations".
+    pub vacant_seats: u16,
+    /// The seats that stay unfilled although others were filled.
+    pub unfilled_seats: u16,
+    /// Decimal places of this contest's votes: with 2, a number of 43275 means 432.75 votes.
+    pub decimals: u8,
+    /// What the options' `deciding` figures are.
+    pub figure: DecidingFigure,
+    /// The options, best first. A motion has for, then against. Empty if no ballot was opened.
+    pub options: Vec<OptionAccount>,
+    /// Number of ballots, including blank and invalid ones.
+    pub ballots: u64,
+    /// Their total weight.
+    pub weight: u64,
+    /// Weight of the blank ballots. In a motion they are abstentions.
+    pub blank: u64,
+    /// Weight of the invalid ballots.
+    pub invalid: u64,
+    /// The number of votes that equals 100 %. Omitted if shares do not apply.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub share_of: Option<u64>,
+    /// The majority that a winner needs. Omitted if the most votes win.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub majority: Option<MajorityAccount>,
+    /// The turnout that the contest needs. Omitted if it needs none, and until the result is final.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<QuorumAccount>,
+    /// Those who could answer.
+    pub entitled: RollModel,
+    /// Those against whom the majority and the quorum are measured. They are the entitled, unless the majority `includes_absent`.
+    pub roll: RollModel,
+    /// The name of the group that could answer. Omitted if everyone could.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub audience: Option<String>,
+    /// Whether every voter had one vote, whatever their weight.
+    pub by_head: bool,
+    /// The ties on which a seat may have depended, in the order of the count.
+    pub ties: Vec<TieAccount>,
+    /// The part of the figures that rests on the tellers' word. Omitted if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paper: Option<PaperShare>,
+    /// The online ballots that stay sealed beside those on paper. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unopened: Option<UnopenedBallots>,
+    /// The number of members who were represented by proxy when a meeting's vote was called. Omitted if there were none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub represented: Option<u64>,
+    /// The options that were withdrawn after the election was announced.
+    pub withdrawals: Vec<WithdrawalModel>,
+    /// The restores of the server while the election was unfinished.
+    pub restores: Vec<RestoreModel>,
+}
+
+impl ResultAccount {
+    /// Returns the scale of this contest's weights and votes.
+    #[must_use]
+    pub fn scale(&self) -> Scale {
+        Scale::new(self.decimals).unwrap_or_default()
+    }
+
+    /// Lists the candidates, lists or answers that have won, best first. A motion has none.
+    pub fn winners(&self) -> impl Iterator<Item = &OptionAccount> {
+        self.options.iter().filter(|option| option.mark == Some(OptionMark::Won))
+    }
+
+    /// Lists the options that were in a tie that ended in this way, best first.
+    pub fn tied(&self, ended_by: TieEnding) -> impl Iterator<Item = &OptionAccount> {
+        self.options
+            .iter()
+            .filter(move |option| self.ties.iter().any(|tie| tie.ended_by == ended_by && tie.between.contains(&option.option)))
+    }
+
+    /// Returns what may be said while the figures are held back. It has no figure, no tie and no order of finishing.
+    #[must_use]
+    pub fn announced(&self) -> AnnouncedVerdict {
+        let outcome = match self.verdict {
+            PlainVerdict::Pending | PlainVerdict::Withheld | PlainVerdict::NoQuorum => AnnouncedOutcome::Undecided,
+            _ if self.ballots == 0 => AnnouncedOutcome::Undecided,
+            PlainVerdict::Carried => AnnouncedOutcome::Carried,
+            PlainVerdict::Elected => AnnouncedOutcome::Elected,
+            PlainVerdict::Answered => AnnouncedOutcome::Answered,
+            _ if self.kind.is_proposal() => AnnouncedOutcome::Rejected,
+            _ => AnnouncedOutcome::Nobody,
+        };
+        let mut won: Vec<_> = self.winners().collect();
+        won.sort_by_key(|option| option.option);
+        let winners = won.into_iter().map(|option| AnnouncedWinner::new(option.name.clone(), option.seats)).collect();
+        let is_inconclusive = self.unopened.is_some_and(|unopened| unopened.effect == Some(UnopenedEffectModel::NotRuledOut));
+        AnnouncedVerdict {
+            inconclusive: is_inconclusive.then_some(true),
+            ..AnnouncedVerdict::new(self.title.clone(), outcome, winners)
+        }
+    }
+}
+
+/// What a contest's options are.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum QuestionKind {
+    /// People, or other things that are elected.
+    Candidates,
+    /// Party lists, which win any number of seats.
+    Lists,
+    /// Answers such as yes and no.
+    Answers,
+    /// For and against.
+    Motion,
+}
+
+impl QuestionKind {
+    /// Whether the contest settles a matter, and elects nobody.
+    #[must_use]
+    pub const fn is_proposal(self) -> bool {
+        matches!(self, Self::Answers | Self::Motion)
+    }
+}
+
+/// What a contest decided, in one word.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum PlainVerdict {
+    /// The count is not certified yet.
+    Pending,
+    /// The motion is carried.
+    Carried,
+    /// The motion is rejected.
+    Rejected,
+    /// At least one candidate or list is elected.
+    Elected,
+    /// An answer has won. It may be no.
+    Answered,
+    /// Only "re-open nominations" has won.
+    Vacant,
+    /// The turnout is too low.
+    NoQuorum,
+    /// No option has the required majority.
+    NoMajority,
+    /// The leading options are tied, and the rules allow no lot.
+    Tied,
+    /// No valid vote was cast.
+    NoVotes,
+    /// There is no result, because too few voted online for their ballots to be decrypted.
+    Withheld,
+}
+
+/// The figure that decides between a contest's options.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum DecidingFigure {
+    /// Votes.
+    Votes,
+    /// Scores, or the points of a Borda count.
+    Points,
+    /// First preferences, if there was no further round or the count is not certified yet.
+    FirstPreferences,
+    /// The votes that an option held in the last round.
+    FinalRound,
+    /// The number of other options that it beats.
+    Victories,
+}
+
+/// One option and its figures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct OptionAccount {
+    /// Its index in the contest, from 0.
+    pub option: u16,
+    /// Its name.
+    pub name: String,
+    /// The direct sum from the ballots: votes, scores or first preferences.
+    pub votes: u64,
+    /// `votes` as a percentage of `share_of`, with one decimal. Omitted if shares do not apply.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub share: Option<String>,
+    /// The figure that decides, as people read it: the roll's decimals are applied, as in `432.75`.
+    pub deciding: String,
+    /// The seats that it won. The options of a motion have none.
+    pub seats: u16,
+    /// What became of it. Omitted if there is nothing to say.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mark: Option<OptionMark>,
+}
+
+/// What became of an option.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum OptionMark {
+    /// It has won.
+    Won,
+    /// It means "re-open nominations", and its seats stay vacant.
+    Vacant,
+    /// It dropped out in a round of the count.
+    Excluded,
+    /// It was withdrawn.
+    Withdrawn,
+}
+
+/// A required majority, and whether it was reached.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct MajorityAccount {
+    /// The share, and what it is a share of.
+    pub rule: MajorityModel,
+    /// Whether it is a share of all members of a meeting, although only those who took part could vote.
+    pub includes_absent: bool,
+    /// The fewest votes that reach it. Omitted until the result is final, and if the roll's weight is needed and unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub needed: Option<u64>,
+    /// Whether it was reached. Omitted if something else settled the contest, such as a missed quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reached: Option<bool>,
+}
+
+/// A required turnout, and whether it was reached.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct QuorumAccount {
+    /// Its percentage of the roll. It is 0 if an earlier release certified a missed quorum by mistake.
+    pub percent: u8,
+    /// Whether the figures are voters or weights.
+    pub of: QuorumBase,
+    /// The least turnout.
+    pub needed: u64,
+    /// The turnout.
+    pub cast: u64,
+    /// Whether it was reached.
+    pub reached: bool,
+}
+
+/// A tie that mattered, and what ended it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct TieAccount {
+    /// Its round, from 0.
+    pub round: u32,
+    /// Indexes of the tied options.
+    pub between: Vec<u16>,
+    /// What an option had to be picked for.
+    pub stake: TieStake,
+    /// What picked it.
+    pub ended_by: TieEnding,
+    /// Indexes of the options that were picked.
+    pub picked: Vec<u16>,
+}
+
+/// What one of several tied options has to be picked for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum TieStake {
+    /// To come first.
+    Precedence,
+    /// To be excluded.
+    Exclusion,
+    /// To have its surplus transferred first.
+    Surplus,
+}
+
+/// What ends a tie.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum TieEnding {
+    /// A lot.
+    Lot,
+    /// An order that was drawn beforehand.
+    Order,
+    /// The figures of an earlier round.
+    EarlierRound,
+    /// Between lists with the same average, more votes.
+    MoreVotes,
+    /// Nothing: none of the tied options wins.
+    Nothing,
+}

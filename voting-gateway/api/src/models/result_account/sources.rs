@@ -1,0 +1,192 @@
+//! Gathers the facts of an account from the ledger, from a count, or from what a gateway reports. Nothing is decided here.
+
+use voting_core::count::{Amount, ListTie, Outcome, Roll, Step, Tie, TieBreak, TiePurpose};
+use voting_core::election::{Contest, Headcount, Phase};
+use voting_core::state::{ElectionState, VoteState};
+use voting_core::tally::{BallotTotals, ContestReport, OptionResult};
+
+use super::judge::{Circumstances, Count, Facts, judge};
+use super::model::{ResultAccount, TieAccount, TieEnding, TieStake};
+use crate::{
+    CandidateResult, ContestResult, ElectionNotes, ElectionResult, MixModel, PaperShare, RestoreModel, ResultNotes, Scale,
+    TieModel, UnopenedNotes, WithdrawalModel,
+};
+
+impl ResultAccount {
+    /// Gives an account of each contest: of its certified result, or else of the votes so far. `scale` is that of the roll.
+    ///
+    /// There is none for a meeting, for a cancelled election, or while the ballots are sealed. The caller decides who may see the
+    /// figures; [`Self::announced`] leaves them out.
+    #[must_use]
+    pub fn of_election(election: &ElectionState, scale: Scale) -> Vec<Self> {
+        if election.is_meeting() || election.phase() == Phase::Cancelled {
+            return Vec::new();
+        }
+        let certified = election.report().filter(|_| matches!(election.phase(), Phase::Tallied | Phase::Published));
+        let unopened = UnopenedNotes::of(election);
+        let account = |(place, rules): (usize, &Contest)| {
+            let (report, outcome) = match certified {
+                Some(report) => (report.contests.get(place)?.clone(), Some(election.outcomes().get(place)?)),
+                None => (ContestReport::running(rules, election.tally()?.0.get(place)?), None),
+            };
+            let circumstances = Circumstances { scale, unopened: unopened.in_contest(place), ..circumstances(election, place) };
+            Some(judge(Facts { circumstances, ..counted(rules, &report, outcome, election.roll_of(place)) }))
+        };
+        election.rules().contests.iter().enumerate().filter_map(account).collect()
+    }
+
+    /// Gives an account of a count that no ledger records. Its votes are whole, and everybody on the roll could answer.
+    #[must_use]
+    pub fn of_count(rules: &Contest, report: &ContestReport, outcome: &Outcome, roll: Roll) -> Self {
+        judge(counted(rules, report, Some(outcome), roll))
+    }
+
+    /// Works out the accounts that an older gateway omits. `rules` are the contests as they are counted.
+    ///
+    /// Such a result does not say who was represented, or whether the roll is larger than the entitled. It has invalid ballots only in
+    /// its `mixes`.
+    #[must_use]
+    pub fn of_reported(
+        (rules, election): (&[Contest], &ElectionNotes),
+        (result, notes): (&ElectionResult, &ResultNotes),
+        unopened: &UnopenedNotes,
+        mixes: &[MixModel],
+        scale: Scale,
+    ) -> Vec<Self> {
+        let account = |(place, (contest, rules)): (u16, (&ContestResult, &Contest))| {
+            let further = notes.contests.get(usize::from(place)).cloned().unwrap_or_default();
+            let unopened = unopened.in_contest(place.into());
+            let invalid = mixes.iter().find(|mix| mix.contest == place).and_then(|mix| mix.invalid).unwrap_or(0);
+            let report = report_of(contest, invalid.saturating_add(unopened.map_or(0, |unopened| unopened.weight)));
+            let circumstances = Circumstances {
+                contest: place,
+                scale,
+                entitled: None,
+                audience: further.audience,
+                is_by_head: further.by_head == Some(true),
+                is_in_meeting: election.meeting.is_some(),
+                is_withheld: further.withheld == Some(true),
+                represented: 0,
+                paper: further.paper,
+                unopened,
+                withdrawals: result.withdrawals.clone(),
+                restores: election.restores.clone(),
+            };
+            let (count, share_of) = (result.is_final.then(|| reported_count(contest, &report)), contest.share_of.map(u128::from));
+            judge(Facts { rules, report: &report, roll: contest.roll.into(), share_of, count, circumstances })
+        };
+        (0_u16..).zip(result.contests.iter().zip(rules)).map(account).collect()
+    }
+}
+
+impl PaperShare {
+    /// Describes the paper ballots of a contest, once two tellers agree on them.
+    #[must_use]
+    pub fn of(election: &ElectionState, contest: usize) -> Option<Self> {
+        let paper = election.paper()?.contests().get(contest)?;
+        let (Headcount { voters, weight }, (tellers, _)) = (paper.turnout(), paper.agreed()?);
+        Some(Self { ballots: voters, weight, tellers: tellers.map(str::to_owned).into() })
+    }
+}
+
+fn circumstances(election: &ElectionState, place: usize) -> Circumstances {
+    let (terms, question) = (election.terms(), election.terms().question(place));
+    Circumstances {
+        contest: place as u16,
+        entitled: Some(election.entitled_in(place)),
+        audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned()),
+        is_by_head: question.is_by_head,
+        is_in_meeting: election.vote().is_some(),
+        is_withheld: election.is_withheld(place),
+        represented: election.vote().and_then(VoteState::call).map_or(0, |call| call.represented.voters),
+        paper: PaperShare::of(election, place),
+        withdrawals: WithdrawalModel::all(election),
+        restores: election.restores().iter().map(RestoreModel::of_election).collect(),
+        ..Circumstances::default()
+    }
+}
+
+fn counted<'a>(rules: &'a Contest, report: &'a ContestReport, outcome: Option<&Outcome>, roll: Roll) -> Facts<'a> {
+    let count = outcome.map(|outcome| {
+        let excluded = outcome.rounds.iter().flat_map(|round| match &round.step {
+            Step::Exclude { options } => options.clone(),
+            _ => Vec::new(),
+        });
+        let by_votes = outcome.list_ties(rules.method).into_iter().filter(ListTie::decides_a_seat).map(|tie| TieAccount {
+            round: tie.round,
+            between: tie.options,
+            stake: TieStake::Precedence,
+            ended_by: TieEnding::MoreVotes,
+            picked: tie.picked,
+        });
+        let ties = outcome.ties.iter().filter_map(counted_tie).chain(by_votes).collect();
+        Count { decision: report.decision(), rounds: outcome.rounds.len(), excluded: excluded.collect(), ties }
+    });
+    Facts { rules, report, roll, share_of: report.share_of(rules, roll), count, circumstances: Circumstances::default() }
+}
+
+fn counted_tie(tie: &Tie) -> Option<TieAccount> {
+    let stake = match tie.purpose {
+        TiePurpose::Election => TieStake::Precedence,
+        TiePurpose::Exclusion => TieStake::Exclusion,
+        TiePurpose::Surplus => TieStake::Surplus,
+        TiePurpose::Order => return None,
+    };
+    let ended_by = match tie.by {
+        TieBreak::Lot => TieEnding::Lot,
+        TieBreak::Order => TieEnding::Order,
+        TieBreak::EarlierRound(_) => TieEnding::EarlierRound,
+        TieBreak::Fails => TieEnding::Nothing,
+    };
+    Some(TieAccount { round: tie.round, between: tie.options.clone(), stake, ended_by, picked: tie.picked.clone() })
+}
+
+fn report_of(contest: &ContestResult, overvotes: u64) -> ContestReport {
+    let line = |option: &CandidateResult| {
+        Some(OptionResult {
+            option: option.index()?,
+            name: option.name.clone(),
+            votes: option.votes,
+            total: option.total.as_ref().and_then(|total| total.parse().ok()).unwrap_or(Amount::whole(option.votes)),
+            seats: option.seats.max(u16::from(option.elected)),
+        })
+    };
+    let ContestResult { ballots, weight, blank, undervotes, .. } = *contest;
+    ContestReport {
+        title: contest.title.clone(),
+        method: contest.method.into(),
+        seats: contest.seats,
+        options: contest.options.iter().filter_map(line).collect(),
+        counts: BallotTotals { ballots, weight, blank, undervotes, overvotes, rankings: 0 },
+        decided_by_lot: contest.decided_by_lot.clone(),
+        verdict: contest.verdict(),
+    }
+}
+
+fn reported_count(contest: &ContestResult, report: &ContestReport) -> Count {
+    let excluded = contest.rounds.iter().filter(|round| round.step == "exclude").flat_map(|round| round.options.iter().copied());
+    Count {
+        decision: contest.decision.map_or_else(|| report.decision(), Into::into),
+        rounds: contest.rounds.len(),
+        excluded: excluded.collect(),
+        ties: contest.ties.iter().filter_map(reported_tie).collect(),
+    }
+}
+
+fn reported_tie(tie: &TieModel) -> Option<TieAccount> {
+    let stake = match tie.purpose.as_str() {
+        "election" => TieStake::Precedence,
+        "exclusion" => TieStake::Exclusion,
+        "surplus" => TieStake::Surplus,
+        _ => return None,
+    };
+    let ended_by = match tie.by.as_str() {
+        "lot" => TieEnding::Lot,
+        "order" => TieEnding::Order,
+        "earlier-round" => TieEnding::EarlierRound,
+        "more-votes" => TieEnding::MoreVotes,
+        "fails" => TieEnding::Nothing,
+        _ => return None,
+    };
+    Some(TieAccount { round: tie.round, between: tie.options.clone(), stake, ended_by, picked: tie.picked.clone() })
+}

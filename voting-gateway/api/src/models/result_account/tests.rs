@@ -1,0 +1,160 @@
+use serde_json::json;
+use voting_core::Digest;
+use voting_core::ballot::Selection;
+use voting_core::count::{CountMethodId, MajorityBase, RequiredMajority, Roll, Thresholds, Ties};
+use voting_core::election::{Contest, ElectionDefinition, Phase, Precedence};
+use voting_core::entry::AttendanceChange;
+use voting_core::ranking::Ranking;
+use voting_core::tally::ElectionTally;
+use voting_core::testing::chain::pseudonym;
+use voting_core::testing::sealed::SealedChain;
+use voting_core::testing::{TestChain, definition, meetings, statutes};
+
+use super::*;
+use crate::{AnnouncedOutcome, Scale};
+
+/// Counts ballots with these weights.
+fn counted(contest: &Contest, ballots: &[(u64, Selection)]) -> ResultAccount {
+    let rules = ElectionDefinition { contests: vec![contest.clone()], ..definition(1, &[]) };
+    let (mut tally, roll) = (ElectionTally::new(&rules), Roll { voters: 100, weight: Some(100) });
+    for (weight, selection) in ballots {
+        tally.add(&rules, std::slice::from_ref(selection), *weight).unwrap();
+    }
+    let (report, outcomes) = tally.count_for(roll, &rules, Digest([0; 32]));
+    ResultAccount::of_count(contest, &report.contests[0], &outcomes[0], roll)
+}
+
+fn marks(weight: u64, options: &[u16]) -> (u64, Selection) {
+    (weight, Selection::Marks(options.to_vec()))
+}
+
+fn candidates(method: CountMethodId, seats: u16, thresholds: Thresholds) -> Contest {
+    Contest { seats, thresholds, ..Contest::new("Board", method, ["Ada", "Bob", "Cyd"]) }
+}
+
+/// An election of [`statutes`] in which the voters 0 to 2 are for the motion online, and voter 4 votes on paper.
+fn with_paper(is_sealed: bool) -> SealedChain {
+    let mut election = statutes::open(TestChain::new(1), statutes::charter(1, is_sealed, Precedence::PaperWins), 0..9).unwrap();
+    for voter in 0..3 {
+        let ballot = election.vote(voter, 1, statutes::answers(voter, Selection::Marks(vec![0])));
+        election.chain.append(&[ballot]).unwrap();
+    }
+    election.act(statutes::marks([4])).unwrap();
+    election
+}
+
+fn finish(election: &mut SealedChain) {
+    election.advance(Phase::Closed).unwrap();
+    election.finish_with_paper().unwrap();
+}
+
+#[test]
+fn a_motion_that_its_opponents_win_is_rejected() {
+    let thresholds = Thresholds::default().with_ties(Ties::Fail).as_motion();
+    let motion = Contest { thresholds, ..Contest::motion("Roof", ["For", "Against"]) };
+    let account = counted(&motion, &[marks(1, &[0]), marks(2, &[1])]);
+    assert_eq!((account.verdict, account.winners().count()), (PlainVerdict::Rejected, 0));
+    assert_eq!(account.options[0].name, "For");
+    let tied = counted(&motion, &[marks(1, &[0]), marks(1, &[1])]);
+    assert_eq!((tied.verdict, tied.ties.len()), (PlainVerdict::Rejected, 0));
+    assert_eq!(counted(&motion, &[marks(2, &[0])]).verdict, PlainVerdict::Carried);
+    assert_eq!(counted(&motion, &[]).verdict, PlainVerdict::NoVotes);
+}
+
+#[test]
+fn a_tie_below_the_majority_did_not_matter() {
+    let ballots = [marks(2, &[0, 1]), marks(2, &[0, 2]), marks(1, &[0])];
+    for (ties, ending) in [(Ties::Lot, TieEnding::Lot), (Ties::Fail, TieEnding::Nothing)] {
+        let most_votes = Thresholds::default().with_ties(ties);
+        let idle = counted(&candidates(CountMethodId::Approval, 2, most_votes.with_required(RequiredMajority::SIMPLE)), &ballots);
+        assert_eq!((idle.verdict, idle.unfilled_seats, idle.ties.len()), (PlainVerdict::Elected, 1, 0), "{ties:?}");
+        assert_eq!(counted(&candidates(CountMethodId::Approval, 2, most_votes), &ballots).tied(ending).count(), 2, "{ties:?}");
+    }
+    let run_off = candidates(CountMethodId::Plurality, 1, Thresholds::default().with_required(RequiredMajority::SIMPLE));
+    let level = counted(&run_off, &[marks(11, &[0]), marks(11, &[1])]);
+    assert_eq!((level.verdict, level.ties.len()), (PlainVerdict::NoMajority, 0));
+}
+
+#[test]
+fn a_lot_between_lists_matters_only_for_the_last_seat() {
+    let rounds = |seats| {
+        let account = counted(&candidates(CountMethodId::Dhondt, seats, Thresholds::default()), &[marks(6, &[0]), marks(6, &[1])]);
+        account.ties.iter().map(|tie| tie.round).collect::<Vec<_>>()
+    };
+    assert_eq!(rounds(3), [2]);
+    assert!(rounds(2).is_empty());
+}
+
+#[test]
+fn a_ranked_count_is_decided_by_its_last_round() {
+    let ballots = [(22, Ranking::strict([0])), (28, Ranking::strict([1])), (13, Ranking::strict([2, 0]))];
+    let ballots = ballots.map(|(weight, ranking)| (weight, Selection::Ranking(ranking)));
+    let account = counted(&candidates(CountMethodId::InstantRunoff, 1, Thresholds::default()), &ballots);
+    let figures: Vec<_> = account.options.iter().map(|option| (option.votes, option.deciding.as_str(), option.mark)).collect();
+    assert_eq!(figures[..2], [(22, "35", Some(OptionMark::Won)), (28, "28", None)]);
+    assert_eq!((account.figure, account.options[2].mark), (DecidingFigure::FinalRound, Some(OptionMark::Excluded)));
+}
+
+#[test]
+fn an_announcement_has_no_order_of_finishing_and_no_tie() {
+    let board = counted(&candidates(CountMethodId::Approval, 2, Thresholds::default()), &[marks(1, &[0]), marks(2, &[2])]);
+    assert_eq!(board.announced().winners.iter().map(|winner| winner.name.as_str()).collect::<Vec<_>>(), ["Ada", "Cyd"]);
+    let without_lots = candidates(CountMethodId::Plurality, 1, Thresholds::default().with_ties(Ties::Fail));
+    let tied = counted(&without_lots, &[marks(1, &[0]), marks(1, &[1])]);
+    assert_eq!((tied.verdict, tied.announced().outcome), (PlainVerdict::Tied, AnnouncedOutcome::Nobody));
+}
+
+#[test]
+fn a_majority_of_all_members_tells_them_from_the_entitled() {
+    let mut meeting = meetings::announce(TestChain::new(1), meetings::charter(1)).unwrap();
+    meeting.advance(Phase::Open).unwrap();
+    meeting.attend(0..6, AttendanceChange::Arrive).unwrap();
+    let id = meeting.ask(meeting.motion(2, false, MajorityBase::Entitled), false).unwrap();
+    (0..4).for_each(|member| meeting.cast_in(id, (member, 0), 0).unwrap());
+    let account = ResultAccount::of_election(&meeting.conclude(id).unwrap(), Scale::WHOLE).remove(0);
+    assert_eq!((account.verdict, account.entitled.voters, account.roll.voters), (PlainVerdict::Rejected, 6, 9));
+    assert!(account.majority.unwrap().includes_absent);
+    assert!(ResultAccount::of_election(meeting.election(), Scale::WHOLE).is_empty());
+}
+
+#[test]
+fn each_question_has_its_own_units_paper_and_group() {
+    let (mut election, tenths) = (with_paper(false), Scale::new(1).unwrap());
+    assert_eq!(ResultAccount::of_election(election.election(), tenths)[0].verdict, PlainVerdict::Pending);
+    finish(&mut election);
+    let accounts = ResultAccount::of_election(election.election(), tenths);
+    let (motion, youth, board) = (&accounts[0], &accounts[1], &accounts[2]);
+    assert_eq!((motion.options[0].deciding.as_str(), motion.paper.as_ref().unwrap().ballots), ("0.6", 1));
+    assert_eq!((youth.options[0].deciding.as_str(), youth.audience.as_deref(), youth.paper.is_none()), ("3", Some("Youth"), true));
+    assert!(board.vacant_seats > 0 && board.winners().all(|winner| winner.option != 2), "{board:?}");
+}
+
+#[test]
+fn sealed_ballots_give_no_account() {
+    assert!(ResultAccount::of_election(with_paper(true).election(), Scale::WHOLE).is_empty());
+}
+
+#[test]
+fn a_roll_call_has_those_on_paper_and_does_not_call_the_barred_abstainers() {
+    let mut election = with_paper(false);
+    assert_eq!(MemberVote::of(election.election(), &pseudonym(4)), None, "it is not published");
+    finish(&mut election);
+    let answers = MemberVote::of(election.election(), &pseudonym(4)).unwrap().answers;
+    assert_eq!(answers[..2], [NamedAnswer::OnPaper, NamedAnswer::NotEntitled]);
+    assert_eq!(MemberVote::of(election.election(), &pseudonym(5)), None, "they did not vote");
+    let motion = Contest::motion("Discharge", ["For", "Against"]);
+    let answers =
+        [Selection::absent(), Selection::Blank, Selection::Marks(vec![0])].map(|chosen| NamedAnswer::of(&motion, &chosen));
+    assert_eq!(answers, [NamedAnswer::NotEntitled, NamedAnswer::Abstained, NamedAnswer::Chose("For".to_owned())]);
+}
+
+#[test]
+fn accounts_of_other_versions_are_tolerated() {
+    let read = |json: &serde_json::Value| serde_json::from_value::<ResultAccounts>(json.clone()).unwrap().accounts.len();
+    let account = counted(&candidates(CountMethodId::Plurality, 1, Thresholds::default()), &[marks(1, &[0])]);
+    let mut json = json!({ "accounts": [account] });
+    json["accounts"][0]["later_statement"] = json!({ "about": 1 });
+    assert_eq!(read(&json), 1);
+    json["accounts"][0]["verdict"] = json!("later-verdict");
+    assert_eq!((read(&json), read(&json!({}))), (0, 0));
+}
