@@ -14,6 +14,7 @@ pub(crate) const NOT_PRESENT: &str = "a vote is for those who were present or re
 /// The next step for each error code. Other codes get general advice by HTTP status.
 const ADVICE: &[(&str, &str)] = &[
     ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
+    ("already_done", "nothing to do: it has worked, and only the answer was lost"),
     ("already_voted", "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds"),
     ("audience_full", "ask whoever runs the election: a group that you belong to has more voters than it was announced with"),
     (

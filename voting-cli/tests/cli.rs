@@ -41,6 +41,7 @@ const COMMANDS: [&[&str]; 58] = [
     &["elections", "publish"],
     &["elections", "open"],
     &["elections", "close"],
+    &["elections", "publish-result"],
     &["elections", "cancel"],
     &["elections", "results"],
     &["voters", "import"],

@@ -87,6 +87,7 @@ mod erasure;
 mod files;
 #[cfg(feature = "https")]
 pub mod https;
+mod idempotency;
 mod jobs;
 mod keyring;
 mod ledger;

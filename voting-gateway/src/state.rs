@@ -26,6 +26,7 @@ use crate::config::Config;
 use crate::elections::Elections;
 use crate::erasure::Erasures;
 use crate::files::Files;
+use crate::idempotency::Repetitions;
 use crate::jobs::Jobs;
 use crate::keyring::Keyring;
 use crate::ledger::privacy::Privacy;
@@ -129,6 +130,7 @@ pub struct Inner {
     pub(crate) organisation: Arc<Organisation>,
     pub(crate) paper: Paper,
     pub(crate) people: Arc<People>,
+    pub(crate) repetitions: Repetitions,
     pub(crate) rolls: Arc<Rolls>,
     pub(crate) troubles: Arc<Troubles>,
 }
@@ -237,6 +239,7 @@ impl GatewayState {
             },
             meetings: Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()),
             jobs: Jobs::new(store()),
+            repetitions: Repetitions::new(store(), secret),
             monitor: Arc::new(Monitor::new(config.name.clone(), clock(), ledgers.clone())),
             paper: Paper::new(secret, ledgers.clone(), rolls.clone()),
             live: Live::new(limits.sockets, limits.sockets_per_address),

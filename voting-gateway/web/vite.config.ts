@@ -92,7 +92,7 @@ export default defineConfig({
             { name: 'Enter', test: /\/src\/(pages\/Enter|vote\/enter)\./ },
             // Each chunk costs every visitor a line in the table of routes, and these are tiny and mostly needed together.
             { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
-            { name: 'lists', test: /\/src\/pages\/admin\/(PagedTable|list\/upload)/ },
+            { name: 'lists', test: /\/src\/pages\/admin\/(PagedTable|list\/upload)|\/src\/api\/repeatable\.ts/ },
           ],
         },
       },

@@ -120,7 +120,8 @@ impl<'a> Import<'a> {
                     casting = CastStats { ballots: casting.ballots + done.ballots, time: casting.time + done.time };
                     "close"
                 }
-                Phase::Closed | Phase::Tallied => "close",
+                Phase::Closed => "close",
+                Phase::Tallied => "publish-result",
                 Phase::Published => return Ok((election, casting)),
                 Phase::Cancelled => return Err(ImportError::Cancelled(election.model.cancel_reason.unwrap_or_default())),
             };
@@ -153,7 +154,8 @@ impl<'a> Import<'a> {
     /// the phase again.
     async fn step(&self, id: ElectionId, step: &str) -> Result<()> {
         (self.on_progress)(Progress::Step(id, step));
-        match self.client.request(Method::POST, format!("/elections/{id}/{step}")).json(&json!({})).send().await {
+        let query = if step == "close" { "?hold_revealing=true" } else { "" };
+        match self.client.request(Method::POST, format!("/elections/{id}/{step}{query}")).json(&json!({})).send().await {
             Ok(_) => {}
             Err(error) if error.is_transient() || error.problem().is_some_and(|problem| problem.status == 409) => {
                 sleep(RETRY_DELAY).await

@@ -197,8 +197,12 @@ codes! {
     // Elections
     UnknownElection = "unknown_election", 404, "the election does not exist, or the caller may not see it";
     InvalidDefinition = "invalid_definition", 422, "the election's definition is invalid; `field` says where, and `limit` what is allowed";
-    IdempotencyKeyReused = "idempotency_key_reused", 422, "the `Idempotency-Key` was already used to create a different election",
-        detail: "you have already used this Idempotency-Key for a different election: repeat that request, or use a new key";
+    IdempotencyKeyReused = "idempotency_key_reused", 422, "the `Idempotency-Key` was already used for a different request",
+        detail: "you have already used this Idempotency-Key for a different request: repeat that request, or use a new key";
+    AlreadyDone = "already_done", 409, "the request with this `Idempotency-Key` has succeeded, but its response is not available",
+        detail: "this has already been done, and was not done again; the first response is not available";
+    MaybeDone = "maybe_done", 409, "the request with this `Idempotency-Key` was interrupted, and is not safe to run again",
+        detail: "an earlier attempt was interrupted and may have worked: check that before you try again";
     SecrecyUnsaid = "secrecy_unsaid", 422, "the ballots cannot be sealed, and the election does not choose `open`; `detail` says why";
     AuthoritiesOutdated = "authorities_outdated", 409, "the election needs a format that not all authorities understand; `detail` names them";
     TooManyElections = "too_many_elections", 422, "the ledger has reached its limit of elections";

@@ -38,9 +38,7 @@ mod warned;
 use std::fmt;
 use std::sync::Arc;
 
-use data_encoding::HEXLOWER;
 use http::Method;
-use serde_json::Value;
 use voting_api::{NewCharter, NewTerms};
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
@@ -58,11 +56,8 @@ pub use self::waiting::WaitsFor;
 pub use self::warned::WarnedMember;
 use crate::client::Client;
 use crate::election::ShownElection;
-use crate::error::{Error, Result};
-use crate::system::{now, random_seed};
-
-/// How often a request to create an election is repeated after its answer was lost.
-const CREATE_RETRIES: u32 = 2;
+use crate::error::Result;
+use crate::system::now;
 
 /// Creates elections, and hands out a handle for each. Its client must be signed in, or have a token.
 #[derive(Clone)]
@@ -135,26 +130,7 @@ impl Office {
     }
 
     async fn send_new(&self, new: &NewCharter, key: Option<String>) -> Result<ShownElection> {
-        let key = key.map_or_else(random_request_key, Ok)?;
-        let request = self.client.request(Method::POST, "/elections").header("idempotency-key", key).json(new);
-        let mut sent = request.send().await;
-        let may_repeat = matches!(sent, Err(Error::Lost { .. })) && self.honours_keys().await;
-        for _ in (0..CREATE_RETRIES).filter(|_| may_repeat) {
-            let Err(Error::Lost { .. }) = sent else { break };
-            match request.send().await {
-                // That would say that nothing has changed, although the first request may have arrived.
-                Err(Error::Unreachable { .. }) => break,
-                again => sent = again,
-            }
-        }
-        sent?.json()
-    }
-
-    /// Whether the gateway's description of its API has the header. Older gateways ignore it without a word.
-    async fn honours_keys(&self) -> bool {
-        let Ok(api) = self.client.anonymous(Method::GET, "/openapi.json").fetch::<Value>().await else { return false };
-        let parameters = api["paths"]["/elections"]["post"]["parameters"].as_array();
-        parameters.is_some_and(|parameters| parameters.iter().any(|parameter| parameter["name"] == "Idempotency-Key"))
+        self.client.request(Method::POST, "/elections").with_key(key).json(new).fetch().await
     }
 
     /// Returns the handle of an existing election. It asks the gateway nothing yet.
@@ -168,11 +144,6 @@ impl Office {
     pub const fn client(&self) -> &Client {
         &self.client
     }
-}
-
-/// Returns a fresh `Idempotency-Key`.
-fn random_request_key() -> Result<String> {
-    random_seed().map(|seed| HEXLOWER.encode(&seed[..16]))
 }
 
 impl fmt::Debug for Office {

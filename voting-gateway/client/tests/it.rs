@@ -349,7 +349,7 @@ impl Transport for Older {
     async fn send(&self, mut request: http::Request<Bytes>) -> Result<http::Response<BodyStream>, TransportError> {
         let creates = request.headers_mut().remove("idempotency-key").is_some();
         let (head, body) = self.0.send(request).await?.into_parts();
-        let body = String::from_utf8(body.try_collect::<Vec<_>>().await?.concat()).unwrap().replace("Idempotency-Key", "Other");
+        let body = String::from_utf8(body.try_collect::<Vec<_>>().await?.concat()).unwrap().replace("idempotency-keys", "other");
         let response = http::Response::from_parts(head, stream::iter([Ok(body.into())]).boxed());
         if creates { Err(TransportError::Lost("cut".to_owned())) } else { Ok(response) }
     }

@@ -1,4 +1,4 @@
-//! Idempotency keys, which make it safe to repeat the request that creates an election, a meeting or a vote.
+//! Derives the id of a new election, meeting or vote from the request's [idempotency key](crate::idempotency).
 //!
 //! The election's id derives from the caller and the key. But an id also names a chain, and two attempts may find different chains
 //! the least busy. So the first attempt records its choice, and the digest of its body, before it defines the election. The record
@@ -11,11 +11,9 @@ use super::service::Access;
 use super::teams::{Creation, Team};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
+use crate::idempotency::Key;
 use crate::keyring::ids::marked;
 use crate::problem::Problem;
-
-/// Maximum length of a key.
-const MAX_KEY_BYTES: usize = 255;
 
 impl Access {
     /// Returns the id of the election that the caller creates with this key and body. The first attempt chooses one on `chain`.
@@ -24,12 +22,12 @@ impl Access {
     pub(crate) async fn id_for_key(
         &self,
         caller: &Caller,
-        key: &str,
+        key: &Key,
         body: &(impl Serialize + Sync),
         chain: PartitionId,
         check: impl FnOnce(ElectionId) -> Result<(), Problem>,
     ) -> Result<ElectionId, Problem> {
-        let seed = self.seed(caller, key)?;
+        let seed = self.seed(caller, key);
         let request = Digest::of_parts("voting/new-election/v1", &[&serde_json::to_vec(body).map_err(Problem::internal)?]);
         let record = ElectionId::on_chain(PartitionId::MAIN, seed);
         let mut first = self.team(record).await?.creation;
@@ -46,13 +44,9 @@ impl Access {
     }
 
     /// Returns what takes the place of the random bytes in the id. The secret keeps others from testing guesses at the key.
-    fn seed(&self, caller: &Caller, key: &str) -> Result<[u8; 16], Problem> {
-        if key.is_empty() || key.len() > MAX_KEY_BYTES || !key.bytes().all(|byte| byte.is_ascii_graphic()) {
-            let detail = format!("Idempotency-Key must have 1 to {MAX_KEY_BYTES} visible ASCII characters");
-            return Err(Problem::new(Code::InvalidRequest, detail));
-        }
+    fn seed(&self, caller: &Caller, key: &Key) -> [u8; 16] {
         let Digest(hash) =
             Digest::of_parts("voting/idempotency-key/v1", &[&self.secret, caller.account.id.as_bytes(), key.as_bytes()]);
-        Ok(std::array::from_fn(|at| hash[at]))
+        std::array::from_fn(|at| hash[at])
     }
 }

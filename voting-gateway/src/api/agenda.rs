@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use poem::http::HeaderMap;
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::election::{Charter, Phase, Question, Secrecy};
@@ -19,6 +19,7 @@ use super::models::{
 use super::run_off::next_title;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
+use crate::idempotency::Key;
 use crate::ledger::visibility::unknown_election;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
 use crate::meetings::{Planned, check_on_agenda, why_fixed};
@@ -48,15 +49,7 @@ impl AgendaApi {
     /// A question's `audience` is one of the meeting's, given by its name or by its groups and exceptions. While the meeting is a
     /// draft, a new one is added to it.
     #[oai(path = "/meetings/:id/votes", method = "post", operation_id = "createVote")]
-    async fn create(
-        &self,
-        headers: &HeaderMap,
-        id: Path<String>,
-        /// Makes the request safe to repeat, as when creating an election.
-        #[oai(name = "Idempotency-Key")]
-        key: Header<Option<String>>,
-        body: Json<NotedNewVote>,
-    ) -> Result<CreateResponse, Problem> {
+    async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NotedNewVote>) -> Result<CreateResponse, Problem> {
         let (caller, meeting) = self.chair(headers, &id).await?;
         let Noted(vote, notes) = body.0;
         let (when, chain) = (vote.when.unwrap_or_default(), PartitionId::of_election(meeting.id()));
@@ -65,10 +58,10 @@ impl AgendaApi {
             check_confirmed(&caller, &meeting)?;
         }
         let known = self.audiences_beside(&meeting, &new, None).await?;
-        let id = match key.0.as_deref() {
+        let id = match Key::of(headers)? {
             Some(key) => {
                 let check = |id| self.charter(id, &meeting, new.clone(), &known).map(drop);
-                self.0.access.id_for_key(&caller, key, &(meeting.id(), &new), chain, check).await?
+                self.0.access.id_for_key(&caller, &key, &(meeting.id(), &new), chain, check).await?
             }
             None => ElectionId::on_chain(chain, random_bytes().map_err(Problem::internal)?),
         };

@@ -34,6 +34,7 @@ use crate::demo;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::phases::Publish;
 use crate::elections::translations;
+use crate::idempotency::{Key, is_resumed};
 use crate::ledger::members::{own_ballot, own_key};
 use crate::ledger::restores;
 use crate::ledger::visibility::{Turnout, is_listed, is_visible};
@@ -93,21 +94,13 @@ impl ElectionsApi {
     ///
     /// For organisers and administrators. It starts as a draft, visible only to those who run it.
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
-    async fn create(
-        &self,
-        headers: &HeaderMap,
-        /// Makes the request safe to repeat: the same key from the same account returns the same election, in its current state.
-        /// With a different body, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID.
-        #[oai(name = "Idempotency-Key")]
-        key: Header<Option<String>>,
-        body: Json<NotedNewElection>,
-    ) -> Result<CreateResponse, Problem> {
+    async fn create(&self, headers: &HeaderMap, body: Json<NotedNewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let (new, chain) = (NewCharter::from(body.0), self.0.monitor.least_busy_chain());
-        let id = match key.0.as_deref() {
+        let id = match Key::of(headers)? {
             Some(key) => {
                 let check = |id| self.charter(id, new.clone(), None, &[]).map(drop);
-                self.0.access.id_for_key(&caller, key, &new, chain, check).await?
+                self.0.access.id_for_key(&caller, &key, &new, chain, check).await?
             }
             None => self.0.rolls.keyring().new_id(chain)?,
         };
@@ -255,9 +248,11 @@ impl ElectionsApi {
     ///
     /// For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
     /// to resume after an interruption. An election with trustees is counted later, once they have decrypted the tally. If the
-    /// server holds the key, it decrypts at once, and cancels an election in which nobody voted. A result that reveals how people
-    /// voted stays unpublished until the call is repeated. If a mix takes long, or no quorum is available to certify the count,
-    /// the gateway finishes later by itself.
+    /// server holds the key, it decrypts at once, and cancels an election in which nobody voted. If a mix takes long, or no
+    /// quorum is available to certify the count, the gateway finishes later by itself.
+    ///
+    /// A result that reveals how people voted is held until `POST /elections/{id}/publish-result`. Deprecated: a second `close`
+    /// publishes it too, unless it has `hold_revealing=true` or the first one's `Idempotency-Key`. Never retry without one of them.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(
         &self,
@@ -272,6 +267,8 @@ impl ElectionsApi {
         let publish = match (body.publish, hold_revealing.0) {
             (Some(false), _) => Publish::No,
             (_, Some(true)) => Publish::UnlessRevealing,
+            // A retry is no consent: its sender has not seen the warning.
+            _ if is_resumed(headers) => Publish::UnlessRevealing,
             _ => Publish::OnceWarned,
         };
         if publish == Publish::No {
@@ -287,7 +284,8 @@ impl ElectionsApi {
 
     /// Publish a certified result
     ///
-    /// For those who run the election, if closing it did not publish the result.
+    /// For those who run the election, if closing it did not publish the result. This releases a held result, whatever it
+    /// reveals: look at the election's `discloses` first.
     #[oai(path = "/elections/:id/publish-result", method = "post", operation_id = "publishResult")]
     async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;

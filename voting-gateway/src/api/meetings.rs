@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use poem::http::HeaderMap;
 use poem::{IntoResponse, Request, Response};
-use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Json, Payload};
 use poem_openapi::registry::{MetaSchemaRef, Registry};
 use poem_openapi::types::Type as _;
@@ -23,6 +23,7 @@ use super::models::{
 };
 use crate::accounts::Role;
 use crate::codes::Code;
+use crate::idempotency::Key;
 use crate::ledger::visibility::is_visible;
 use crate::limits::MAX_MEETING_WAIT;
 use crate::meetings::{Interest, declared_beside, with_audiences};
@@ -83,19 +84,12 @@ impl MeetingsApi {
     /// For organisers and administrators. It starts as a draft. Its roll, links, mail, helpers and trustees are managed like an
     /// election's, under `/elections/{id}`. So is deleting its draft, or cancelling it.
     #[oai(path = "/meetings", method = "post", operation_id = "createMeeting")]
-    async fn create(
-        &self,
-        headers: &HeaderMap,
-        /// Makes the request safe to repeat, as when creating an election.
-        #[oai(name = "Idempotency-Key")]
-        key: Header<Option<String>>,
-        body: Json<NewMeeting>,
-    ) -> Result<CreateResponse, Problem> {
+    async fn create(&self, headers: &HeaderMap, body: Json<NewMeeting>) -> Result<CreateResponse, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let (new, chain) = (body.0, self.0.monitor.least_busy_chain());
         let audiences = declared_beside(Vec::new(), new.audiences.as_deref().unwrap_or_default())?;
-        let id = match key.0.as_deref() {
-            Some(key) => self.0.access.id_for_key(&caller, key, &new, chain, |id| self.charter(id, &new, None).map(drop)).await?,
+        let id = match Key::of(headers)? {
+            Some(key) => self.0.access.id_for_key(&caller, &key, &new, chain, |id| self.charter(id, &new, None).map(drop)).await?,
             None => self.0.rolls.keyring().new_id(chain)?,
         };
         if self.0.ledgers.chains().election(id).is_none() {

@@ -20,6 +20,7 @@ mod fill;
 mod first_run;
 mod helpers;
 mod jobs;
+mod keys;
 mod late;
 mod links;
 mod mail;

@@ -19,8 +19,11 @@ Verifiable elections that need no trusted server. Errors are application/problem
   trustees' steps, need no session.
 - A members-only election exists only for its voters, those who run it, and requests that carry a pass in `x-election-pass`. A
   pass is the election's own, the code of a trustee's link, or the key proof of a trustee. Ballots and receipts need none.
-- Every request is safe to retry. Creating an election, a meeting or a vote needs an `Idempotency-Key` for that. A repeated
-  step returns the current state or 409.
+- To retry a `POST` safely, send the same `Idempotency-Key` with every attempt. A repetition waits for the first attempt, and gets
+  its response, or 409 `already_done` if that is no longer kept. After a 5xx it goes on from where the first attempt stopped, or
+  gets 409 `maybe_done`. Routes that take no key say so.
+- Without a key, a repeated `POST` may create a second thing or take a further step. A second `close` of an election publishes
+  a result that was held because it reveals votes. That is deprecated: close with `hold_revealing=true`, then use `publish-result`.
 - A request may still take effect after a proxy's 502 or 504, and after 503 `no_quorum`, `queue_unavailable` or `timeout`.
 - Send a long list with `Prefer: respond-async` (RFC 7240). Unless it is done after a second, or after `wait` seconds, the request
   gets 202 and becomes a job. `GET /jobs/{id}` has its progress, and at last its response.
@@ -125,6 +128,7 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
             schema.remove("default");
         }
     }
+    super::keys::describe(&mut spec);
     spec["components"]["securitySchemes"] = json!({
         "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives, or a program token."}
     });

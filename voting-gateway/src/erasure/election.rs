@@ -11,6 +11,7 @@ use super::service::{Erasures, on_hold};
 use super::storage::{self, Stage};
 use crate::codes::Code;
 use crate::elections::forget::{Forgotten, ServerKey};
+use crate::idempotency::forget_responses;
 use crate::ledger::markers::Marker;
 use crate::ledger::visibility::is_deleted;
 use crate::problem::Problem;
@@ -44,6 +45,7 @@ impl Erasures {
         if self.audit.identifies_voters_of(id).await? {
             remains.insert(Remainder::AuditLines);
         }
+        forget_responses(self.store.as_ref()).await?;
         if !self.store.purge().await? {
             remains.insert(Remainder::StoreFiles);
         }

@@ -8,6 +8,7 @@ use voting_core::state::ElectionState;
 
 use super::service::Erasures;
 use crate::codes::Code;
+use crate::idempotency::forget_responses;
 use crate::mail::queue::Delivery;
 use crate::mail::template::Kind;
 use crate::problem::Problem;
@@ -47,6 +48,7 @@ impl Erasures {
         self.order_purge().await?;
         self.members.remove(&member.label).await?;
         self.erase_deleted_drafts().await?;
+        forget_responses(self.store.as_ref()).await?;
         let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);
         let still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
         Ok(MemberErased { still_on, remains: in_files.into_iter().chain([Remainder::Backups]).collect() })

@@ -8,6 +8,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Instant;
 
+use bytes::Bytes;
 use data_encoding::HEXLOWER;
 use futures_util::FutureExt as _;
 use futures_util::future::BoxFuture;
@@ -21,13 +22,14 @@ use voting_cluster::archive::unless_damaged;
 use super::jobs::Candidate;
 use super::prefix::Prefix;
 use super::schemas::Schemas;
-use super::{body, headers, members_only};
+use super::{body, headers, idempotency, members_only};
 use crate::access::bearer_token;
 use crate::accounts::Role;
 use crate::audit;
-use crate::auth::scopes::{REQUIRED_SCOPE, scope_of};
+use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope, scope_of};
 use crate::auth::tokens;
 use crate::codes::Code;
+use crate::idempotency::{Admission, Key};
 use crate::jobs::{self, Activity, LONG_OPERATIONS};
 use crate::limits::Limits;
 use crate::meter::Meter;
@@ -143,7 +145,7 @@ impl Pipeline {
         audit::audited(&self.state.audit, &method, uri.path(), timed).await
     }
 
-    /// Reads the body and calls the handler. Turns every error into a problem.
+    /// Reads the body and calls the handler, unless the request is a repetition.
     async fn dispatch(
         &self,
         mut request: Box<Request>,
@@ -162,6 +164,33 @@ impl Pipeline {
         };
         let program_token = bearer_token(request.headers()).filter(|token| token.starts_with(tokens::PREFIX));
         let scope = program_token.and(operation).and_then(scope_of);
+        let keyed = operation.filter(|_| *method == Method::POST && Key::is_in(request.headers()));
+        let mut claim = None;
+        if let Some(operation) = keyed {
+            let admitted = Box::pin(idempotency::admit(&self.state, &mut request, operation, body.clone()));
+            match REQUIRED_SCOPE.scope(scope, admitted).await {
+                Ok(None) => {}
+                Ok(Some(Admission::Run(own))) => claim = Some(own),
+                Ok(Some(Admission::Replay(answer))) => return idempotency::replay(answer),
+                Err(problem) => return problem.into_response(),
+            }
+        }
+        let handled = pin!(self.call_handler(request, (method, path), body, scope, is_private));
+        match claim {
+            Some(claim) => Box::pin(idempotency::run(claim, handled)).await,
+            None => handled.await,
+        }
+    }
+
+    /// Calls the handler, and turns every error into a problem.
+    async fn call_handler(
+        &self,
+        request: Box<Request>,
+        (method, path): (&Method, &str),
+        body: Bytes,
+        scope: Option<TokenScope>,
+        is_private: bool,
+    ) -> Response {
         match REQUIRED_SCOPE.scope(scope, self.routes.call(*request)).await {
             Ok(mut response) => {
                 if is_private {

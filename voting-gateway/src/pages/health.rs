@@ -68,7 +68,10 @@ pub(crate) fn version(state: Data<&GatewayState>) -> Response {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         commit: state.config.commit.map(str::to_owned),
     };
-    uncached("application/json", json!(version).to_string())
+    let mut body = json!(version);
+    // An older gateway ignores a key without a word, so clients ask before they repeat a request.
+    body["features"] = json!(["idempotency-keys"]);
+    uncached("application/json", body.to_string())
 }
 
 #[handler]

@@ -30,7 +30,7 @@ pub(super) fn page(spec: &Value) -> String {
         let belongs = |path: &str| segments.contains(&path.split('/').nth(1).unwrap_or_default());
         for (path, methods) in object(&spec["paths"]).filter(|(path, _)| belongs(path)) {
             for (method, operation) in object(methods) {
-                operation_html(&mut operations, path, method, operation);
+                operation_html(&mut operations, spec, path, method, operation);
             }
         }
     }
@@ -89,7 +89,7 @@ fn errors_html(spec: &Value) -> String {
     )
 }
 
-fn operation_html(html: &mut String, path: &str, method: &str, operation: &Value) {
+fn operation_html(html: &mut String, spec: &Value, path: &str, method: &str, operation: &Value) {
     let session = match operation["security"].as_array().map(Vec::as_slice) {
         Some([]) => "no session",
         Some([first, ..]) if first.as_object().is_some_and(Map::is_empty) => "a session shows more",
@@ -105,8 +105,14 @@ fn operation_html(html: &mut String, path: &str, method: &str, operation: &Value
     if let Some(text) = operation["description"].as_str().filter(|text| !text.is_empty()) {
         let _ = write!(html, "<p>{}</p>", prose(text));
     }
+    if let Some(reason) = operation["x-ignores-idempotency-key"].as_str() {
+        let _ = write!(html, "<p>Takes no <code>Idempotency-Key</code>: {}.</p>", prose(reason));
+    }
+    let parameters = operation["parameters"].as_array().into_iter().flatten().map(|parameter| {
+        parameter["$ref"].as_str().and_then(|target| spec.pointer(target.trim_start_matches('#'))).unwrap_or(parameter)
+    });
     let described = |parameter: &&Value| parameter["in"] != "path" || parameter["description"].is_string();
-    for parameter in operation["parameters"].as_array().into_iter().flatten().filter(described) {
+    for parameter in parameters.filter(described) {
         let place = parameter["in"].as_str().unwrap_or_default();
         let name = escape(parameter["name"].as_str().unwrap_or_default());
         let _ = write!(html, "<p><code>{name}</code> in the {place}: {}</p>", description(parameter));

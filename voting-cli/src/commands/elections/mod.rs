@@ -63,12 +63,19 @@ Examples:
     ///
     /// If the server holds the key, it decrypts at once, and cancels an election in which nobody voted. An election with trustees is
     /// counted once they have decrypted. If they do not do so at once, the command says whom it is
-    /// waiting for, and how to go on. With --hold-result the count is certified, but not shown to everyone yet; closing again
-    /// without it publishes the result.
+    /// waiting for, and how to go on. With --hold-result the count is certified, but not shown to everyone yet.
+    ///
+    /// A result that could reveal votes waits for `voting elections publish-result`. Closing again publishes it too, which is
+    /// deprecated. In a script that may run twice, add --hold-revealing.
     #[command(
         after_long_help = "Examples:\n  voting elections close \"Board 2026\"\n  voting elections close \"Board 2026\" --hold-result --yes"
     )]
     Close(CloseArgs),
+    /// Publish a result that was held back (organisers)
+    ///
+    /// If the result could reveal how individuals voted, the command says why. In a terminal, it asks first.
+    #[command(after_long_help = "Examples:\n  voting elections publish-result \"Board 2026\"")]
+    PublishResult(StepArgs),
     /// Extend the voting period (organisers)
     #[command(
         after_long_help = "Examples:\n  voting elections prolong \"Board 2040\" --until 2040-05-09T18:00:00Z\n  voting elections prolong 3f9a --until +2h"
@@ -128,6 +135,9 @@ struct CloseArgs {
     /// Count, but do not publish the result yet
     #[arg(long)]
     hold_result: bool,
+    /// Never publish a result that could reveal votes, however often the command is repeated
+    #[arg(long)]
+    hold_revealing: bool,
 }
 
 #[derive(Debug, clap::Args)]
@@ -159,9 +169,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Publish(PublishArgs { step, patience }) => steps::take(&client, context, &step, Step::Publish(patience)).await,
         Command::LeaveOut(args) => steps::leave_out(&client, context, &args).await,
         Command::Open(args) => steps::take(&client, context, &args, Step::Open).await,
-        Command::Close(CloseArgs { step, patience, hold_result }) => {
-            steps::take(&client, context, &step, Step::Close { hold_result, patience }).await
+        Command::Close(CloseArgs { step, patience, hold_result, hold_revealing }) => {
+            steps::take(&client, context, &step, Step::Close { hold_result, hold_revealing, patience }).await
         }
+        Command::PublishResult(args) => steps::take(&client, context, &args, Step::PublishResult).await,
         Command::Prolong(ProlongArgs { step, until }) => steps::take(&client, context, &step, Step::Prolong { until }).await,
         Command::Withdraw(args) => withdraw::run(&client, context, &args).await,
         Command::Delete(args) => steps::delete(&client, context, &args).await,

@@ -41,7 +41,8 @@ pub(super) struct Patience {
 pub(super) enum Step {
     Publish(Patience),
     Open,
-    Close { hold_result: bool, patience: Patience },
+    Close { hold_result: bool, hold_revealing: bool, patience: Patience },
+    PublishResult,
     Prolong { until: Timestamp },
     Cancel { reason: String },
 }
@@ -58,7 +59,13 @@ struct Prompt {
 impl Step {
     /// Takes the step in an election that was like `before`, which is stale if the user has been asked since. Returns the
     /// election afterwards, with what it still waits for.
-    async fn take(self, election: Election, before: Option<Noted>, is_stale: bool) -> Result<(ParsedElection, Option<WaitsFor>)> {
+    async fn take(
+        self,
+        context: &Context,
+        election: Election,
+        before: Option<Noted>,
+        is_stale: bool,
+    ) -> Result<(ParsedElection, Option<WaitsFor>)> {
         let was_ready = before.as_ref().is_some_and(|before| before.election.phase == Phase::Ready);
         let was_warned = before.as_ref().is_some_and(|before| before.election.model.discloses.is_some());
         let patient = |Patience { wait }| election.clone().with_patience(Duration::from_secs(wait));
@@ -73,18 +80,24 @@ impl Step {
             Self::Open => return Ok((election.open_now().await?.election, None)),
             Self::Prolong { until } => return Ok((election.prolong(until).await?.election, None)),
             Self::Cancel { reason } => return Ok((election.cancel(reason).await?.election, None)),
+            Self::PublishResult => return Ok((election.publish_result().await?.election, None)),
             Self::Publish(patience) => match patient(patience).publish_from(current.await?).await? {
                 stalled if stalled.waits_for.is_some() && was_ready => return Ok((election.publish_now().await?.election, None)),
                 progress => progress,
             },
-            Self::Close { hold_result: true, patience } => patient(patience).close_unpublished().await?,
-            Self::Close { hold_result: false, patience } => match patient(patience).close_from(current.await?).await? {
-                // The organiser has just been shown what the result reveals.
-                held if held.waits_for == Some(WaitsFor::Review) && was_warned => {
-                    return Ok((election.publish_result().await?.election, None));
+            Self::Close { hold_result: true, patience, .. } => patient(patience).close_unpublished().await?,
+            Self::Close { hold_result: false, hold_revealing, patience } => {
+                match patient(patience).close_from(current.await?).await? {
+                    // Scripts written for earlier releases close twice. The organiser has just been shown what the result reveals.
+                    held if held.waits_for == Some(WaitsFor::Review) && was_warned && !hold_revealing => {
+                        context
+                            .out
+                            .warn("publishing a held result by closing again is deprecated: use `voting elections publish-result`");
+                        return Ok((election.publish_result().await?.election, None));
+                    }
+                    progress => progress,
                 }
-                progress => progress,
-            },
+            }
         };
         Ok((progress.shown.election, progress.waits_for))
     }
@@ -97,7 +110,7 @@ impl Step {
             }
             (Self::Open, Phase::Scheduled) => ("Once it is open, it can only be closed or cancelled.", "Open it", false),
             (Self::Close { .. }, Phase::Open) => ("Once it is closed, nobody can vote any more.", "Close it", true),
-            (Self::Close { hold_result: false, .. }, Phase::Closed | Phase::Tallied) => {
+            (Self::Close { hold_result: false, .. }, Phase::Closed | Phase::Tallied) | (Self::PublishResult, Phase::Tallied) => {
                 ("It is closed. Publishing shows its result to everyone.", "Publish the result", true)
             }
             (Self::Prolong { .. }, Phase::Scheduled | Phase::Open) => {
@@ -116,7 +129,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     let handle = managed(client, &args.which.election).await?;
     let id = handle.id();
     // A script gets no prompt, but its log should still show these warnings.
-    let may_reveal = matches!(step, Step::Publish(_) | Step::Close { hold_result: false, .. });
+    let may_reveal = matches!(step, Step::Publish(_) | Step::PublishResult | Step::Close { hold_result: false, .. });
     let asks = args.consent.needs_prompt(&context.out);
     let before = if asks || may_reveal { Some(handle.show().await?) } else { None };
     if let Some(Noted { election, notes }) = before.as_ref().filter(|_| may_reveal) {
@@ -141,7 +154,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         }
     }
     let announces_proxies = matches!(step, Step::Publish(_)) && before.as_ref().is_some_and(|draft| draft.notes.proxies.is_some());
-    let (election, waits_for) = step.take(handle.clone(), before, asks).await?;
+    let (election, waits_for) = step.take(context, handle.clone(), before, asks).await?;
     if announces_proxies {
         handle.proxy_warnings().await?.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
     }
@@ -156,7 +169,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             WaitsFor::Paper(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),
             WaitsFor::Paper(AwaitedPaper::Figures) => format!("see which figures are missing: voting paper status {id}"),
             WaitsFor::Review => format!(
-                "publish it if you still want to (in a terminal, this shows why and asks first): voting elections close {id}"
+                "publish it if you still want to (in a terminal, this shows why and asks first): voting elections publish-result {id}"
             ),
             _ => format!("then publish the result: voting elections close {id}"),
         };

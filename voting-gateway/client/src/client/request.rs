@@ -1,9 +1,11 @@
-//! Sending a request, and repeating it where that is safe.
+//! Building and sending a request. [`retry`] repeats it where that is safe.
 //!
 //! ```text
-//!  send ── busy? wait ──▶ confirming ── asked to confirm? ──▶ following ── a job? wait for it ──▶ refreshing
+//!  send ── busy or lost? wait ──▶ confirming ── asked to confirm? ──▶ following ── a job? wait for it ──▶ refreshing
 //!       ── 401? renew the session ──▶ exchange
 //! ```
+
+mod retry;
 
 use std::time::Duration;
 
@@ -22,17 +24,10 @@ use super::response::{Download, Response, transport_error};
 use super::{Auth, Client};
 use crate::error::{Error, Result};
 use crate::notice::Notice;
-use crate::problem::Problem;
 use crate::transport::TransportError;
 
 /// Slightly more than the gateway's own request timeout of 30 s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(40);
-/// Number of retries when the server is busy.
-const BUSY_RETRIES: u32 = 3;
-/// Keeps `Retry-After: 0` from causing a burst.
-const BUSY_WAIT_MIN: Duration = Duration::from_millis(100);
-/// A longer `Retry-After` is reported as an error instead of keeping the user waiting.
-const BUSY_WAIT_MAX: Duration = Duration::from_secs(10);
 
 /// Only these requests carry the secret by which the gateway knows this device. On a ballot, it would name the voter.
 const DEVICE_PATHS: [&str; 6] =
@@ -51,7 +46,7 @@ pub struct Request<'a> {
     may_become_job: bool,
     /// Whether to try again with a token if the election or the file is unknown.
     may_be_hidden: bool,
-    /// Whether a second attempt is harmless after one that took effect.
+    /// Whether a second attempt is harmless after one that took effect, even on a gateway that ignores idempotency keys.
     is_repeatable: bool,
 }
 
@@ -82,7 +77,7 @@ impl<'a> Request<'a> {
         Self { may_be_hidden: true, ..self }
     }
 
-    /// Rules out a retry after an attempt that may still take effect.
+    /// Rules out a retry after an attempt that may still take effect, unless the gateway honours idempotency keys.
     pub(crate) fn at_most_once(self) -> Self {
         Self { is_repeatable: false, ..self }
     }
@@ -118,24 +113,11 @@ impl<'a> Request<'a> {
     }
 
     /// Sends the request, and retries a few times while the gateway is busy.
+    ///
+    /// An authenticated `POST` gets an `Idempotency-Key`, unless it has one. If the gateway honours keys, it is also repeated after
+    /// its answer was lost. Each call is a request of its own, with a new key.
     pub async fn send(&self) -> Result<Response> {
         self.attempts().await.last
-    }
-
-    /// Like [`Self::send`], for a request that the gateway refuses once it has taken effect.
-    pub(crate) async fn attempts(&self) -> Attempts {
-        let mut may_have_worked = false;
-        for _ in 0..BUSY_RETRIES {
-            let last = self.send_once().await;
-            let problem = last.as_ref().err().and_then(Error::problem);
-            let Some(wait) = problem.and_then(|problem| self.busy_wait(problem)) else {
-                return Attempts { last, may_have_worked };
-            };
-            may_have_worked |= problem.is_some_and(Problem::may_take_effect);
-            self.client.notify(Notice::Busy(wait));
-            tokio::time::sleep(wait).await;
-        }
-        Attempts { last: self.send_once().await, may_have_worked }
     }
 
     /// Sends a trustee's step, and succeeds if it is recorded, even by an earlier attempt that seemed to fail.
@@ -175,13 +157,6 @@ impl<'a> Request<'a> {
     async fn member_token(&self, error: Option<&Error>) -> Option<String> {
         error.filter(|error| self.may_be_hidden && (error.has_code("unknown_election") || error.has_code("unknown_file")))?;
         self.client.bearer(Auth::IfSignedIn).await.ok()?
-    }
-
-    /// Returns how long to wait before the request is repeated, if it may be.
-    fn busy_wait(&self, problem: &Problem) -> Option<Duration> {
-        let may_duplicate = !self.is_repeatable && problem.may_take_effect();
-        let wait = problem.retry_after.filter(|wait| problem.is_busy() && !may_duplicate && *wait <= BUSY_WAIT_MAX)?;
-        Some(wait.max(BUSY_WAIT_MIN))
     }
 
     fn send_following(&self) -> BoxFuture<'_, Result<Response>> {
@@ -243,20 +218,6 @@ impl<'a> Request<'a> {
             request = request.header("x-device", self.client.wallet.device_secret()?);
         }
         request.body(self.body.clone().map_err(invalid)?).map_err(invalid)
-    }
-}
-
-/// How a request and its retries ended.
-pub(crate) struct Attempts {
-    pub(crate) last: Result<Response>,
-    /// Whether an attempt before the last may have taken effect.
-    may_have_worked: bool,
-}
-
-impl Attempts {
-    /// Whether the last attempt was refused with `code`, possibly because an earlier one had worked.
-    pub(crate) fn is_refused_retry(&self, code: &str) -> bool {
-        self.may_have_worked && self.last.as_ref().is_err_and(|error| error.has_code(code))
     }
 }
 

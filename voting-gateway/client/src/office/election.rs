@@ -132,6 +132,8 @@ impl Election {
 
     /// Ends the voting, has the count certified, and publishes the result, unless that would reveal how individuals voted.
     ///
+    /// Repeating it never publishes such a result: only [`Self::publish_result`] does.
+    ///
     /// An election with paper ballots waits for them, and the server goes on when they are counted.
     pub async fn close(&self) -> Result<Progress> {
         self.close_from(self.show().await?).await

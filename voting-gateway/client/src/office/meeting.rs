@@ -24,7 +24,7 @@ use voting_api::{
 use voting_core::ElectionId;
 
 use super::meeting_vote::{MeetingVote, VoteDraft};
-use super::{Audience, Election, Office, random_request_key};
+use super::{Audience, Election, Office};
 use crate::client::{Auth, Client, with_query};
 use crate::error::Result;
 
@@ -38,8 +38,7 @@ pub struct Meeting {
 impl Office {
     /// Creates a meeting, as a draft that members do not see yet.
     pub async fn create_meeting(&self, new: &NewMeeting) -> Result<Meeting> {
-        let request = self.client.request(Method::POST, "/meetings").header("idempotency-key", random_request_key()?);
-        let created: ShownMeeting = request.json(new).fetch().await?;
+        let created: ShownMeeting = self.client.post("/meetings", new).await?;
         Ok(self.meeting(self.client.parse_id(&created.id)?))
     }
 
@@ -126,8 +125,8 @@ impl Meeting {
 
     /// Sets up a vote. Unless the draft says otherwise, it is called at once, which fixes who is entitled.
     pub async fn ask(&self, draft: impl Into<VoteDraft>) -> Result<MeetingVote> {
-        let (key, new) = draft.into().into_request()?;
-        let request = self.client.request(Method::POST, self.path("/votes")).header("idempotency-key", key);
+        let (key, new) = draft.into().into_request();
+        let request = self.client.request(Method::POST, self.path("/votes")).with_key(key);
         let created: voting_api::MeetingVote = request.json(&new).fetch().await?;
         Ok(self.vote(self.client.parse_id(&created.id)?))
     }

@@ -16,7 +16,7 @@ use voting_api::{
 use voting_core::ElectionId;
 use voting_core::election::{Precedence, RevoteRule};
 
-use super::{Election, Question, random_request_key};
+use super::{Election, Question};
 use crate::client::{Client, with_query};
 use crate::error::Result;
 
@@ -73,9 +73,9 @@ impl VoteDraft {
         Self { key: Some(key.into()), ..self }
     }
 
-    /// Returns the idempotency key and the request.
-    pub(super) fn into_request(self) -> Result<(String, NewVoteCharter)> {
-        Ok((self.key.map_or_else(random_request_key, Ok)?, self.new))
+    /// Returns the idempotency key, if it has one, and the request.
+    pub(super) fn into_request(self) -> (Option<String>, NewVoteCharter) {
+        (self.key, self.new)
     }
 }
 

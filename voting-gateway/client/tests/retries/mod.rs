@@ -152,6 +152,6 @@ async fn only_the_trustees_who_were_missing_are_left_out() {
     tokio::try_join!(first.step(), second.step(), slower.step()).unwrap();
     let ended = run_impatiently(&server, &election, vec![first, second]).leave_out_missing_trustees().await;
     assert_eq!(slower.step().await.unwrap(), Step::Ceremony(CeremonyPhase::Reveal));
-    assert!(ended.unwrap_err().has_code("no_quorum"));
+    assert!(ended.is_ok(), "the retry gets the first response: {ended:?}");
     server.shutdown().await.unwrap();
 }

@@ -3,6 +3,7 @@ export { hasFixedDates } from './api/dates.js';
 export { type Api, createApi, type Fetch, responseBody } from './api/http.js';
 export { translated } from './api/languages.js';
 export { Problem } from './api/problem.js';
+export { repeatable } from './api/repeatable.js';
 export { Scale } from './api/scale.js';
 export { hasWeakThreshold, SERVER_TRUSTEE, type SecrecyLevel, secrecyLevel } from './api/secrecy.js';
 export type { Election, Receipt, Schemas } from './api/types.js';

@@ -10,11 +10,6 @@ export async function fingerprintOf(key: string): Promise<string> {
   return (await digestParts('voting/fingerprint/v1', unhex(key))).slice(0, 16);
 }
 
-/** Excludes the trustees that the ceremony waits for. */
-export const excludeMissingTrustees = async (id: string): Promise<void> => {
-  await responseBody(api.POST('/elections/{id}/ceremony/close', { params: { path: { id } } }));
-};
-
 /** Fetches the ceremony's record. Replay it before trusting it. */
 export const getCeremony = (id: string): Promise<Schemas['CeremonyModel']> =>
   responseBody(api.GET('/elections/{id}/ceremony', { params: { path: { id } } }));

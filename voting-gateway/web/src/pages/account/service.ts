@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, confirmation } from '../../api/client';
 import { expectSuccess, publicApi, responseBody } from '../../api/http';
+import { repeatable } from 'voting-sdk/api/repeatable';
 import type { Schemas } from 'voting-sdk/api/types';
 import { session } from '../../session';
 import { createPasskey } from '../signIn/passkeys';
@@ -33,7 +34,7 @@ export const sessionsQuery = queryOptions({ queryKey: ['account', 'sessions'], q
 export const endSession = (id: string) => expectSuccess(api.DELETE('/account/sessions/{id}', path(id)));
 
 export const tokensQuery = queryOptions({ queryKey: ['account', 'tokens'], queryFn: () => responseBody(api.GET('/account/tokens')) });
-export const createToken = (body: Schemas['NewToken']) => responseBody(api.POST('/account/tokens', { body }));
+export const createToken = repeatable((headers, body: Schemas['NewToken']) => responseBody(api.POST('/account/tokens', { headers, body })));
 export const revokeToken = (id: string) => expectSuccess(api.DELETE('/account/tokens/{id}', path(id)));
 
 export const getApproval = (code: string) => responseBody(api.GET('/account/approvals/{code}', { params: { path: { code } } }));

@@ -5,14 +5,13 @@ import { Link } from 'wouter';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import { HOME } from '../../basePath';
 import { getElectionDetails } from '../../services/elections';
-import { excludeMissingTrustees } from '../../services/sealing';
 import { usePassFragment } from '../../services/visibility';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { toast } from '../../ui/toasts';
 import { awaited, stepOf } from '../sealed/sealing';
 import { ActionDialog } from './ActionDialog';
-import { publishElection } from './service';
+import { excludeMissingTrustees, publishElection } from './service';
 import { WeightsWarning } from './WeightsWarning';
 
 interface CeremonyActionsProps {

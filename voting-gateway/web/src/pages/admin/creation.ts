@@ -1,14 +1,12 @@
 /** The first save of a draft. However often it is tried, and whatever is edited in between, it creates one election. */
 import { problemFrom } from 'voting-sdk/api/problem';
+import { newKey } from 'voting-sdk/api/repeatable';
 import type { Election, NewElection } from 'voting-sdk/api/types';
 import { createElection } from '../../services/elections';
 import { replaceElection } from './service';
 
 /** The statuses after which repeating the request is pointless: it is invalid, or its draft was deleted. */
 const FINAL_STATUSES = [400, 404, 413, 422];
-
-/** `crypto.randomUUID` would need HTTPS. */
-export const newKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** Returns the function that saves one new draft. */
 export function draftCreator(): (body: NewElection) => Promise<Election> {

@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, confirmedAtFirst } from '../../api/client';
 import { responseBody, expectSuccess } from '../../api/http';
+import { repeatable } from 'voting-sdk/api/repeatable';
 import type { Election, LateRequest, ListPreview, NewElection, Schemas, VoterFacts, VoterItem, VotersAdded, WithdrawalRequest } from 'voting-sdk/api/types';
 import { getElectionDetails } from '../../services/elections';
 import { getSecrecy } from '../../services/secrecy';
@@ -93,7 +94,8 @@ const ofVoter = (id: string, label: string) => ({ params: { path: { id, label } 
 export const correctVoter = (id: string, label: string, facts: VoterFacts, decimals?: number) =>
   responseBody(api.PUT('/elections/{id}/voters/{label}', { params: { ...ofVoter(id, label).params, query: { decimals } }, body: facts }));
 export const strikeOutVoter = (id: string, label: string) => responseBody(api.DELETE('/elections/{id}/voters/{label}', ofVoter(id, label)));
-export const replaceLink = (id: string, label: string) => responseBody(api.POST('/elections/{id}/voters/{label}/link', ofVoter(id, label)));
+export const replaceLink = repeatable((headers, id: string, label: string) =>
+  responseBody(api.POST('/elections/{id}/voters/{label}/link', { ...ofVoter(id, label), headers })));
 
 /** A draft as it is now. It shares the roll's key prefix, so that every change to the roll asks again. So does every visit, as the rules may have changed. */
 export const weighedQuery = (id: string) => queryOptions({ queryKey: ['voters', id, 'weights'], queryFn: () => getElectionDetails(id), staleTime: 0 });
@@ -148,6 +150,9 @@ export const deleteDraft = async (election: Election): Promise<Election> => {
   await expectSuccess(api.DELETE('/elections/{id}', path(election.id)));
   return election;
 };
+/** Excludes the trustees that the ceremony waits for. Pressing again after a lost answer excludes no others. */
+export const excludeMissingTrustees = repeatable((headers, id: string) =>
+  responseBody(api.POST('/elections/{id}/ceremony/close', { ...path(id), headers })));
 export const openVoting = (id: string): Promise<Election> => responseBody(api.POST('/elections/{id}/open', path(id)));
 /** Never publishes a revealing result, not even on a second attempt: only the dialog for `publishResult` shows the warning. */
 export const closeVoting = (id: string, publish: boolean): Promise<Election> =>

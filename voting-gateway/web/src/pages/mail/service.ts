@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
+import { repeatable } from 'voting-sdk/api/repeatable';
 import type { Schemas } from 'voting-sdk/api/types';
 
 export type Mailings = Schemas['Mailings'];
@@ -43,7 +44,8 @@ export const languageQuery = (id: string) =>
 export const setLanguage = (id: string, language: string) =>
   responseBody(api.PUT('/elections/{id}/mail-language', { ...electionPath(id), body: { language } }));
 
-export const send = (id: string, body: NewMailing) => responseBody(api.POST('/elections/{id}/mailings', { ...electionPath(id), body }));
+export const send = repeatable((headers, id: string, body: NewMailing) =>
+  responseBody(api.POST('/elections/{id}/mailings', { ...electionPath(id), headers, body })));
 export const preview = (id: string, body: MailDraft) => responseBody(api.POST('/elections/{id}/mailings/preview', { ...electionPath(id), body }));
 export const sendTest = (id: string, body: MailDraft) => responseBody(api.POST('/elections/{id}/mailings/test', { ...electionPath(id), body }));
 export const setSettings = (id: string, body: MailSettings) => responseBody(api.PUT('/elections/{id}/mailings', { ...electionPath(id), body }));

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { newKey } from '../creation';
+import { newKey } from 'voting-sdk/api/repeatable';
 
 /** Gives a request its idempotency key, so that pressing again after a lost answer creates nothing twice. */
 export function useCreation<Body, Created>(

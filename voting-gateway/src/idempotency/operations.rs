@@ -1,0 +1,91 @@
+//! What an `Idempotency-Key` does on each `POST` route. A route that is not listed here is [`Handling::Resumed`].
+
+/// How an operation treats a key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Handling {
+    /// The request is recorded. If nobody knows how an attempt ended, the handler runs again, and finds what is already done.
+    Resumed,
+    /// The request is recorded. The handler cannot tell what an earlier attempt has done, so it never runs a second time.
+    AtMostOnce,
+    /// The handler derives the new id from the key. That needs no record here, and never expires.
+    NamesId,
+    /// The key is ignored, for this reason.
+    Ignored(&'static str),
+}
+
+const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "createToken", "askToLeaveOut"];
+const NAMES_ID: &[&str] = &["createElection", "createMeeting", "createVote"];
+
+/// The operations that ignore a key, by reason.
+const IGNORED: &[(&str, &[&str])] = &[
+    (
+        "it belongs to signing in or out, and no password, challenge or session may be kept for a repetition",
+        &[
+            "signIn",
+            "login",
+            "proveSecondFactor",
+            "signInWithPasskey",
+            "challengePasskey",
+            "startProviderSignIn",
+            "finishProviderSignIn",
+            "acceptProviderLogout",
+            "enterByLink",
+            "requestApproval",
+            "pollApproval",
+            "refresh",
+            "confirm",
+            "logout",
+            "logoutEverywhere",
+            "signOut",
+            "setPassword",
+            "changePassword",
+            "addFirstAdministrator",
+        ],
+    ),
+    ("anybody may send it, so a key would have no owner", &["forgotPassword", "resendLink"]),
+    (
+        "a voter's or a trustee's own key identifies the step, and the ledger records it only once",
+        &["certifyKey", "takeAttendanceStep", "postTrusteeStep"],
+    ),
+    ("a repetition finishes the same erasure", &["eraseElection"]),
+    (
+        "it changes nothing",
+        &[
+            "previewVoters",
+            "previewFill",
+            "previewMembers",
+            "previewMail",
+            "readBallotFile",
+            "exportMember",
+            "getTrusteeInvitation",
+            "postChallenge",
+        ],
+    ),
+];
+
+/// Returns how the `POST` operation with this id treats a key.
+pub(crate) fn handling(operation: &str) -> Handling {
+    match IGNORED.iter().find(|(_, operations)| operations.contains(&operation)) {
+        Some(&(reason, _)) => Handling::Ignored(reason),
+        None if NAMES_ID.contains(&operation) => Handling::NamesId,
+        None if AT_MOST_ONCE.contains(&operation) => Handling::AtMostOnce,
+        None => Handling::Resumed,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use super::*;
+
+    #[test]
+    fn every_listed_operation_exists() {
+        let spec: Value = serde_json::from_str(include_str!("../../openapi.json")).unwrap();
+        let paths = spec["paths"].as_object().unwrap();
+        let ignored = IGNORED.iter().flat_map(|(_, operations)| operations.iter());
+        for operation in ignored.chain(AT_MOST_ONCE).chain(NAMES_ID) {
+            assert!(paths.values().any(|methods| methods["post"]["operationId"] == *operation), "{operation}");
+        }
+    }
+}
