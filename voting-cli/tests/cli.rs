@@ -6,7 +6,7 @@ use voting_core::Canonical as _;
 use crate::support;
 use crate::support::{Person, Stub, bundle, nobody};
 
-const COMMANDS: [&[&str]; 58] = [
+const COMMANDS: [&[&str]; 59] = [
     &["backup", "drill"],
     &["backup", "claim"],
     &["move", "out"],
