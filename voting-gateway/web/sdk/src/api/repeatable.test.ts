@@ -9,7 +9,14 @@ it('a call keeps its key for as long as its outcome is unknown', async () => {
     keys.push(headers['Idempotency-Key']);
     if (status !== 200) throw new Problem({ code: 'any', status });
   });
-  const calls = [[0, 'a'], [503, 'a'], [200, 'b'], [200, 'a'], [409, 'a'], [0, 'a']] as const;
+  const calls = [
+    [0, 'a'],
+    [503, 'a'],
+    [200, 'b'],
+    [200, 'a'],
+    [409, 'a'],
+    [0, 'a'],
+  ] as const;
   for (const [answer, text] of calls) {
     status = answer;
     await send(text).catch(() => null);
