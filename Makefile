@@ -1,5 +1,5 @@
 # Two commands matter: `make run` starts everything, and `make test` tests it. They share one build.
-# `make test-all` is what CI runs, and `make soak` takes a night; docs/reference/testing.md describes the three tiers.
+# `make test-all` is what CI runs, `make test-long` has what does not fit there, and `make soak` takes a night; see docs/reference/testing.md.
 # `make check` and `make test-NAME` are the quick loop; CONTRIBUTING.md explains it.
 
 SHELL := /bin/bash
@@ -72,18 +72,23 @@ test-all: ## Everything that CI runs: test, then test-rest
 	$(MAKE) test-rest
 
 .PHONY: test-rest
-test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, and the other fault, deployment and browser tests
+test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, packages, the other Rust tests, and more browser tests
 	$(MAKE) --jobs=2 --output-sync one-build format structure lint-scripts web-checks test-docs
 	$(MAKE) --jobs=2 background-lints installations
 	$(MAKE) --jobs=1 test-faults web-tools
 	$(PLAYWRIGHT) --project=details
 
+.PHONY: test-long
+test-long: web-tools crowd ## What CI has no time for: the gateway without features, containers, ten machines, and the remaining browser tests
+	$(MAKE) --jobs=1 lint-lean packages-test machines
+	$(PLAYWRIGHT) --project=long
+
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
 .PHONY: background-lints installations
 background-lints:
-	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api lint-lean
+	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api
 installations:
-	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk test-deploy
+	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk deb-test book-test
 
 .PHONY: test-programs
 test-programs: tools
@@ -193,7 +198,7 @@ api: lint-tools ## Check the API documentation, and that programs written agains
 	RUSTDOC=$(CURDIR)/.ci/api/rustdoc $(AS_LINTED) $(CARGO) doc $(WHOLE) --no-deps --lib --bins --example count_file
 	.ci/api/check.py target/doc tests/released/*/api.txt
 
-# Features are independent of each other, so CI checks only the two ends: none here, and all in the tests.
+# Features are independent of each other, so the two ends are enough: none here, and all in the tests.
 .PHONY: lint-lean
 lint-lean: lint-tools ## Lint a gateway without any feature
 	$(CARGO) clippy --locked --package voting-lean --package voting-gateway --no-default-features -- -D warnings
@@ -342,7 +347,7 @@ model: tools ## The consensus engine's states by exhaustive search, further than
 	VOTING_MODEL_STEPS=$(MODEL_STEPS) $(CARGO) test --locked -p voting-consensus --all-features --test it -- --ignored --nocapture model::
 
 .PHONY: soak
-soak: test-tools web-tools program features model ## Slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
+soak: test-tools web-tools program features test-deploy model ## All that test-long runs, and slow campaigns: the model; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
@@ -373,7 +378,7 @@ packages: release ## A Debian package, an OCI image, a plain archive and their c
 
 # Uses the tests' debug build, uncompressed: optimising and compressing would take too long.
 .PHONY: packages-test
-packages-test: export DPKG_DEB_COMPRESSOR_TYPE = none
+packages-test deb-test: export DPKG_DEB_COMPRESSOR_TYPE = none
 packages-test: export GZIP_LEVEL = 1
 packages-test: deploy-tools container-tools program ## Elections held with the Debian package, the image, the Compose file and the Helm chart
 	$(call pack,target/debug/voting,target/packages-test)
@@ -382,6 +387,13 @@ packages-test: deploy-tools container-tools program ## Elections held with the D
 	packaging/compose/check target/packages-test/voting-image.tar
 	packaging/helm/check target/packages-test/voting-image.tar
 	rm -r target/packages-test
+
+.PHONY: deb-test
+deb-test: deploy-tools program ## The part of packages-test that holds an election with the Debian package
+	$(call install,$(PACKAGE_TOOLS))
+	packaging/package target/debug/voting target/deb-test
+	packaging/test-package target/deb-test/voting_*.deb
+	rm -r target/deb-test
 
 .PHONY: machines
 machines: deploy-tools program ## A network on ten machines, of which some fail while ballots are cast

@@ -5,6 +5,15 @@ import { defineConfig } from '@playwright/test';
 
 const MINUTE = 60_000;
 const JOURNEY = /@journey/;
+/** The files that CI has no time for, apart from their journeys. `make test-long` runs them. */
+const LONG_FILES = `
+  account admin appearance chains copy count credentials drafts editor explained files gateways invitations languages large late
+  lists live loading mail mailSetup meeting-counting meeting-evening meeting-groups meeting-restored members membersOnly mixing
+  network older organisation path people progress providers questions restored simulated statutes tasks trusteeMail
+`
+  .trim()
+  .split(/\s+/)
+  .map((name) => `**/${name}.test.mjs`);
 const isSoak = ['VOTING_SWEEP', 'VOTING_MEETING_MEMBERS', 'TURNOUT'].some((name) => process.env[name]);
 
 export default defineConfig({
@@ -12,7 +21,8 @@ export default defineConfig({
   outputDir: '../../target/browser-tests',
   projects: [
     { name: 'journeys', grep: JOURNEY },
-    { name: 'details', grepInvert: JOURNEY },
+    { name: 'details', grepInvert: JOURNEY, testIgnore: LONG_FILES },
+    { name: 'long', grepInvert: JOURNEY, testMatch: LONG_FILES },
   ],
   // A test often waits for a page's timers, so one worker for each processor would leave them idle.
   workers: Math.min(availableParallelism() + 1, 8),
