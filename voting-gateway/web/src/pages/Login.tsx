@@ -18,14 +18,14 @@ import { methodsQuery } from './signIn/service';
 function Demo({ accounts, onChoose }: { accounts: DemoAccount[]; onChoose: (account: DemoAccount) => void }) {
   const t = useTranslations('signIn');
   return (
-    <section className="card stack" aria-labelledby="stack-tight">
+    <section className="card stack" aria-labelledby="demo">
       <div className="stack-tight">
         <h2 id="demo" className="h3">
           {t('demoTitle')}
         </h2>
         <p className="muted small">{t('demoLead')}</p>
       </div>
-      <ul className="demo">
+      <ul className="stack-tight">
         {accounts.map((account) => (
           <li key={account.email}>
             <Button className="demo-button" onClick={() => onChoose(account)}>
