@@ -1,1 +1,0 @@
-import{Jt as e,xn as t}from"./application-OvFw2w2j.js";import{_ as n,g as r,h as i}from"./index-Druy77eu.js";var a=t();function o(e){return r(e)?`draft`:n(e)?i(e)?`cancelled`:`over`:e===`open`?`open`:`announced`}function s({phase:t}){let n=e(`admin.meetings.stages`);return(0,a.jsx)(`span`,{className:`chip chip-${t}`,children:n(o(t))})}export{s as t};

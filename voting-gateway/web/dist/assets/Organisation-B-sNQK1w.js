@@ -1,1 +1,0 @@
-import{Jt as e,ft as t,xn as n}from"./application-OvFw2w2j.js";import{t as r}from"./OrganisationForm-_kEzCx9i.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),back:{to:`/app/admin`,label:n(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

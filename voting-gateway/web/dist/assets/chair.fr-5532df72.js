@@ -1,0 +1,1 @@
+export{default}from"./chair.en-5532df72.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-4387d4f5.js"

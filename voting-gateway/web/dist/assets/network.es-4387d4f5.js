@@ -1,1 +1,0 @@
-export{default}from"./network.en-4387d4f5.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-4387d4f5.js"

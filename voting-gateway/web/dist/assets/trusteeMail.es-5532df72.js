@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-5532df72.js"
