@@ -2,9 +2,11 @@
 
 use std::num::NonZeroUsize;
 use std::sync::Arc;
+use std::time::Duration;
 
 use lru::LruCache;
-use parking_lot::Mutex;
+use parking_lot::{Mutex, MutexGuard};
+use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
@@ -16,6 +18,9 @@ use voting_core::receipt::BlockReceipts;
 const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
 /// As many as a queue usually holds. These keep their bytes, so they cost far more.
 const MAX_UNRECORDED_BALLOTS: NonZeroUsize = NonZeroUsize::new(QUEUE_CAPACITY).expect("not zero");
+/// How long the gateway may submit a ballot again by itself. After that, the reason for its refusal may have gone away, and only its
+/// voter can say whether it should still count.
+const UNDECIDED_FOR: Duration = Duration::from_secs(60);
 /// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
 const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
 
@@ -53,28 +58,47 @@ pub(super) enum Unrecorded {
 }
 
 /// The newest ballots that this gateway has submitted and not seen recorded.
-pub(crate) struct UnrecordedBallots(Mutex<LruCache<BallotHash, Unrecorded>>);
+pub(crate) struct UnrecordedBallots {
+    /// With the time of their submission, oldest first.
+    undecided: Mutex<LruCache<BallotHash, (EntryBytes, Instant)>>,
+    refused: Mutex<LruCache<BallotHash, EntryStatus>>,
+}
 
 impl UnrecordedBallots {
     pub(super) fn new() -> Self {
-        Self(Mutex::new(LruCache::sparse(MAX_UNRECORDED_BALLOTS)))
+        Self {
+            undecided: Mutex::new(LruCache::sparse(MAX_UNRECORDED_BALLOTS)),
+            refused: Mutex::new(LruCache::sparse(MAX_UNRECORDED_BALLOTS)),
+        }
     }
 
     pub(super) fn insert(&self, ballot: BallotHash, entry: EntryBytes) {
-        self.0.lock().put(ballot, Unrecorded::Undecided(entry));
+        self.refused.lock().pop(&ballot);
+        self.recent().put(ballot, (entry, Instant::now()));
     }
 
     /// Notes a ballot's confirmed status.
     pub(super) fn note(&self, ballot: BallotHash, status: &EntryStatus) {
         match status {
-            EntryStatus::Final(_) => drop(self.0.lock().pop(&ballot)),
-            EntryStatus::Refused { .. } => drop(self.0.lock().put(ballot, Unrecorded::Refused(status.clone()))),
-            EntryStatus::Pending | EntryStatus::Unknown => {}
+            EntryStatus::Final(_) => drop(self.refused.lock().pop(&ballot)),
+            EntryStatus::Refused { .. } => drop(self.refused.lock().put(ballot, status.clone())),
+            EntryStatus::Pending | EntryStatus::Unknown => return,
         }
+        self.undecided.lock().pop(&ballot);
     }
 
     pub(super) fn get(&self, ballot: &BallotHash) -> Option<Unrecorded> {
-        self.0.lock().peek(ballot).cloned()
+        let undecided = self.recent().peek(ballot).map(|(entry, _)| Unrecorded::Undecided(entry.clone()));
+        self.refused.lock().peek(ballot).cloned().map(Unrecorded::Refused).or(undecided)
+    }
+
+    /// Returns the undecided ballots, without those that are too old.
+    fn recent(&self) -> MutexGuard<'_, LruCache<BallotHash, (EntryBytes, Instant)>> {
+        let mut undecided = self.undecided.lock();
+        while undecided.peek_lru().is_some_and(|(_, (_, since))| since.elapsed() >= UNDECIDED_FOR) {
+            undecided.pop_lru();
+        }
+        undecided
     }
 }
 
@@ -92,5 +116,26 @@ impl ReceiptCache {
 
     pub(super) fn get(&self, chain: PartitionId, height: Height) -> Option<Arc<BlockReceipts>> {
         self.0.lock().peek(&(chain, height)).cloned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::confirm::refused;
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn an_old_ballot_cannot_be_submitted_again_but_its_refusal_is_remembered() {
+        let ballots = UnrecordedBallots::new();
+        let [waiting, rejected] = [1, 2].map(|byte| BallotHash([byte; 32]));
+        for ballot in [waiting, rejected] {
+            ballots.insert(ballot, EntryBytes::new(vec![0]));
+        }
+        ballots.note(rejected, &refused("wrong_phase", "it is closed".to_owned()));
+        assert!(matches!(ballots.get(&waiting), Some(Unrecorded::Undecided(_))));
+
+        tokio::time::advance(UNDECIDED_FOR).await;
+        assert!(ballots.get(&waiting).is_none());
+        assert!(matches!(ballots.get(&rejected), Some(Unrecorded::Refused(_))));
     }
 }

@@ -29,6 +29,8 @@ use crate::codes::Code;
 
 /// The pause before an entry is submitted again. The other authorities usually have it already, and record it sooner than this.
 const RESUBMIT_AFTER: Duration = Duration::from_millis(250);
+/// How long the replica may take to reach the height of a refusal. A faulty authority can name one that never comes.
+const CATCH_UP_WAIT: Duration = Duration::from_secs(3);
 
 /// What this replica says to an authority's refusal.
 pub(super) enum Verdict {
@@ -81,16 +83,19 @@ async fn answer(chain: &Chain, entry: EntryHash, submitted: Submitted, wait: Dur
 
 /// Reviews a refusal after each block. Returns `None` when it is time to submit the entry again.
 async fn await_confirmation(chain: &Chain, entry: &EntryBytes, code: &str, reason: &str) -> Option<EntryStatus> {
-    let (mut heights, until) = (chain.replica.heights(), Instant::now() + RESUBMIT_AFTER);
+    let (mut heights, refused_at) = (chain.replica.heights(), Instant::now());
     loop {
         heights.mark_unchanged();
         let verdict = review(chain, entry, code, reason).await;
-        match verdict {
+        let until = match verdict {
             Verdict::Decided(status) => return Some(status),
-            Verdict::Behind => heights.changed().await.ok()?,
-            Verdict::Overruled if Instant::now() >= until => return None,
-            Verdict::Overruled => timeout_at(until, heights.changed()).await.ok()?.ok()?,
+            Verdict::Behind => refused_at + CATCH_UP_WAIT,
+            Verdict::Overruled => refused_at + RESUBMIT_AFTER,
+        };
+        if Instant::now() >= until {
+            return None;
         }
+        timeout_at(until, heights.changed()).await.ok()?.ok()?;
     }
 }
 
