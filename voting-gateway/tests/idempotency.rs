@@ -130,7 +130,10 @@ async fn a_repetition_gets_the_first_response_at_any_gateway() {
     let [open, close, link] = ["open", "close", "voters/alice@example.com/link"].map(|step| format!("/elections/{id}/{step}"));
     let here = gateway.address;
 
-    assert_eq!(post(&gateway, here, &close, &admin, "k", &nothing).await.0, 409, "a refusal does not use up its key");
+    let release = format!("/elections/{id}/publish-result");
+    assert_eq!(post(&gateway, here, &release, &admin, "k", &nothing).await.0, 409, "a refusal does not use up its key");
+    assert_eq!(post(&gateway, here, &close, &admin, "early", &nothing).await.0, 409);
+    assert_eq!(post(&gateway, here, &open, &admin, "early", &nothing).await.0, 422, "but a close is always remembered");
     let gate = held.hold_after(0);
     let repetition = async {
         gate.reached.notified().await;

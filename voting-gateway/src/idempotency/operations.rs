@@ -63,6 +63,12 @@ const IGNORED: &[(&str, &[&str])] = &[
     ),
 ];
 
+/// Whether an operation must know of an earlier attempt even if that was refused. Closing can be refused after it has decrypted the
+/// result, and a `close` that seems to be the second one publishes it.
+pub(crate) fn remembers_refusals(operation: &str) -> bool {
+    operation == "closeElection"
+}
+
 /// Returns how the `POST` operation with this id treats a key.
 pub(crate) fn handling(operation: &str) -> Handling {
     match IGNORED.iter().find(|(_, operations)| operations.contains(&operation)) {

@@ -11,7 +11,7 @@ use crate::access::bearer_token;
 use crate::audit;
 use crate::auth::caller::{Caller, Credential};
 use crate::codes::Code;
-use crate::idempotency::operations::{Handling, handling};
+use crate::idempotency::operations::{Handling, handling, remembers_refusals};
 use crate::idempotency::{Admission, Answer, Attempt, Claim, Key, Outcome, mark_resumed};
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -50,7 +50,7 @@ pub(super) async fn admit(
 }
 
 /// Runs the handler under a claim, and records how it ended.
-pub(super) async fn run(claim: Box<Claim>, handler: impl Future<Output = Response>) -> Response {
+pub(super) async fn run(claim: Box<Claim>, operation: &str, handler: impl Future<Output = Response>) -> Response {
     let mut response = tokio::select! {
         response = handler => response,
         never = claim.hold() => match never {},
@@ -58,7 +58,7 @@ pub(super) async fn run(claim: Box<Claim>, handler: impl Future<Output = Respons
     let (status, body) = (response.status(), response.take_body());
     let body = body.into_bytes().await.unwrap_or_default();
     response.set_body(body.clone());
-    claim.settle(outcome(status, body)).await;
+    claim.settle(outcome(operation, status, body)).await;
     response
 }
 
@@ -69,13 +69,13 @@ pub(super) fn replay(Answer { status, body }: Answer) -> Response {
     if body.is_empty() { response.finish() } else { response.content_type("application/json; charset=utf-8").body(body) }
 }
 
-fn outcome(status: StatusCode, body: Bytes) -> Outcome {
+fn outcome(operation: &str, status: StatusCode, body: Bytes) -> Outcome {
     if status.is_success() {
         return Outcome::Done(Answer { status: status.as_u16(), body });
     }
     let problem: Value = serde_json::from_slice(&body).unwrap_or_default();
     let is_refused = status.is_client_error() || WITHOUT_EFFECT.iter().any(|code| problem["code"] == code.as_str());
-    if is_refused { Outcome::Refused } else { Outcome::Unknown }
+    if is_refused && !remembers_refusals(operation) { Outcome::Refused } else { Outcome::Unknown }
 }
 
 /// Names the caller's session or program token, and their roles. A session's own token changes whenever it is refreshed.
@@ -87,4 +87,18 @@ fn credential(caller: &Caller, token: &str) -> String {
     };
     let roles: Vec<_> = caller.account.roles.iter().map(|role| role.as_str()).collect();
     format!("{holder} {}", roles.join(" "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_close_that_was_refused_may_have_taken_effect() {
+        let full = Bytes::from_static(br#"{"code": "queue_full"}"#);
+        for (status, body) in [(StatusCode::SERVICE_UNAVAILABLE, full), (StatusCode::CONFLICT, Bytes::new())] {
+            assert!(matches!(outcome("closeElection", status, body.clone()), Outcome::Unknown));
+            assert!(matches!(outcome("openElection", status, body), Outcome::Refused));
+        }
+    }
 }

@@ -177,7 +177,7 @@ impl Pipeline {
         }
         let handled = pin!(self.call_handler(request, (method, path), body, scope, is_private));
         match claim {
-            Some(claim) => Box::pin(idempotency::run(claim, handled)).await,
+            Some(claim) => Box::pin(idempotency::run(claim, operation.unwrap_or_default(), handled)).await,
             None => handled.await,
         }
     }
