@@ -6,6 +6,7 @@ use voting_gateway::api::{ContestResult, OptionAccount, PlainVerdict, QuestionKi
 
 use crate::client::Client;
 use crate::decision::{ABSTAIN, Wording};
+use crate::disclosure::revealed;
 use crate::election::Noted;
 use crate::exit::Result;
 use crate::output::{sanitize, table};
@@ -14,7 +15,12 @@ use crate::{restores, units};
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
 pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(AccountedResult, String)> {
     let result = client.accounted_result(shown).await?;
-    let text = result_text(&result, result.accounts()) + units::doubt(result.units()) + &restores::describe(&shown.notes.restores);
+    let mut text =
+        result_text(&result, result.accounts()) + units::doubt(result.units()) + &restores::describe(&shown.notes.restores);
+    let reasons = revealed(&shown.election, &shown.notes);
+    if result.phase() == Ok(Phase::Tallied) && !reasons.is_empty() {
+        text.push_str(&format!("This result is held back, so take care before you pass it on.{reasons}\n"));
+    }
     Ok((result, text))
 }
 
@@ -55,7 +61,7 @@ fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
 }
 
 /// Formats the options with their votes. Rankings also show the final totals.
-fn options_table(account: &ResultAccount) -> String {
+pub(crate) fn options_table(account: &ResultAccount) -> String {
     let (form, scale) = (CountMethodId::from(account.method).form(), account.scale());
     let row = |option: &OptionAccount| {
         let further = match (form, &option.share) {

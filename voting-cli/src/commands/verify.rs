@@ -30,6 +30,7 @@ use crate::decision::Wording;
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
+use crate::result::options_table;
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -201,11 +202,7 @@ fn describe_contest(account: &ResultAccount) -> String {
     if account.options.is_empty() {
         return format!("\n{title}\n{}", words.lines());
     }
-    let rows = account
-        .options
-        .iter()
-        .map(|option| [option.name.clone(), account.scale().format(option.votes), option.deciding.clone(), words.label(option)]);
-    let (options, method) = (table(["option", "votes", "decided by", ""], rows), CountMethodId::from(account.method));
+    let (options, method) = (options_table(account), CountMethodId::from(account.method));
     let mut text = format!("\n{title}, recounted here by {method}\n{options}\n{}", words.lines());
     if account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(

@@ -169,7 +169,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             WaitsFor::Paper(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),
             WaitsFor::Paper(AwaitedPaper::Figures) => format!("see which figures are missing: voting paper status {id}"),
             WaitsFor::Review => format!(
-                "publish it if you still want to (in a terminal, this shows why and asks first): voting elections publish-result {id}"
+                "see what it reveals: voting elections results {id}; to publish it anyway: voting elections publish-result {id}"
             ),
             _ => format!("then publish the result: voting elections close {id}"),
         };
