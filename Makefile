@@ -79,8 +79,8 @@ test-rest: ## What test-all adds, cheapest first: lints, documentation, the API,
 	$(PLAYWRIGHT) --project=details
 
 .PHONY: test-long
-test-long: web-tools crowd ## What CI has no time for: the gateway without features, containers, ten machines, and the remaining browser tests
-	$(MAKE) --jobs=1 lint-lean packages-test machines
+test-long: web-tools crowd ## What CI has no time for: the gateway without features, containers, and the remaining browser tests
+	$(MAKE) --jobs=1 lint-lean packages-test
 	$(PLAYWRIGHT) --project=long
 
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
@@ -88,7 +88,7 @@ test-long: web-tools crowd ## What CI has no time for: the gateway without featu
 background-lints:
 	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api
 installations:
-	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk deb-test book-test
+	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk deb-test machines book-test
 
 .PHONY: test-programs
 test-programs: tools
