@@ -16,7 +16,7 @@ pub use archives::Archives;
 pub use clock::{Clock, ClockReading, ManualClock};
 pub use ledger::{JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
 pub use lock::{FencingToken, Lease, LockError, LockManager};
-pub use queue::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
+pub use queue::{BallotQueue, Delivery, DeliveryAt, QueueDepth, QueueError, SubmitOutcome};
 pub use scratch::Scratch;
 pub use store::{Condition, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 pub use transport::{Envelope, MessageKind, NodeName, Transport, TransportError};

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use thiserror::Error;
 
 use crate::block::EntryBytes;
-use crate::ids::EntryHash;
+use crate::ids::{EntryHash, Height};
 
 #[allow(deprecated, reason = "released path")]
 pub use crate::deprecated::Submitted;
@@ -29,6 +29,24 @@ pub struct Delivery {
     pub entry: EntryBytes,
     /// Number of deliveries so far, including this one.
     pub attempt: u32,
+}
+
+/// An entry handed to a consumer, with the height that its sender had seen.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct DeliveryAt {
+    /// The entry.
+    pub delivery: Delivery,
+    /// The height of the sender's final state, or zero if it named none. Nobody has signed or checked it.
+    pub height: Height,
+}
+
+impl DeliveryAt {
+    /// An entry that was submitted at `height`.
+    #[must_use]
+    pub const fn new(delivery: Delivery, height: Height) -> Self {
+        Self { delivery, height }
+    }
 }
 
 /// The number of entries in each state.
@@ -69,6 +87,8 @@ pub enum QueueError {
 /// * **Bounds**: a full queue refuses; it never drops what it accepted.
 /// * **Loss**: an entry may vanish with the queue's server; the client then submits the same bytes again.
 /// * **Cancellation**: a dropped `take` leaves entries either waiting or taken, and those are reclaimed later.
+/// * **Heights**: an entry keeps the height of the submission that queued it. The methods with and without heights work on the same
+///   entries. By default a queue forgets heights, so a queue that wraps another must forward all three of those methods.
 #[async_trait]
 pub trait BallotQueue: Send + Sync + 'static {
     /// Adds an entry.
@@ -101,6 +121,35 @@ pub trait BallotQueue: Send + Sync + 'static {
     /// # Errors
     /// [`QueueError::Unavailable`].
     async fn depth(&self) -> Result<QueueDepth, QueueError>;
+
+    /// Like [`BallotQueue::submit`], from a sender whose final state is at `height`. An authority below it does not refuse the entry.
+    ///
+    /// # Errors
+    /// As [`BallotQueue::submit`].
+    async fn submit_at(&self, entry: EntryBytes, height: Height) -> Result<SubmitOutcome, QueueError> {
+        let _ = height;
+        self.submit(entry).await
+    }
+
+    /// Like [`BallotQueue::take`], with the height of each entry.
+    ///
+    /// # Errors
+    /// [`QueueError::Unavailable`].
+    async fn take_with_heights(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.take(consumer, max, wait).await.map(at_height_zero)
+    }
+
+    /// Like [`BallotQueue::reclaim`], with the height of each entry.
+    ///
+    /// # Errors
+    /// [`QueueError::Unavailable`].
+    async fn reclaim_with_heights(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.reclaim(consumer, max, idle).await.map(at_height_zero)
+    }
+}
+
+fn at_height_zero(deliveries: Vec<Delivery>) -> Vec<DeliveryAt> {
+    deliveries.into_iter().map(|delivery| DeliveryAt::new(delivery, Height(0))).collect()
 }
 
 /// Maximum number of deliveries per entry. After this many failures, another attempt is unlikely to succeed.
