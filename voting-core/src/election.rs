@@ -6,6 +6,7 @@ mod languages;
 mod level;
 mod limits;
 mod meeting;
+mod misfit;
 mod phase;
 mod questions;
 mod terms;
@@ -26,12 +27,13 @@ pub use self::limits::{
     MAX_SCORE, MAX_TEXT_BYTES, MAX_TITLE_BYTES, MAX_TRANSLATIONS, MAX_WEIGHT,
 };
 pub use self::meeting::{ProxyRules, Quorum, VoteOf};
+pub use self::misfit::Misfit;
 pub use self::phase::Phase;
 pub use self::questions::{Attachment, Presentation, Question};
 pub use self::terms::{Precedence, Terms};
 use crate::codec::Canonical;
+use crate::count::SettingsError;
 pub use crate::count::{BallotForm, CountMethodId, Majority, Thresholds, UnknownMethod};
-use crate::count::{SettingsError, Ties};
 use crate::crypto::{KeyError, PublicKey};
 use crate::ids::{ChainId, Digest, ElectionId};
 use crate::sealed::ceremony::{CeremonySetup, SetupError};
@@ -301,53 +303,10 @@ fn check_contest(contest: &Contest, index: usize) -> Result<(), DefinitionError>
     if contest.seats == 0 || usize::from(contest.seats) > seats {
         return Err(E::Seats { contest: index, seats: contest.seats, most: seats });
     }
-    check_method(contest, index)
-}
-
-/// Checks the constraints of the count method.
-fn check_method(contest: &Contest, index: usize) -> Result<(), DefinitionError> {
-    use DefinitionError as E;
-    let wrong = |reason| Err(E::Method { contest: index, method: contest.method, reason });
-    let form = contest.method.form();
-    if form == BallotForm::Ranking && contest.options.len() > MAX_RANKED_OPTIONS {
-        return wrong("has at most 200 options");
+    if let Some(misfit) = Misfit::of(contest) {
+        return Err(E::Method { contest: index, method: contest.method, reason: misfit.reason() });
     }
-    if contest.method.fills_one_seat() && contest.seats != 1 {
-        return wrong("fills one seat; for several, choose a single transferable vote");
-    }
-    if contest.method.is_list_method() && contest.max != 1 {
-        return wrong("takes one mark per ballot");
-    }
-    match (form, contest.max_score) {
-        (BallotForm::Scores, 1..=MAX_SCORE) => {}
-        (BallotForm::Scores, _) => return wrong("needs a highest score (max_score) between 1 and 100"),
-        (_, 0) => {}
-        _ => return wrong("has no scores: max_score must be 0"),
-    }
-    if contest.thresholds.has_clauses() {
-        return wrong("has a rule in its thresholds that belongs in the terms of its question");
-    }
-    if contest.thresholds.demands() && !contest.method.takes_thresholds() {
-        return wrong("cannot require a majority or a quorum");
-    }
-    if contest.thresholds.ties() == Ties::Fail && contest.method.is_list_method() {
-        return wrong("fills every seat, so ties must be decided by lot");
-    }
-    if contest.thresholds.quorum_percent > 100 {
-        return wrong("cannot require a quorum above 100 percent");
-    }
-    let settings = contest.settings();
-    settings.check(contest.method).map_err(|reason| E::Settings { contest: index, reason })?;
-    if contest.thresholds.ties() == Ties::Fail && !settings.tie_order.is_empty() {
-        return wrong("cannot both let ties fail and have an order for them");
-    }
-    if !contest.withdrawn.is_sorted_by(|a, b| a < b)
-        || contest.withdrawn.last().is_some_and(|last| usize::from(*last) >= contest.options.len())
-        || contest.withdrawn.len() >= contest.options.len()
-    {
-        return wrong("needs withdrawn options in ascending order, each once, and at least one that stands");
-    }
-    Ok(())
+    contest.settings().check(contest.method).map_err(|reason| E::Settings { contest: index, reason })
 }
 
 /// Checks that ballots have enough marks to give the required majority to a winner for every seat.
@@ -417,7 +376,7 @@ pub enum DefinitionError {
         /// The maximum: the number of options, or a fixed bound for lists.
         most: usize,
     },
-    /// The contest violates a constraint of its method.
+    /// The contest violates a constraint of its method. [`Misfit::of`] gives it as data.
     #[error("contests[{contest}]: {method} {reason}")]
     Method {
         /// Which contest, from 0.

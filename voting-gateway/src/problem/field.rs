@@ -3,10 +3,7 @@
 use std::fmt::Display;
 
 use serde_json::{Value, json};
-use voting_core::count::Ties;
-use voting_core::election::{
-    BallotForm, Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_SCORE,
-};
+use voting_core::election::{Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, Misfit};
 use voting_core::text::TextError;
 
 use super::Problem;
@@ -88,8 +85,8 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
         E::Limits { contest, max, .. } => (within(contest, "min"), Some(usize::from(*max))),
         E::Seats { contest, most, .. } => (within(contest, "seats"), Some(*most)),
         E::Method { contest, .. } => {
-            let (field, limit) = contests.get(*contest).and_then(unsuited_field).unwrap_or(("method", None));
-            (within(contest, field), limit)
+            let misfit = contests.get(*contest).and_then(Misfit::of);
+            (within(contest, misfit.map_or("method", Misfit::field)), misfit.and_then(Misfit::limit))
         }
         E::Settings { contest, .. } | E::Unsealable { contest, .. } => (within(contest, "method"), None),
         E::Unreachable { contest, .. } => (within(contest, "majority"), None),
@@ -100,31 +97,6 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
         E::SealedBallot(_) | E::TooLong { .. } => ("contests".to_owned(), None),
         _ => return None,
     })
-}
-
-/// Returns the field that does not suit a contest's method, and its limit. `None` if the method is what must change.
-///
-/// [`DefinitionError::Method`] reports the first broken constraint, but only in words. So this keeps the order of the core's checks.
-fn unsuited_field(contest: &Contest) -> Option<(&'static str, Option<usize>)> {
-    let (method, thresholds) = (contest.method, contest.thresholds);
-    let (has_scores, ties_fail) = (method.form() == BallotForm::Scores, thresholds.ties() == Ties::Fail);
-    let refuses_thresholds =
-        thresholds.has_clauses() || (thresholds.demands() && !method.takes_thresholds()) || (ties_fail && method.is_list_method());
-    let constraints = [
-        (
-            method.form() == BallotForm::Ranking && contest.options.len() > MAX_RANKED_OPTIONS,
-            Some(("options", Some(MAX_RANKED_OPTIONS))),
-        ),
-        (method.fills_one_seat() && contest.seats != 1, Some(("seats", Some(1)))),
-        (method.is_list_method() && contest.max != 1, Some(("max", Some(1)))),
-        (has_scores && !(1..=MAX_SCORE).contains(&contest.max_score), Some(("max_score", Some(MAX_SCORE as usize)))),
-        (!has_scores && contest.max_score != 0, Some(("max_score", Some(0)))),
-        (refuses_thresholds, None),
-        (thresholds.quorum_percent > 100, Some(("quorum_percent", Some(100)))),
-        (ties_fail && !contest.settings().tie_order.is_empty(), None),
-        (!contest.withdrawn.is_empty(), Some(("withdrawn", None))),
-    ];
-    constraints.into_iter().find(|(is_broken, _)| *is_broken).and_then(|(_, field)| field)
 }
 
 /// Adds the two fields to the schema of a problem.
