@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::io::Cursor;
 
 use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scale};
-use voting_ballot_files::ballots::{self, Advice, Ballots, ReadError, ReadOptions, listed};
+use voting_ballot_files::ballots::{self, Advice, Ballots, Finding, Note, ReadError, ReadOptions, listed};
 use voting_core::ballot::Selection;
 use voting_core::count::BallotForm;
 use voting_core::election::Contest;
@@ -18,9 +18,6 @@ use voting_core::tally::PaperFigures;
 use super::figures::{check_size, figures_model};
 use crate::codes::Code;
 use crate::problem::Problem;
-
-/// How the readers' notes report a name that they have dropped. A count of a file goes on without it, but a teller must not.
-const UNLISTED: &str = " is not on the list of candidates";
 
 /// Reads the ballots of a ranked question from a file in any known format. It blocks.
 pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {
@@ -38,7 +35,7 @@ pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) ->
     let hint = if scale == Scale::WHOLE { "" } else { "; votes with decimals need lines such as `12.5: Ada > Bob`" };
     let file = ballots::read(&mut Cursor::new(bytes), &options).map_err(|error| unreadable(explain(&error) + hint))?;
 
-    let strangers: Vec<&str> = file.notes.iter().filter_map(|note| Some(note.0.split_once(UNLISTED)?.0)).collect();
+    let strangers: Vec<&str> = file.notes.iter().filter_map(stranger).collect();
     if !strangers.is_empty() {
         let (strangers, known) = (strangers.join("; "), listed(&options.candidates));
         return Err(unreadable(format!("the file has names that are not on the ballot ({strangers}); the ballot has {known}")));
@@ -56,6 +53,11 @@ pub(crate) fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) ->
         ));
     }
     Ok(BallotFileFigures { figures: figures_model(&figures), notes })
+}
+
+/// Returns the name that the reader has dropped. A count of a file goes on without it, but a teller must not.
+fn stranger(note: &Note) -> Option<&str> {
+    if let Finding::Unlisted { name, .. } = note.finding() { Some(name) } else { None }
 }
 
 /// Converts lines such as `12.5: Ada > Bob` to units, since ballot files count in whole numbers. Returns `None` for any other file.

@@ -85,7 +85,8 @@ struct Parser<'a> {
     /// Per candidate, the number of the last ballot that named it. Detects duplicates.
     seen: Vec<u64>,
     ballots: u64,
-    notes: Vec<Note>,
+    /// The first line with a weight that the file does not allow.
+    ignored_weight: Option<u64>,
 }
 
 /// Reads a file.
@@ -106,7 +107,7 @@ pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<Ball
         has_scores: false,
         seen: Vec::new(),
         ballots: 0,
-        notes: Vec::new(),
+        ignored_weight: None,
     };
     while let Some((line, text)) = lines.next()? {
         file.line(text, line)?;
@@ -203,10 +204,7 @@ impl Parser<'_> {
         }
         if weight != 1 && !self.has_weights {
             weight = 1;
-            if !self.notes.iter().any(|Note(note)| note.contains('^')) {
-                self.notes
-                    .push(Note(format!("line {line}: the weight after ^ is not counted, because the file does not allow weights")));
-            }
+            self.ignored_weight = self.ignored_weight.or(Some(line));
         }
         if let Some((count, rest)) = split_multiplicity(order, self.is_condorcet) {
             times = count.map_err(|error| error.at(line))?;
@@ -280,7 +278,9 @@ impl Parser<'_> {
             has_no_opinions: self.has_no_opinions,
             ..BallotFile::new(format, candidates.names, ballots, lines)
         };
-        file.notes = self.notes.into_iter().chain(candidates.notes).collect();
+        let ignored =
+            |line: u64| Note(format!("line {line}: the weight after ^ is not counted, because the file does not allow weights"));
+        file.notes = self.ignored_weight.map(ignored).into_iter().chain(candidates.notes).collect();
         file.seats = self.seats.filter(|seats| (1..=file.candidates.len()).contains(&usize::from(*seats)));
         if let Some(seats) = self.seats.filter(|_| file.seats.is_none()) {
             file.notes.push(Note(format!(

@@ -78,11 +78,6 @@ const TWO_MEANINGS: [&str; 2] = ["na", "no vote"];
 /// No word above is longer, which spares most names the search.
 const MAX_WORD_BYTES: usize = 24;
 
-/// Starts the note on ballots that reject every candidate. Once read, nothing else tells them from empty ones.
-pub(crate) const AGAINST_ALL: &str = "ballots that say no and never yes are listed as blank";
-/// Ends the note on two words for the same side.
-pub(super) const NOT_ADDED_UP: &str = "seem to be the same answer, but only a motion adds them up";
-
 fn normalized(text: &str) -> String {
     text.trim().trim_end_matches(['.', '!', ' ']).replace('’', "'").to_lowercase()
 }

@@ -6,7 +6,7 @@ use voting_count::text::tidied;
 use super::answers::has_two_meanings;
 use super::names::Names;
 use super::words::non_vote;
-use super::{BallotFile, Ballots, Note, ReadError, Reason, Setting};
+use super::{BallotFile, Ballots, Finding, Note, ReadError, Reason, Setting};
 
 /// Reorders the candidates to match `listed`. The file's other candidates follow, marked as withdrawn.
 pub(super) fn apply_candidate_list(file: BallotFile, listed: &[String]) -> Result<BallotFile, ReadError> {
@@ -33,7 +33,7 @@ pub(super) fn apply_candidate_list(file: BallotFile, listed: &[String]) -> Resul
             }
             None => {
                 if !is_non_vote || has_two_meanings(name) {
-                    notes.push(Note(format!("`{name}` is not on the list of candidates, and counts for nobody")));
+                    notes.push(Note::from(Finding::Unlisted { name: &format!("`{name}`"), ballots: None }));
                 }
                 withdrawn.push(candidates.len() as u16); // checked below
                 candidates.push(name.clone());

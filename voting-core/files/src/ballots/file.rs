@@ -5,7 +5,7 @@ use std::fmt;
 use serde::Serialize;
 use voting_count::Ballots;
 
-use super::{Advice, Setting};
+use super::{Note, Setting};
 
 /// The ballots of a file, with its metadata for the count.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -186,34 +186,5 @@ impl Format {
 impl fmt::Display for Format {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.describe())
-    }
-}
-
-/// A warning for the user about something that the reader skipped, assumed or noticed.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Note(pub String);
-
-impl Note {
-    /// All advice that a note may end with.
-    const ADVICE: [Advice; 5] =
-        [Advice::MergeNames, Advice::CountAsNoOpinion, Advice::KeepWriteIns, Advice::ReverseRanks, Advice::EndAtRepeats];
-
-    pub(super) fn with_advice(observation: impl fmt::Display, advice: &Advice) -> Self {
-        debug_assert!(Self::ADVICE.contains(advice), "`parts` finds it again");
-        Self(format!("{observation}; {advice}"))
-    }
-
-    /// Returns the observation, and the advice that follows it, for a front end to put in its own words.
-    #[must_use]
-    pub fn parts(&self) -> (&str, Option<Advice>) {
-        // Programs construct notes, so the type cannot gain a field.
-        let split = |advice: Advice| Some((self.0.strip_suffix(&format!("; {advice}"))?, Some(advice)));
-        Self::ADVICE.into_iter().find_map(split).unwrap_or((&self.0, None))
-    }
-}
-
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }

@@ -24,6 +24,7 @@ mod meanings;
 mod motion;
 mod names;
 mod non_votes;
+mod note;
 mod numbered_csv;
 mod options;
 mod preflib;
@@ -37,16 +38,17 @@ use std::io::{BufRead, Read, Seek};
 
 pub use advice::{Advice, listed};
 pub use error::{ReadError, Reason};
-pub use file::{BallotFile, Doubt, Format, Note};
+pub use file::{BallotFile, Doubt, Format};
 pub use irregular::{Repeated, WriteIns};
 pub use meanings::{Best, Meanings};
+pub use note::{Finding, Note};
 pub use options::{ReadOptions, Setting};
 pub use records::{Files, read_files};
 pub use text_error::BallotFileError;
 pub use voting_count::Ballots;
 
 #[cfg(feature = "reports")]
-pub(crate) use answers::{AGAINST_ALL, Side, are_two_sides, side_among};
+pub(crate) use answers::{Side, are_two_sides, side_among};
 use input::Input;
 #[cfg(feature = "reports")]
 pub(crate) use non_votes::has_non_votes;

@@ -2,9 +2,9 @@
 //!
 //! A count takes the first option as "for". The order of a file says nothing about that: it may be alphabetical.
 
-use super::answers::{NOT_ADDED_UP, Side, opposite, side_among};
+use super::answers::{Side, opposite, side_among};
 use super::words::names_nobody;
-use super::{Advice, BallotFile, Ballots, Note, ReadError, Reason, Setting, listed};
+use super::{Advice, BallotFile, Ballots, Finding, Note, ReadError, Reason, Setting, listed};
 
 impl BallotFile {
     /// Says which answer is the vote for a motion. It is needed unless the answers are words such as `Yes` and `No`.
@@ -39,7 +39,7 @@ impl BallotFile {
         let meanings = [(&ayes, "a vote for the motion"), (&noes, "a vote against the motion"), (&others, "an abstention")];
         let readings = meanings.into_iter().flat_map(|(words, meaning)| words.iter().map(move |word| (word, meaning)));
         let readings: Vec<String> = readings.map(|(word, meaning)| format!("`{word}` is read as {meaning}")).collect();
-        self.notes.retain(|note| !note.0.ends_with(NOT_ADDED_UP));
+        self.notes.retain(|note| !matches!(note.finding(), Finding::SameAnswer { .. }));
         self.notes.push(Note(readings.join("; ")));
 
         let places: Vec<Option<u16>> = sides.iter().map(|side| side.map(|side| u16::from(side == Side::Against))).collect();

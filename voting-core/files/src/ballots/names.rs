@@ -8,9 +8,9 @@ use unicode_normalization::UnicodeNormalization as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
-use super::answers::{NOT_ADDED_UP, has_two_meanings, side};
+use super::answers::{has_two_meanings, side};
 use super::words::non_vote;
-use super::{Advice, Note, ReadError, Reason, Setting};
+use super::{Advice, Finding, Note, ReadError, Reason, Setting};
 
 /// Most spellings stored for one file.
 const MAX_SPELLINGS: usize = 50 * MAX_OPTIONS;
@@ -167,13 +167,13 @@ impl Names {
             self.by_spelling.iter().filter(|(_, spelling)| spelling.place.is_none() || spelling.is_guessed).collect();
         others.sort_unstable_by_key(|(text, spelling)| (spelling.line, *text));
         let notes = others.iter().take(MAX_NOTES).map(|(text, Spelling { place, line, ballots, .. })| {
-            Note(match place.and_then(|place| listed.get(usize::from(place))) {
+            match place.and_then(|place| listed.get(usize::from(place))) {
                 Some(DisplayName { name, .. }) => {
                     let by = if without_markup(&key(text)) == key(name) { "only in formatting" } else { "by one letter" };
-                    format!("line {line}: `{text}` differs {by} from `{name}`, and counts for them ({ballots})")
+                    Note(format!("line {line}: `{text}` differs {by} from `{name}`, and counts for them ({ballots})"))
                 }
-                None => format!("line {line}: `{text}` is not on the list of candidates, and counts for nobody ({ballots})"),
-            })
+                None => Note::from(Finding::Unlisted { name: &format!("line {line}: `{text}`"), ballots: Some(*ballots) }),
+            }
         });
         let more = others.len().checked_sub(MAX_NOTES + 1).map(|more| Note(format!("{} more names are not on the list", more + 1)));
         notes.chain(more).collect()
@@ -196,7 +196,7 @@ impl Names {
             let [one, other] = [one, other]
                 .map(|DisplayName { name, line }| if *line == 0 { format!("`{name}`") } else { format!("`{name}` (line {line})") });
             Some(match says {
-                Some(_) => Note(format!("{one} and {other} {NOT_ADDED_UP}")),
+                Some(_) => Note::from(Finding::SameAnswer { names: &format!("{one} and {other}") }),
                 None => Note::with_advice(format_args!("{one} and {other} are nearly the same name"), &Advice::MergeNames),
             })
         });

@@ -6,7 +6,7 @@ use serde::Serialize;
 use voting_count::{BallotBox, Count, CountMethodId, Digest, MajorityBase, Round, Rules, RulesError, Ties};
 
 use super::{FileCountError, Result};
-use crate::ballots::{AGAINST_ALL, Format, Setting, are_two_sides};
+use crate::ballots::{Finding, Format, Note, Setting, are_two_sides};
 use crate::source::Source;
 
 /// A [`Count`] together with the file that it comes from: everything needed to report it and to repeat it.
@@ -38,7 +38,8 @@ impl Source {
         let source = self.settle_doubts(rules)?;
         let has_blanks = |base| matches!(base, MajorityBase::WithAbstentions | MajorityBase::Entitled | MajorityBase::Present);
         let ignores_blanks = rules.thresholds.required().is_some_and(|required| !has_blanks(required.base()));
-        if ignores_blanks && !rules.thresholds.is_motion() && source.file.notes.iter().any(|note| note.0.starts_with(AGAINST_ALL)) {
+        let is_against_all = |note: &Note| matches!(note.finding(), Finding::AgainstAll { .. });
+        if ignores_blanks && !rules.thresholds.is_motion() && source.file.notes.iter().any(is_against_all) {
             return Err(FileCountError::AgainstAll);
         }
         let title = rules.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&source));

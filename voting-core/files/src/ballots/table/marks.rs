@@ -6,7 +6,7 @@ use voting_count::ranking::RankingWriter;
 use voting_count::text::{is_same_name, tidied};
 use voting_count::{CountMethodId, MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES};
 
-use super::super::answers::{AGAINST_ALL, Side, side};
+use super::super::answers::{Side, side};
 use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::irregular::{REDACTED, is_redacted};
 use super::cells::{Mark, mark};
@@ -15,7 +15,9 @@ use super::head;
 use super::plan::Column;
 use super::survey::Cells;
 use super::{Row, Rows};
-use crate::ballots::{Advice, BallotFile, Ballots, Best, Doubt, Format, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::ballots::{
+    Advice, BallotFile, Ballots, Best, Doubt, Finding, Format, Note, ReadError, ReadOptions, Reason, Setting, listed,
+};
 use crate::blt::clip;
 
 /// The columns accepted as candidates.
@@ -101,7 +103,7 @@ pub(super) fn candidates(
         let file = BallotFile::new(Format::CsvCandidates, standing.names, Ballots::Rankings(ballots.ballots()), lines);
         let mut file = BallotFile { has_no_opinions, ..file };
         if against_all > 0 {
-            file.notes.push(Note(format!("{AGAINST_ALL}: {against_all}")));
+            file.notes.push(Note::from(Finding::AgainstAll { ballots: against_all }));
         }
         if compares && has_gaps && !has_no_opinions {
             file.notes.push(Note::with_advice("unranked candidates count as last on that ballot", &Advice::CountAsNoOpinion));
