@@ -67,6 +67,7 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("vote_in_progress", "close that vote first: voting meetings close-vote MEETING"),
     ("no_paper", "name an election or a meeting's vote that was set up with --paper, or set it up again with that option"),
+    ("figures_held", "publish the figures first: voting meetings publish-vote MEETING"),
     ("no_run_off", "`voting elections run-off ELECTION` lists what is on offer"),
     ("no_such_route", "the gateway may be older than this program: `voting doctor` compares the versions"),
     ("not_entitled", "answer only your own questions: `voting vote ELECTION` without a choice lists them"),
@@ -121,9 +122,6 @@ pub(crate) fn explain_refusal(problem: &Problem) -> CliError {
 }
 
 fn next_step(problem: &Problem) -> String {
-    if problem.code == "no_run_off" && problem.detail.contains("held back") {
-        return "publish the figures first: voting meetings publish-vote MEETING".to_owned();
-    }
     if let Some((_, advice)) = ADVICE.iter().find(|(code, _)| *code == problem.code) {
         return (*advice).to_owned();
     }
@@ -156,13 +154,6 @@ mod tests {
         for (code, _) in ADVICE {
             assert!(voting_gateway::CODES.iter().any(|known| known.0 == *code), "{code}");
         }
-    }
-
-    #[test]
-    fn a_run_off_for_a_held_vote_needs_its_figures() {
-        let detail = "a run-off would give away the figures that are held back".to_owned();
-        let held = Problem::from(ProblemBody { status: 409, code: "no_run_off".to_owned(), detail, ..ProblemBody::default() });
-        assert!(explain_refusal(&held).next.contains("publish-vote"));
     }
 
     #[test]

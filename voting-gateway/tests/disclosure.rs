@@ -142,7 +142,7 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
     let chair = Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]).required(RequiredMajority::SIMPLE);
     let election = hall.meeting.ask(chair).await.unwrap();
     assert_eq!(hall.hold(&election, &["Ada", "Bob"]).await, "tallied");
-    assert!(election.repeat(RunOffKeep::TopTwo).await.unwrap_err().has_code("no_run_off"));
+    assert!(election.repeat(RunOffKeep::TopTwo).await.unwrap_err().has_code("figures_held"));
     let verdict = election.announce_verdict().await.unwrap().verdicts.unwrap().remove(0);
     assert_eq!((verdict.outcome, verdict.winners[0].name.as_str()), (AnnouncedOutcome::Elected, "Bob"));
     let again = election.repeat(RunOffKeep::All).await.unwrap();

@@ -211,6 +211,8 @@ codes! {
     WrongPhase = "wrong_phase", 409, "the election's phase does not allow this";
     NoRunOff = "no_run_off", 409, "the run-off is not on offer",
         detail: "this question has no seats that stayed unfilled for lack of a majority, or because a tie failed";
+    FiguresHeld = "figures_held", 409, "the vote's figures are held back, and a run-off would give them away",
+        detail: "a run-off would give away the figures that are held back: publish them first, or repeat the whole vote";
     TooEarly = "too_early", 409, "the election's scheduled time for this has not come yet";
     TooLate = "too_late", 409, "the election's end has passed";
     JustClosed = "just_closed", 422, "the election closed in the same block";

@@ -67,13 +67,23 @@ impl CopySettings {
     /// # Errors
     /// A description of what is wrong. It begins with the name of the setting.
     pub fn check(&self) -> Result<(), String> {
+        self.check_as("to")
+    }
+
+    /// Like [`CopySettings::check`], for a form or a command that has its own `name` for the setting `to`.
+    ///
+    /// # Errors
+    /// A description of what is wrong.
+    pub fn check_as(&self, name: &str) -> Result<(), String> {
         let Self { to, endpoint, .. } = self;
         match self.bucket() {
-            Some(BucketAddress { bucket: "", .. }) => Err(format!("to is `{to}`, which names no bucket; write s3://BUCKET/PATH")),
-            None if to.trim().is_empty() => Err("to is empty; name a folder, or write s3://BUCKET/PATH".to_owned()),
-            None if to.contains("://") => {
-                Err(format!("to is `{to}`; name a folder, or write s3://BUCKET/PATH and give the provider's URL as the endpoint"))
+            Some(BucketAddress { bucket: "", .. }) => {
+                Err(format!("{name} is `{to}`, which names no bucket; write s3://BUCKET/PATH"))
             }
+            None if to.trim().is_empty() => Err(format!("{name} is empty; name a folder, or write s3://BUCKET/PATH")),
+            None if to.contains("://") => Err(format!(
+                "{name} is `{to}`; name a folder, or write s3://BUCKET/PATH and give the provider's URL as the endpoint"
+            )),
             None if endpoint.is_some() => Err(format!("endpoint is for buckets, and `{to}` is a folder; write s3://BUCKET/PATH")),
             _ => match endpoint {
                 Some(url) if !url.starts_with("https://") && !url.starts_with("http://") => {

@@ -27,8 +27,7 @@ impl Meetings {
             return Err(Problem::new(Code::WrongPhase, "only a vote that has been called and is over can be repeated"));
         }
         if is_held(earlier) && (keep != RunOffKeep::All || contest.is_some_and(|contest| contest > 0)) {
-            let detail = "a run-off would give away the figures that are held back: publish them first, or repeat the whole vote";
-            return Err(Problem::new(Code::NoRunOff, detail));
+            return Err(Code::FiguresHeld.into());
         }
         let offered = || offers(earlier).map(|(contest, _)| contest);
         let is_whole = keep == RunOffKeep::All && earlier.definition().contests.len() == 1 && offered().next().is_none();

@@ -51,7 +51,7 @@ impl PlaceArgs {
         let mut place = CopySettings::to(&self.from);
         (place.endpoint, place.region) = (self.endpoint.clone(), self.region.clone());
         (place.access_key_id, place.secret_key_file) = (self.access_key_id.clone(), self.secret_key_file.clone());
-        place.check().map_err(|reason| CliError::usage(reason.replacen("to is", "the copy is", 1), HELP))?;
+        place.check_as("the copy").map_err(|reason| CliError::usage(reason, HELP))?;
         if place.bucket().is_none() {
             let folder = std::path::absolute(&self.from).map_err(|error| state::io_error("read", self.from.as_ref(), &error))?;
             place.to = folder.display().to_string();

@@ -56,7 +56,7 @@ pub(super) fn checked(NewCopySetup { place, secret_key }: NewCopySetup, data: &P
         return Err(invalid(format!("each entry must be one line of at most {MAX_FIELD_BYTES} bytes")));
     }
     let settings = settings_of(&place);
-    settings.check().map_err(|reason| invalid(reason.replacen("to is", "the place is", 1)))?;
+    settings.check_as("the place").map_err(invalid)?;
     if settings.bucket().is_none() {
         check_folder(Path::new(&place.to), data)?;
         return Ok(NewCopySetup { place: CopyPlace { to: place.to, ..CopyPlace::default() }, secret_key: None });

@@ -24,10 +24,8 @@ const STEP_OF_FIELD: readonly [RegExp, Step][] = [
 ];
 
 /** Returns the step where a refusal can be fixed, or null. */
-export function stepOf({ code, detail, field }: Pick<Problem, 'code' | 'detail'> & { field?: string }): Step | null {
+export function stepOf({ code, field }: Pick<Problem, 'code'> & { field?: string }): Step | null {
   if (field !== undefined) return STEP_OF_FIELD.find(([start]) => start.test(field))?.[1] ?? null;
-  // The authorities name only the question: `contests[1]: …`.
-  if (code === 'invalid_definition') return /\bcontests\[\d+\]/.test(detail) ? 'questions' : null;
   return STEP_OF.get(code) ?? null;
 }
 
