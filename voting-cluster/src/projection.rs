@@ -23,7 +23,7 @@ use tracing::warn;
 use voting_core::election::Phase;
 use voting_core::ids::{BlockHash, Digest, ElectionId, Height, PartitionId, View};
 use voting_core::seams::{Condition, KeyClass, LedgerHead, Store, StoreError, StoreKey};
-use voting_core::state::{ElectionState, LedgerState};
+use voting_core::state::{ElectionState, LedgerState, Record};
 use voting_core::time::Timestamp;
 
 use crate::leadership::Leading;
@@ -100,6 +100,18 @@ impl ElectionModel {
             voted: election.voted(),
             state: election.digest(),
         }
+    }
+}
+
+/// Whether the read models show a record about an election. They lag, so the ledger may have one that they do not.
+///
+/// # Errors
+/// The store's own error.
+pub async fn has_record(store: &dyn Store, election: ElectionId, record: &Record) -> Result<bool, StoreError> {
+    let Some(envelope) = record.envelope_id(election) else { return Ok(false) };
+    match ElectionModel::read(store, envelope).await {
+        Err(StoreError::Damaged(_)) => Ok(true), // nothing else has a model under this id
+        model => Ok(model?.is_some()),
     }
 }
 

@@ -53,7 +53,8 @@ const _: () = assert!(MAX_CERTIFIED_PER_ENTRY * 72 + 256 < MAX_ENTRY_BYTES, "eve
 
 /// An operation that an officer performs on an election.
 ///
-/// The order of the variants is part of the canonical encoding: add new ones at the end.
+/// The order of the variants is part of the canonical encoding. There will be no more of them: anything new is a
+/// [`Record`](crate::state::Record).
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Act {

@@ -32,6 +32,7 @@ mod peer_forgeries;
 mod peer_meetings;
 mod peer_sealed;
 mod peer_statutes;
+mod records;
 mod released;
 mod restores;
 mod sealed_ceremony;

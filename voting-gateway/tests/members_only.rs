@@ -292,8 +292,8 @@ async fn a_lost_store_makes_no_election_public() {
     hide(&gateway, &admin, &reopened).await;
     assert_eq!(set_members_only(&gateway, &admin, &reopened, false).await.0, 200);
     succeed(&gateway, &admin, &format!("/elections/{reopened}/publish"), json!({})).await;
-    assert_eq!(gateway.get(&format!("/elections/{reopened}"), None).await.0, 200, "the store overrides the marker");
-    assert_eq!(gateway.get("/elections", Some(&admin)).await.1.as_array().unwrap().len(), 3, "markers are not listed");
+    assert_eq!(gateway.get(&format!("/elections/{reopened}"), None).await.0, 200, "the store overrides the record");
+    assert_eq!(gateway.get("/elections", Some(&admin)).await.1.as_array().unwrap().len(), 3, "envelopes are not listed");
 
     let (forgetful, store) = with_empty_store(&gateway).await;
     let get = async |path: String| gateway.ask_at(forgetful.address, Method::GET, &path, None, None).await;

@@ -250,7 +250,7 @@ impl LedgerState {
         self.accused.values()
     }
 
-    /// All elections, ordered by id.
+    /// All elections, ordered by id. That includes the envelopes of records, which [`LedgerState::real_elections`] leaves out.
     pub fn elections(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
         self.elections.values()
     }

@@ -8,7 +8,8 @@
 //!  state ──begin(context)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
 //! ```
 //!
-//! Whoever builds a new block uses [`BlockDraft::try_admit`], which also refuses a [`Breach`].
+//! Whoever builds a new block uses [`BlockDraft::try_admit`], which also refuses a [`Breach`]. What no [`Act`](crate::entry::Act)
+//! can say is a [`Record`].
 
 mod attendance;
 mod breach;
@@ -18,6 +19,7 @@ mod ledger;
 mod limits;
 mod paper;
 mod position;
+mod record;
 mod refusal;
 mod sealed;
 mod vote;
@@ -37,6 +39,7 @@ pub use limits::{
 };
 pub use paper::{PaperContest, PaperState};
 pub use position::Position;
+pub use record::{Record, RecordError, Recorded, Recorder};
 pub use refusal::{AudienceRefusal, MeetingRefusal, PaperRefusal, Refusal};
 pub(crate) use sealed::roll_root;
 pub use sealed::{ContestMix, Seal, SealedState};

@@ -5,14 +5,13 @@ use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use voting_core::ids::ElectionId;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Record};
 
 use super::service::Access;
 use super::teams::{self, Team};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
-use crate::ledger::markers::Marker;
 use crate::ledger::members::roll_id;
 use crate::ledger::privacy::Setting;
 use crate::ledger::visibility::{is_visible, unknown_election};
@@ -49,7 +48,7 @@ impl Access {
             true
         };
         self.teams.change(self.store.as_ref(), to, change).await?;
-        if is_members_only { self.ledgers.mark(to, Marker::MEMBERS_ONLY).await } else { Ok(()) }
+        if is_members_only { self.ledgers.ensure_record(to, Record::MembersOnly).await } else { Ok(()) }
     }
 
     /// Replaces an election's helpers, if the team still has the `expected` version.
@@ -82,7 +81,7 @@ impl Access {
             return Err(Problem::new(Code::WrongPhase, "who may see an election cannot change once it is announced"));
         }
         self.ledgers.privacy().note(election, Setting { is_members_only, is_final: false });
-        if is_members_only { self.ledgers.mark(id, Marker::MEMBERS_ONLY).await } else { Ok(()) }
+        if is_members_only { self.ledgers.ensure_record(id, Record::MembersOnly).await } else { Ok(()) }
     }
 
     /// Whether the caller runs an election.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Clock, Store, StoreError};
+use voting_core::state::Record;
 
 use super::settings::Settings;
 use super::teams::Teams;
@@ -12,7 +13,6 @@ use crate::accounts::{Account, People, Role};
 use crate::auth::Auth;
 use crate::elections::Elections;
 use crate::ledger::Ledgers;
-use crate::ledger::markers::Marker;
 use crate::roll::Rolls;
 
 /// Identifies callers, and knows their part in each election.
@@ -42,9 +42,9 @@ impl Access {
         rolls: Arc<Rolls>,
         elections: Arc<Elections>,
     ) -> Self {
-        let marked = Arc::clone(&ledgers);
-        let has_marker = move |election| marked.marked_at(election, Marker::MEMBERS_ONLY).is_some();
-        let settings = Settings::new(Arc::clone(&store), Arc::clone(ledgers.privacy()), has_marker);
+        let recorded = Arc::clone(&ledgers);
+        let has_record = move |election| recorded.has_record(election, &Record::MembersOnly);
+        let settings = Settings::new(Arc::clone(&store), Arc::clone(ledgers.privacy()), has_record);
         Self { store, clock, secret, people, auth, ledgers, rolls, elections, teams: Arc::default(), settings }
     }
 

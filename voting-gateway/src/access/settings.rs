@@ -1,6 +1,6 @@
 //! Reads the setting that hides an election from outsiders. It is stored with the [team](super::teams).
 //!
-//! A lost store must not make an election public. So hiding one also sets a marker on the ledger, which decides if the store has no
+//! A lost store must not make an election public. So hiding one also writes a record on the ledger, which decides if the store has no
 //! setting.
 
 use std::sync::Arc;
@@ -18,16 +18,16 @@ use crate::ledger::privacy::{Privacy, Setting};
 pub(crate) struct Settings {
     store: Arc<dyn Store>,
     privacy: Arc<Privacy>,
-    has_marker: Arc<dyn Fn(ElectionId) -> bool + Send + Sync>,
+    has_record: Arc<dyn Fn(ElectionId) -> bool + Send + Sync>,
 }
 
 impl Settings {
     pub(crate) fn new(
         store: Arc<dyn Store>,
         privacy: Arc<Privacy>,
-        has_marker: impl Fn(ElectionId) -> bool + Send + Sync + 'static,
+        has_record: impl Fn(ElectionId) -> bool + Send + Sync + 'static,
     ) -> Self {
-        Self { store, privacy, has_marker: Arc::new(has_marker) }
+        Self { store, privacy, has_record: Arc::new(has_record) }
     }
 
     /// Whether an election is for members only. An announced one costs a single read of the store.
@@ -45,7 +45,7 @@ impl Settings {
 
     /// Whether the election that has this team is for members only.
     pub(super) fn hides(&self, election: ElectionId, team: &Team) -> bool {
-        team.is_members_only.unwrap_or_else(|| (self.has_marker)(election))
+        team.is_members_only.unwrap_or_else(|| (self.has_record)(election))
     }
 
     /// Whether an election is known to be announced to everybody. It does not ask the store: [`Self::load`] does.

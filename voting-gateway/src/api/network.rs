@@ -76,7 +76,7 @@ impl NetworkApi {
     #[oai(path = "/network/restores", method = "get", operation_id = "listRestores")]
     async fn restores(&self) -> Json<RestoreList> {
         let state = self.0.ledgers.chains().snapshot();
-        let all = restores::all(state.elections().map(AsRef::as_ref));
+        let all = restores::all(state.states());
         Json(RestoreList { restores: all.into_iter().map(RestoreModel::of_server).collect() })
     }
 

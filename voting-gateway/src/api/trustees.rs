@@ -18,7 +18,6 @@ use crate::codes::Code;
 use crate::elections::ceremony::sealed;
 use crate::elections::forget::shared_keys;
 use crate::elections::trustees::Invitee;
-use crate::ledger::markers::erased_at;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -67,7 +66,7 @@ impl TrusteesApi {
         let (election, chains) = (self.0.ledgers.election(&id, true)?, self.0.ledgers.chains().snapshot());
         sealed(&election)?;
         Ok(Json(TrusteeKeyUse {
-            erased_at: chains.state_of(election.id()).and_then(|state| erased_at(state, election.id())).map(|at| at.to_string()),
+            erased_at: chains.state_of(election.id()).and_then(|state| state.erased_at(election.id())).map(|at| at.to_string()),
             shared_keys: shared_keys(&chains, &election).iter().map(ToString::to_string).collect(),
         }))
     }

@@ -16,20 +16,18 @@ use std::{fs, io};
 
 use tokio::sync::watch;
 use tracing::warn;
-use voting_cluster::projection::ElectionModel;
-use voting_cluster::{private, shutdown};
+use voting_cluster::{private, projection, shutdown};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Store, StoreError, StoreKey};
-use voting_core::state::LedgerState;
+use voting_core::state::{LedgerState, Record, Recorded};
 use voting_core::time::Timestamp;
 
 use super::{BackupError, RecordKind, blocking, classify};
 use crate::durable::sync_folder;
 use crate::elections::custody::{self, server_in};
 use crate::elections::forget::users_of;
-use crate::ledger::markers::{Marker, erased_at};
 use crate::state::GatewayState;
 
 /// How often the lists are compared with the ledger.
@@ -55,7 +53,7 @@ impl Erased {
     pub(super) fn on(states: &[&LedgerState]) -> Self {
         let mut erased = Self::default();
         for state in states {
-            for election in state.elections().filter_map(|record| state.election(Marker::ERASED.subject_of(record)?)) {
+            for election in erasures(state).filter_map(|erasure| state.election(erasure.election)) {
                 erased.elections.insert(election.id());
                 let key = server_in(election.definition()).map(|(_, key)| key);
                 let unused = key.filter(|key| states.iter().all(|state| users_of(state, *key).next().is_none()));
@@ -110,10 +108,7 @@ impl Erased {
         }
         let Some(election) = personal_to(key) else { return Ok(false) };
         if !self.elections.contains(&election) && !self.cleared.contains(&election) {
-            let is_erased = match ElectionModel::read(store, Marker::ERASED.id(election)).await {
-                Err(StoreError::Damaged(_)) => true, // only an erasure's record has a model under this id
-                model => model?.is_some(),
-            };
+            let is_erased = projection::has_record(store, election, &Record::Erased).await?;
             let known = if is_erased { &mut self.elections } else { &mut self.cleared };
             known.insert(election);
         }
@@ -155,7 +150,11 @@ fn list_in(folder: &Path, genesis: Digest) -> PathBuf {
 
 /// Returns the times of a chain's erasures.
 pub(super) fn times(state: &LedgerState) -> impl Iterator<Item = Timestamp> + '_ {
-    state.elections().filter_map(|record| erased_at(state, Marker::ERASED.subject_of(record)?))
+    erasures(state).map(|erasure| erasure.timestamp)
+}
+
+fn erasures(state: &LedgerState) -> impl Iterator<Item = Recorded> {
+    state.records().filter(|recorded| recorded.record == Record::Erased)
 }
 
 /// Returns what the ledgers of a running gateway record.

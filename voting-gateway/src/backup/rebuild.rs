@@ -183,7 +183,7 @@ impl Rebuild {
     /// The elections that are neither published nor cancelled. The restore is recorded in each.
     #[must_use]
     pub fn unfinished(&self) -> Vec<Arc<ElectionState>> {
-        let elections = self.scribe.states().flat_map(LedgerState::elections);
+        let elections = self.scribe.states().flat_map(LedgerState::real_elections);
         elections.filter(|election| !election.phase().is_finished()).cloned().collect()
     }
 

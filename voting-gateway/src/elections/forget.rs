@@ -9,7 +9,6 @@ use super::custody::server_in;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::chains::Snapshot;
-use crate::ledger::markers::erased_at;
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 
@@ -74,6 +73,6 @@ pub(crate) fn users_of(state: &LedgerState, key: PublicKey) -> impl Iterator<Ite
     state
         .elections()
         .filter(|election| election.meeting_id().is_none() && (election.was_announced() || election.phase() != Phase::Cancelled))
-        .filter(move |election| has_key(election) && erased_at(state, election.id()).is_none())
+        .filter(move |election| has_key(election) && state.erased_at(election.id()).is_none())
         .map(|election| election.id())
 }

@@ -5,14 +5,13 @@ use std::collections::BTreeSet;
 use voting_api::{ErasureReport, Remainder};
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Record};
 
 use super::service::{Erasures, on_hold};
 use super::storage::{self, Stage};
 use crate::codes::Code;
 use crate::elections::forget::{Forgotten, ServerKey};
 use crate::idempotency::forget_responses;
-use crate::ledger::markers::Marker;
 use crate::ledger::visibility::is_deleted;
 use crate::problem::Problem;
 
@@ -28,7 +27,7 @@ impl Erasures {
         let mut report = self.begin(election).await?;
         let is_first = self.ledgers.erased_at(id).is_none();
         self.rolls.record_scale(election).await?;
-        self.ledgers.mark(id, Marker::ERASED).await?;
+        self.ledgers.ensure_record(id, Record::Erased).await?;
         if is_first {
             self.mail.ask_to_delete_keys(election).await?;
         }

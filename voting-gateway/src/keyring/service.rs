@@ -12,7 +12,6 @@ use super::ids::{is_marked, marked};
 use super::secret::ElectionSecret;
 use crate::codes::Code;
 use crate::ledger::Ledgers;
-use crate::ledger::markers::erased_at;
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
 
@@ -100,7 +99,7 @@ impl Keyring {
 
     /// Whether an election's secret is gone on purpose.
     pub(crate) fn is_erased(&self, election: ElectionId) -> bool {
-        self.known.is_forgotten(election) || erased_at(&self.ledgers.chains().of(election).replica.state(), election).is_some()
+        self.known.is_forgotten(election) || self.ledgers.erased_at(election).is_some()
     }
 
     fn absence(&self, election: ElectionId) -> Problem {

@@ -67,7 +67,7 @@ impl Chains {
 
 /// Counts a chain's elections that are neither published nor cancelled.
 pub(crate) fn unfinished(state: &LedgerState) -> usize {
-    state.elections().filter(|election| !election.phase().is_finished()).count()
+    state.real_elections().filter(|election| !election.phase().is_finished()).count()
 }
 
 /// A final state of each chain.
@@ -97,6 +97,6 @@ impl Snapshot {
     }
 
     pub(crate) fn elections(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
-        self.states().flat_map(LedgerState::elections)
+        self.states().flat_map(LedgerState::real_elections)
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use voting_core::election::RevoteRule;
-use voting_core::state::{ElectionState, Restore};
+use voting_core::state::{ElectionState, LedgerState, Restore};
 
 /// More ballots than one voter casts between two restores.
 const SEQUENCES_PER_RESTORE: u32 = 100_000;
@@ -25,10 +25,10 @@ pub(crate) fn least_sequence(election: &ElectionState) -> Option<u32> {
     (restores > 0 && election.definition().revote == RevoteRule::LastCounts).then(|| restores.saturating_mul(step))
 }
 
-/// Lists the restores that any of these elections records, each once, the oldest first.
-pub(crate) fn all<'a>(elections: impl Iterator<Item = &'a ElectionState>) -> Vec<&'a Restore> {
+/// Lists the restores that any of these chains records, each once, the oldest first.
+pub(crate) fn all<'a>(chains: impl Iterator<Item = &'a LedgerState>) -> Vec<&'a Restore> {
     let mut found: BTreeMap<_, Vec<&Restore>> = BTreeMap::new();
-    for restore in elections.flat_map(ElectionState::restores) {
+    for restore in chains.flat_map(LedgerState::restores) {
         found.entry((restore.copied_at, restore.waited)).or_default().push(restore);
     }
     // If one copy was restored twice, the later restore covers all that the earlier one does.

@@ -4,7 +4,6 @@ use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
-use super::markers::is_marker;
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -12,9 +11,9 @@ use crate::problem::Problem;
 pub(crate) const DELETED_REASON: &str = "This draft was deleted.";
 
 /// Whether an election is visible. A draft, even a cancelled one, needs `sees_drafts`. A deleted draft is never visible,
-/// nor is a marker.
+/// nor is the envelope of a record.
 pub(crate) fn is_visible(election: &ElectionState, sees_drafts: bool) -> bool {
-    election.was_announced() || (sees_drafts && !is_deleted(election) && !is_marker(election))
+    election.was_announced() || (sees_drafts && !is_deleted(election) && election.is_real())
 }
 
 /// Whether it is a draft that was deleted.

@@ -2,14 +2,13 @@
 
 use voting_api::SecrecyWarning;
 use voting_core::election::Phase;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Record};
 
 use super::held::is_held;
 use super::service::Meetings;
 use super::warnings::{motion, warning, warning_before};
 use crate::codes::Code;
 use crate::elections::disclosure::Disclosure;
-use crate::ledger::markers::Marker;
 use crate::problem::Problem;
 
 /// A vote that the chair is about to call.
@@ -44,7 +43,7 @@ impl Meetings {
     pub(crate) async fn announce_verdict(&self, vote: &ElectionState) -> Result<(), Problem> {
         match vote.phase() {
             Phase::Published => Err(Problem::new(Code::WrongPhase, "the figures of this vote are already public")),
-            _ if is_held(vote) => self.ledgers.mark(vote.id(), Marker::VERDICT_ONLY).await,
+            _ if is_held(vote) => self.ledgers.ensure_record(vote.id(), Record::VerdictOnly).await,
             _ => Err(Problem::new(Code::WrongPhase, "only a vote whose figures are held back can be announced without them")),
         }
     }

@@ -6,15 +6,14 @@
 //! ```
 //!
 //! The ledger can neither cancel a counted vote nor publish a meeting before its votes. So a vote that is never published stays
-//! tallied, and its meeting stays closed. The announcement is a [marker](crate::ledger::markers), so that it outlives the store.
+//! tallied, and its meeting stays closed. The announcement is a [`Record`], so that it outlives the store.
 
 use voting_api::{AnnouncedVerdict, ResultAccount, Scale};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
-use voting_core::state::{ElectionState, LedgerState};
+use voting_core::state::{ElectionState, LedgerState, Record};
 
 use crate::elections::disclosure::Disclosure;
-use crate::ledger::markers::Marker;
 
 /// Whether a vote is counted, and waits for the chair.
 pub(crate) fn is_held(vote: &ElectionState) -> bool {
@@ -23,7 +22,7 @@ pub(crate) fn is_held(vote: &ElectionState) -> bool {
 
 /// Returns the height at which the chair announced a vote's verdict.
 pub(crate) fn announced_at(state: &LedgerState, vote: ElectionId) -> Option<Height> {
-    Marker::VERDICT_ONLY.first_act(state, vote).map(|act| act.position.height)
+    state.find_record(vote, &Record::VerdictOnly).map(|recorded| recorded.position.height)
 }
 
 /// Returns the outcome of each question of a counted vote.

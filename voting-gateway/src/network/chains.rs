@@ -12,7 +12,6 @@ use voting_core::time::Timestamp;
 use super::service::Monitor;
 use crate::api::models::{ChainList, ChainModel};
 use crate::ledger::chains::unfinished;
-use crate::ledger::markers::is_marker;
 
 /// Timeout for reading a queue's depth.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(1);
@@ -82,7 +81,7 @@ impl Monitor {
             height: state.height().0,
             alive: chain.network.members().iter().filter(is_alive).count() as u16,
             quorum: state.epoch().quorum,
-            elections: state.elections().filter(|election| !is_marker(election)).count() as u32,
+            elections: state.real_elections().count() as u32,
             running: unfinished(&state) as u32,
             waiting: queued.map(|queued| queued as u64),
             undecided_since: since.map(|since| since.to_string()),

@@ -10,7 +10,6 @@ use voting_core::seams::{KeyClass, StoreKey};
 
 use super::uncached;
 use crate::api::{Readiness, ReadinessCheck, Version};
-use crate::ledger::markers::is_marker;
 use crate::network::clock;
 use crate::state::GatewayState;
 
@@ -78,9 +77,8 @@ pub(crate) fn version(state: Data<&GatewayState>) -> Response {
 pub(crate) fn prometheus(state: Data<&GatewayState>) -> Response {
     let snapshot = state.ledgers.chains().snapshot();
     metrics::gauge!("ledger_height").set(state.backend().replica.state().height().0 as f64);
-    let elections = || snapshot.elections().filter(|election| !is_marker(election));
-    metrics::gauge!("elections").set(elections().count() as f64);
-    metrics::gauge!("elections_archived").set(elections().filter(|election| election.is_archived()).count() as f64);
+    metrics::gauge!("elections").set(snapshot.elections().count() as f64);
+    metrics::gauge!("elections_archived").set(snapshot.elections().filter(|election| election.is_archived()).count() as f64);
     state.monitor.measure_chains();
     state.ledgers.measure_copy();
     clock::measure(&state.config.name, &state.backend().network);

@@ -1,16 +1,15 @@
 //! The scale of a roll's weights, which the election's own entries do not state.
 //!
-//! Every voter's record has it, also in the rolls of earlier releases. To outlive the roll, it is recorded in a
-//! [marker](crate::ledger::markers): at the announcement if there are decimals, and before a weighted roll is erased.
+//! Every voter's record has it, also in the rolls of earlier releases. To outlive the roll, it becomes a
+//! [`Record`]: at the announcement if there are decimals, and before a weighted roll is erased.
 
 use voting_api::{RollUnits, Scale};
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, Record};
 
 use super::scales::stored_scale;
 use super::service::Rolls;
-use crate::ledger::markers::Marker;
 use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 
@@ -29,7 +28,7 @@ impl Rolls {
     pub(super) async fn record_decimals(&self, id: ElectionId) -> Result<(), Problem> {
         match stored_scale(self.store.as_ref(), id).await? {
             None | Some(Scale::WHOLE) => Ok(()),
-            Some(scale) => self.ledgers.mark(id, Marker::of_scale(scale)).await,
+            Some(scale) => self.ledgers.ensure_record(id, Record::WeightDecimals(scale.decimals())).await,
         }
     }
 
@@ -37,7 +36,7 @@ impl Rolls {
     pub(crate) async fn record_scale(&self, election: &ElectionState) -> Result<(), Problem> {
         match stored_scale(self.store.as_ref(), election.id()).await? {
             Some(scale) if scale != Scale::WHOLE || is_weighted(election) => {
-                self.ledgers.mark(election.id(), Marker::of_scale(scale)).await
+                self.ledgers.ensure_record(election.id(), Record::WeightDecimals(scale.decimals())).await
             }
             _ => Ok(()),
         }
@@ -48,9 +47,9 @@ impl Rolls {
         if !election.was_announced() {
             return stored_scale(self.store.as_ref(), id).await;
         }
-        match self.ledgers.marked_scale(id) {
+        match self.ledgers.recorded_scale(id) {
             None => self.scales.get(self.store.as_ref(), id).await,
-            marked => Ok(marked),
+            recorded => Ok(recorded),
         }
     }
 }
