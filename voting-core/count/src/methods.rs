@@ -1,10 +1,7 @@
 //! The declaration of every count method. [`CountMethodId`], the API, the command line and the web forms derive from it.
 //!
-//! To add a method:
-//!
-//! 1. Implement [`RankedMethod`](super::RankedMethod) or [`SumMethod`](super::SumMethod) in a new file in `methods/`.
-//! 2. Add its `mod` and `pub use` lines here, and **append** it to `count_methods!`. A method's position
-//!    in that list is its byte in signed definitions, so existing entries must not move.
+//! A method's position in `count_methods!` is its byte in signed definitions, and released programs match on every variant. So that
+//! list must not change. CONTRIBUTING.md says how to add a method all the same.
 
 mod borda;
 mod gregory;
