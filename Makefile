@@ -114,7 +114,7 @@ test-deploy: packages-test machines book-test ## Test packages, containers, mach
 check: lint lint-scripts structure ## Check formatting, lints, types, imports and links, without tests
 	cd $(WEB) && npm run --silent check
 
-CRATE_TESTS := test-count test-ballot-files test-core test-consensus test-cluster test-api test-client test-gateway test-gateway-settings test-minutes test-bench test-doctor test-import test-cli test-examples
+CRATE_TESTS := test-count test-ballot-files test-core test-consensus test-cluster test-api test-client test-gateway test-gateway-settings test-wording test-minutes test-bench test-doctor test-import test-cli test-examples
 
 # The other programs that each crate's tests run.
 NEEDS_core := python3
@@ -135,6 +135,7 @@ test-api: ## Test voting-api
 test-client: ## Test voting-client
 test-gateway: ## Test voting-gateway
 test-gateway-settings: ## Test voting-gateway-settings
+test-wording: ## Test voting-wording
 test-minutes: ## Test voting-minutes
 test-bench: ## Test voting-bench
 test-doctor: ## Test voting-doctor

@@ -142,9 +142,11 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
     let mails = mailed(&club, &server, json!({"kind": "result"})).await;
     let (text, html) = (mails[0].body_text(0).unwrap().replace("\r\n", "\n"), mails[0].body_html(0).unwrap());
     assert!(
-        text.contains("Chair\nOutcome: <u>Ada</u>\nVotes:\n- <u>Ada</u>: 1 (100.0%)\n- Bob: 0 (0.0%)\nBallots cast: 1."),
+        text.contains("Chair\nElected: <u>Ada</u>\nVotes:\n- <u>Ada</u>: 1 (100.0%)\n- Bob: 0 (0.0%)\nBallots cast: 1."),
         "{text}"
     );
+    assert!(text.contains("\nRule: Most votes win · One vote per person\n"), "{text}");
+    assert!(html.contains("Rule: More votes for than against"), "{html}");
     assert!(
         text.contains("New roof\nThe motion is rejected.\nVotes:\n- For: 0 (0.0%)\n- Against: 1,312.5 (100.0%)\n- Abstentions: 0"),
         "{text}"
@@ -195,7 +197,7 @@ async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_no
 
     let club = Club { gateway, admin, election: format!("/elections/{}", meeting.id()) };
     let text = result_mail(&club, &server).await;
-    assert!(text.contains("Chair\nNo option reached the required majority.") && !text.contains("by lot"), "{text}");
+    assert!(text.contains("Chair\nNobody is elected, because nobody reached") && !text.contains("by lot"), "{text}");
     assert!(!["Expel", "carried", "For: "].iter().any(|telling| text.contains(telling)), "{text}");
     held.publish().await.unwrap();
     let preview = club.post(&format!("{}/mailings/preview", club.election), json!({"kind": "result"})).await;
@@ -237,7 +239,7 @@ async fn the_result_mail_says_that_paper_was_counted_alone() {
     let (counted, withheld) = text.split_once("Paint it?").unwrap();
     let sealed = "Online ballots left sealed, because they were too few to stay secret: 2.";
     assert!(counted.contains("- Yes: 8 ") && counted.contains(&format!("{sealed} They could not have changed")), "{text}");
-    assert!(withheld.contains("The result is withheld") && withheld.contains(sealed) && !withheld.contains("- Yes"), "{text}");
+    assert!(withheld.contains("There is no result.") && withheld.contains(sealed) && !withheld.contains("- Yes"), "{text}");
     club.gateway.stop().await;
 }
 

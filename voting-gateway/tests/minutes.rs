@@ -93,5 +93,5 @@ async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
     let tie = json!({"round": 1, "purpose": "election", "options": [0, 1], "picked": [1], "by": "more-votes"});
     assert_eq!((&contest["ties"], &contest["decided_by_lot"]), (&json!([tie]), &json!([])));
     let text = pdf_text(&gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
-    assert_has(&text, &["Red and Blue were tied for the last seat", "Placed ahead: Blue."]);
+    assert_has(&text, &["Red and Blue were tied for the last seat", "decided in favour of Blue."]);
 }

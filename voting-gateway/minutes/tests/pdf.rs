@@ -262,6 +262,16 @@ fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
 }
 
 #[test]
+fn an_unpublished_result_cannot_be_recounted_yet() {
+    let mut minutes = election(vec![motion()]);
+    assert!(!read("published", &minutes, "en").concat().contains("not public"));
+    let Subject::Election(election) = &mut minutes.subject else { unreachable!() };
+    election.is_unpublished = true;
+    let text = read("unpublished", &minutes, "en").concat();
+    assert!(text.find("record is not public until").unwrap() < text.find("You can recount").unwrap(), "{text}");
+}
+
+#[test]
 fn a_meeting_has_each_vote_with_those_who_were_there() {
     let vote = |title: &str, end| Vote {
         title: title.into(),

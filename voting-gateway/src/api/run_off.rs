@@ -71,7 +71,7 @@ pub(super) fn next_title(earlier: &str, question: &str, language: Language) -> S
 }
 
 fn round_title(question: &str, round: u8, language: Language) -> String {
-    let round = format!(" {}", language.say("round", &[("round", &round.to_string())]));
+    let round = format!(" {}", language.say("result-round", &[("round", &round.to_string())]));
     let fitting = &question[..question.floor_char_boundary(MAX_TITLE_BYTES - round.len())];
     format!("{}{round}", fitting.trim_end())
 }

@@ -27,9 +27,21 @@ pub(crate) enum SecurityEvent {
 }
 
 impl SecurityEvent {
-    fn headline(self, language: Language) -> &'static str {
-        let name = serde_json::to_value(self).unwrap_or_default();
-        language.text(&format!("events.{}", name.as_str().unwrap_or_default()))
+    fn headline(self, language: Language) -> String {
+        language.text(match self {
+            Self::NewDevice => "mail-events-new-device",
+            Self::PasswordChanged => "mail-events-password-changed",
+            Self::PasskeyAdded => "mail-events-passkey-added",
+            Self::PasskeyRemoved => "mail-events-passkey-removed",
+            Self::AuthenticatorAdded => "mail-events-authenticator-added",
+            Self::AuthenticatorRemoved => "mail-events-authenticator-removed",
+            Self::RecoveryCodesRenewed => "mail-events-recovery-codes-renewed",
+            Self::RecoveryCodeUsed => "mail-events-recovery-code-used",
+            Self::WrongCodes => "mail-events-wrong-codes",
+            Self::FactorsReset => "mail-events-factors-reset",
+            Self::TokenCreated => "mail-events-token-created",
+            Self::ProviderLinked => "mail-events-provider-linked",
+        })
     }
 }
 
@@ -51,7 +63,7 @@ impl Alert {
         let values = Values::from([
             ("name", account.name.clone()),
             ("address", self.email.clone()),
-            ("event", self.event.headline(language).to_owned()),
+            ("event", self.event.headline(language)),
             ("device", self.device.clone()),
             ("time", format_time(self.at, mail.post().zone(), language)),
             ("link", compose::page(mail, "/app/account")),

@@ -15,7 +15,7 @@ impl Mail {
         let post = self.current().await?;
         post.check_can_send()?;
         let id = format!("t.{}", HEXLOWER.encode(&random_bytes::<12>().map_err(Problem::internal)?));
-        let letter = compose::signed(self, Draft::new("trial", post.language(), Values::new()), ("", &to)).await?;
+        let letter = compose::signed(self, Draft::new("mail-trial", post.language(), Values::new()), ("", &to)).await?;
         let letter = Letter { id, ..letter };
         #[cfg(feature = "smtp")]
         let (sent, mailbox) = tokio::join!(self.hand_over(&letter), post.check_mailbox());

@@ -54,17 +54,17 @@ impl Mail {
     fn bulletin_draft(&self, Bulletin { trouble, news, detail }: Bulletin<'_>, account: &Account) -> Draft {
         let language = self.post().language();
         let section = match trouble {
-            Trouble::Copy => "copy",
-            Trouble::Disk => "disk",
-            Trouble::Clock => "clock",
-            Trouble::Certificate => "certificate",
+            Trouble::Copy => "mail-troubles-copy",
+            Trouble::Disk => "mail-troubles-disk",
+            Trouble::Clock => "mail-troubles-clock",
+            Trouble::Certificate => "mail-troubles-certificate",
         };
-        let text = |key: &str| language.text(&format!("troubles.{section}.{key}")).to_owned();
+        let text = |key: &str| language.text(&format!("{section}-{key}"));
         let ballots_wait = trouble == Trouble::Copy && self.ledgers.copy_report().is_some_and(|copy| copy.waits);
         let (frame, headline) = match news {
-            News::Begun => ("troubles.begun", text("headline")),
-            News::Lasts => ("troubles.begun", language.say("troubles.reminder", &[("headline", &text("headline"))])),
-            News::Over => ("troubles.over", text("over")),
+            News::Begun => ("mail-troubles-begun", text("headline")),
+            News::Lasts => ("mail-troubles-begun", language.say("mail-troubles-reminder", &[("headline", &text("headline"))])),
+            News::Over => ("mail-troubles-over", text("over")),
         };
         let values = Values::from([
             ("name", account.name.clone()),
@@ -72,7 +72,7 @@ impl Mail {
             ("server", compose::page(self, "")),
             ("headline", headline),
             ("problem", text("problem")),
-            ("voters", text(if ballots_wait { "votersWaiting" } else { "voters" })),
+            ("voters", text(if ballots_wait { "voters-waiting" } else { "voters" })),
             ("action", text("action")),
             ("outcome", text("outcome")),
             ("detail", detail.to_owned()),

@@ -7,7 +7,7 @@ use voting_api::{NamedAnswer, ServerReason};
 use voting_core::election::{self, Phase, Secrecy};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Call, ElectionState, LedgerState, VoteState};
-use voting_minutes::{End, Headcount, HeldVote, Meeting, NamedBallot, Phrase, Quorum, Vote};
+use voting_minutes::{End, Headcount, HeldVote, Meeting, NamedBallot, Quorum, Vote};
 
 use super::{Reader, roll, secrecy};
 use crate::ledger::visibility::is_visible;
@@ -94,7 +94,7 @@ impl Reader {
 
     /// Returns the wording of answers. It looks its phrases up once, because a roll call can have thousands of rows.
     fn answers(self) -> impl Fn(NamedAnswer) -> String {
-        let [not_entitled, on_paper] = [Phrase::NotEntitled, Phrase::OnPaper].map(|phrase| phrase.text(self.language));
+        let [not_entitled, on_paper] = ["minutes-names-not-entitled", "minutes-names-on-paper"].map(|id| self.words().text(id));
         move |answer| match answer {
             NamedAnswer::Chose(text) => text,
             NamedAnswer::NotEntitled => not_entitled.clone(),
@@ -105,16 +105,16 @@ impl Reader {
 
     /// Translates the server's own reasons. A person's words stay as they are.
     fn reason(self, reason: &str) -> String {
-        let phrase = match ServerReason::of(reason) {
-            Some(ServerReason::NobodyVoted) => Phrase::NobodyVoted,
-            Some(ServerReason::TooFewBallots) => Phrase::TooFewBallots,
-            Some(ServerReason::NotCalled) => Phrase::NotCalled,
-            Some(ServerReason::MeetingCancelled) => Phrase::MeetingCancelled,
-            Some(ServerReason::CalledAgain) => Phrase::CalledAgain,
-            Some(ServerReason::ErasedLater) => Phrase::ErasedLater,
+        let id = match ServerReason::of(reason) {
+            Some(ServerReason::NobodyVoted) => "result-reason-nobody-voted",
+            Some(ServerReason::TooFewBallots) => "result-reason-too-few-ballots",
+            Some(ServerReason::NotCalled) => "result-reason-not-called",
+            Some(ServerReason::MeetingCancelled) => "result-reason-meeting-cancelled",
+            Some(ServerReason::CalledAgain) => "result-reason-called-again",
+            Some(ServerReason::ErasedLater) => "result-reason-erased-later",
             _ => return reason.to_owned(),
         };
-        phrase.text(self.language)
+        self.words().text(id)
     }
 
     fn title(self, vote: &ElectionState) -> String {

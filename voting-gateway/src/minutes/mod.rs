@@ -100,6 +100,11 @@ impl Reader {
         })
     }
 
+    /// Returns the wording for the places where the minutes' model takes a free text.
+    fn words(self) -> voting_wording::Language {
+        voting_wording::Language::find(self.language.tag()).unwrap_or(voting_wording::Language::ENGLISH)
+    }
+
     fn election(self, election: &ElectionState) -> Result<Election, Problem> {
         let not_counted = || Problem::new(Code::WrongPhase, "the minutes are available once the election is counted");
         Ok(Election {
@@ -120,7 +125,7 @@ impl Reader {
         Some(Count {
             questions: accounts(election)
                 .iter()
-                .map(|account| question::of(account, election, &texts, self.language))
+                .map(|account| question::of(account, election, &texts, self.words()))
                 .collect::<Option<_>>()?,
             incidents: self.incidents(election),
             is_mixed: election.definition().is_mixed(),
@@ -158,13 +163,7 @@ impl Reader {
     fn time(self, at: Timestamp) -> Time {
         let utc = i64::try_from(at.as_millis()).ok().and_then(chrono::DateTime::from_timestamp_millis).unwrap_or_default();
         let at = self.zone.from_utc_datetime(&utc.naive_utc());
-        let zone = at.format("%Z").to_string();
-        Time {
-            date: (at.year(), at.month(), at.day()),
-            clock: (at.hour(), at.minute()),
-            // A zone without an abbreviation is an offset.
-            zone: if zone.starts_with(['+', '-']) { format!("UTC{zone}") } else { zone },
-        }
+        Time { date: (at.year(), at.month(), at.day()), clock: (at.hour(), at.minute()), zone: at.format("%Z").to_string() }
     }
 }
 

@@ -8,9 +8,9 @@ use voting_core::count::{self, BallotForm, CountMethodId};
 use voting_core::election::ElectionDefinition;
 use voting_core::state::ElectionState;
 use voting_minutes::{
-    Base, Choice, Decision, Headcount, Kind, Language, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
-    Unopened,
+    Base, Choice, Decision, Headcount, Kind, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
 };
+use voting_wording::{Language, Unopened};
 
 /// Describes a contest. `texts` is the definition in `language`. Returns `None` if it is not counted.
 pub(super) fn of(
@@ -68,7 +68,9 @@ pub(super) fn of(
             UnopenedEffectModel::Decisive => Unopened::Decisive,
             _ => Unopened::NotRuledOut,
         };
-        question.state_unopened(ballots, effect, language);
+        // Below the wording, so that it is read before the outcome.
+        let gap = if question.wording.is_empty() { "" } else { "\n\n" };
+        question.wording = format!("{}{gap}{}", question.wording, language.unopened(ballots, effect));
     }
     Some(question)
 }

@@ -11,25 +11,25 @@ const NO_FIGURE: &str = "–";
 /// A heading, and a figure for each option.
 type Figures = (String, Vec<String>);
 
-impl Words<'_> {
+impl Words {
     /// Returns the table, and the note that explains its further columns.
     pub(super) fn figures(self, question: &Question) -> (Table, Option<String>) {
         let (texts, options) = (self.texts, &question.options);
         let unit = match question.rule.unit {
-            Unit::Votes => "table.votes",
-            Unit::Points => "table.points",
-            Unit::FirstPreferences => "table.firstPreferences",
+            Unit::Votes => "result-votes",
+            Unit::Points => "result-points",
+            Unit::FirstPreferences => "result-first-preferences",
         };
         let mut figures = vec![column(question, texts.text(unit), |option| Some(self.weight(option.votes)))];
         if question.share_of.is_some() {
-            figures.push(column(question, texts.text("table.share"), |option| Some(texts.percent(option.share.as_ref()?))));
+            figures.push(column(question, texts.text("minutes-table-share"), |option| Some(texts.percent(option.share.as_ref()?))));
         }
         let (details, legend) = self.details(question);
         let is_numbered = !details.is_empty() && compares_pairs(question);
         if (details.is_empty() || is_numbered) && options.iter().any(|option| option.total.is_some()) {
             // Where pairs are compared, a total is a number of victories.
             let write = |total: &str| if compares_pairs(question) { texts.decimal(total) } else { self.amount(total) };
-            figures.push(column(question, texts.text("table.total"), |option| option.total.as_deref().map(write)));
+            figures.push(column(question, texts.text("minutes-table-total"), |option| option.total.as_deref().map(write)));
         }
         figures.extend(details);
 
@@ -44,32 +44,35 @@ impl Words<'_> {
         };
         let mut rows: Vec<_> = options.iter().zip(marks).enumerate().map(row).collect();
         if is_motion {
-            rows.push(Row { cells: vec![texts.text("table.abstentions"), self.weight(question.blank)], is_strong: false });
+            rows.push(Row { cells: vec![texts.text("result-abstentions"), self.weight(question.blank)], is_strong: false });
         }
         let words = |key| Column { heading: texts.text(key), has_figures: false };
         let figures = figures.into_iter().map(|(heading, _)| Column { heading, has_figures: true });
-        let columns = [words("table.option")].into_iter().chain(figures).chain(has_marks.then(|| words("table.outcome"))).collect();
+        let columns =
+            [words("result-option")].into_iter().chain(figures).chain(has_marks.then(|| words("minutes-table-outcome"))).collect();
         (Table { columns, rows }, legend)
     }
 
     /// Returns the columns of steps or pairs if they fit, and their legend.
     fn details(self, question: &Question) -> (Vec<Figures>, Option<String>) {
         let texts = self.texts;
-        let heading = |key: &str, at: usize| texts.fill(key, &[("number", &(at + 1).to_string())]);
+        let heading = |key: &str, at: usize| texts.say(key, &[("number", &(at + 1).to_string())]);
         let (columns, legend): (Vec<_>, _) = if compares_pairs(question) {
             let against = |other: usize| {
-                let (heading, mut cells) =
-                    column(question, heading("table.against", other), |option| Some(self.weight(*option.preferred_to.get(other)?)));
+                let (heading, mut cells) = column(question, heading("minutes-table-against", other), |option| {
+                    Some(self.weight(*option.preferred_to.get(other)?))
+                });
                 cells[other] = NO_FIGURE.to_owned();
                 (heading, cells)
             };
-            ((0..question.options.len()).map(against).collect(), texts.text("table.pairs"))
+            ((0..question.options.len()).map(against).collect(), texts.text("minutes-table-pairs"))
         } else if question.steps.len() > 1 {
             let after = |step: usize| {
-                column(question, heading("table.step", step), |option| Some(self.amount(option.after_steps.get(step)?)))
+                column(question, heading("minutes-table-step", step), |option| Some(self.amount(option.after_steps.get(step)?)))
             };
             let steps = question.steps.iter().enumerate().skip(1).map(|(at, step)| {
-                texts.fill("format.labelled", &[("label", &heading("table.step", at)), ("value", &self.step(question, step))])
+                texts
+                    .say("format-labelled", &[("label", &heading("minutes-table-step", at)), ("value", &self.step(question, step))])
             });
             ((1..question.steps.len()).map(after).collect(), steps.collect::<Vec<_>>().join(" · "))
         } else {
@@ -78,27 +81,29 @@ impl Words<'_> {
         let width =
             |(heading, cells): &Figures| cells.iter().chain([heading]).map(|cell| cell.chars().count() + 2).max().unwrap_or(0);
         if columns.iter().map(width).sum::<usize>() > MAX_DETAIL_CHARACTERS {
-            return (Vec::new(), Some(texts.text("table.tooWide")));
+            return (Vec::new(), Some(texts.text("minutes-table-too-wide")));
         }
         (columns, Some(legend))
     }
 
     fn step(self, question: &Question, step: &Step) -> String {
         let (key, options): (_, &[usize]) = match step {
-            Step::First => ("table.firstPreferences", &[]),
-            Step::Surplus(options) => ("steps.surplus", options),
-            Step::Exclusion(options) => ("steps.exclusion", options),
-            Step::Adjustment => ("steps.adjustment", &[]),
-            Step::Fill => ("steps.fill", &[]),
+            Step::First => ("result-first-preferences", &[]),
+            Step::Surplus(options) => ("minutes-steps-surplus", options),
+            Step::Exclusion(options) => ("minutes-steps-exclusion", options),
+            Step::Adjustment => ("minutes-steps-adjustment", &[]),
+            Step::Fill => ("minutes-steps-fill", &[]),
         };
-        self.texts.fill(key, &[("names", &self.names(question, options))])
+        self.texts.say(key, &[("names", &self.names(question, options))])
     }
 
     fn mark(self, kind: Kind, option: &Choice) -> String {
         match kind {
-            _ if option.is_withdrawn => self.texts.text("mark.withdrawn"),
-            Kind::Lists => self.texts.labelled("rule.seats", &self.texts.number(option.seats)),
-            Kind::Candidates if option.seats > 0 => self.texts.text(if option.reopens { "mark.vacant" } else { "mark.elected" }),
+            _ if option.is_withdrawn => self.texts.text("minutes-mark-withdrawn"),
+            Kind::Lists => self.texts.labelled("result-rule-seats", &self.texts.number(option.seats)),
+            Kind::Candidates if option.seats > 0 => {
+                self.texts.text(if option.reopens { "minutes-mark-vacant" } else { "minutes-mark-elected" })
+            }
             Kind::Candidates | Kind::Answers | Kind::Motion => String::new(),
         }
     }

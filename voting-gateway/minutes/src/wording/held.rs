@@ -1,14 +1,16 @@
 //! A vote whose figures are held back. Nothing here may hint at them: no order of finishing, no tie, and no fingerprint.
 
+use voting_wording::Verdict;
+
 use super::Words;
 use crate::document::{Block, Role};
 use crate::held::HeldVote;
 use crate::model::{Decision, Kind, Question, Vote};
 
-impl Words<'_> {
+impl Words {
     pub(super) fn held(self, vote: &Vote, HeldVote { announced, .. }: &HeldVote) -> Vec<Block> {
         if announced.is_empty() {
-            return vec![self.paragraph(Role::Strong, "vote.held")];
+            return vec![self.paragraph(Role::Strong, "minutes-vote-held")];
         }
         let mut blocks = Vec::new();
         for question in announced {
@@ -18,7 +20,7 @@ impl Words<'_> {
             blocks.extend(self.subject(question));
             blocks.push(Block::Text(Role::Strong, self.verdict(question.clone())));
         }
-        blocks.push(self.paragraph(Role::Body, "vote.verdictOnly"));
+        blocks.push(self.paragraph(Role::Body, "minutes-vote-verdict-only"));
         blocks
     }
 
@@ -29,12 +31,11 @@ impl Words<'_> {
         match (question.decision, question.kind) {
             (Decision::Decided, Kind::Lists) => {
                 let won = question.options.iter().filter(|list| list.seats > 0);
-                let seats = won.map(|list| format!("{} ({})", list.name, self.texts.number(list.seats)));
-                self.texts.labelled("rule.seats", &self.texts.list(&seats.collect::<Vec<_>>()))
+                self.texts.verdict(&Verdict::Seats(won.map(|list| (list.name.clone(), list.seats)).collect()))
             }
             (_, Kind::Motion) | (Decision::Decided | Decision::NoQuorum | Decision::Withheld, _) => self.outcome(&question),
-            (_, Kind::Answers) => self.texts.text("outcome.rejected"),
-            _ => self.texts.text("outcome.nobody"),
+            (_, Kind::Answers) => self.texts.verdict(&Verdict::Rejected),
+            _ => self.texts.verdict(&Verdict::Nobody),
         }
     }
 }

@@ -6,53 +6,58 @@ mod meeting;
 mod question;
 mod votes;
 
-use crate::catalogue::Catalogue;
+use voting_wording::Language;
+
 use crate::document::{Block, Document, Role, Section};
-use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Verification};
+use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Time, Verification};
 use crate::particulars::Particulars;
 use crate::units::Units;
 
 /// A label and its value.
 type Fact = (String, String);
 
-pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: &Catalogue) -> Document {
+pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Language) -> Document {
     let Particulars { ref held, units, has_weak_threshold, is_single_server, majorities_include_absent } = *particulars;
     let words = Words { texts, units, has_weak_threshold, majorities_include_absent };
-    let title = texts.fill("title", &[("title", &minutes.title)]);
+    let title = texts.say("minutes-title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
     let (body, hashes, chair) = match &minutes.subject {
         Subject::Election(election) => {
             opening.extend(words.election(election));
-            (words.questions(&election.count), words.hashes(&election.count), "sign.returningOfficer")
+            (words.questions(&election.count), words.hashes(&election.count), "minutes-sign-returning-officer")
         }
         Subject::Meeting(meeting) => {
             opening.extend(words.meeting(meeting));
-            (words.votes(meeting, held), Vec::new(), "sign.chair")
+            (words.votes(meeting, held), Vec::new(), "minutes-sign-chair")
         }
     };
     opening.extend(words.units_warning());
     // The signatures share a section with the hashes, so that they never stand alone on a page.
     let mut closing = words.verification(&minutes.verification, hashes);
-    if !held.is_empty() {
+    let caveat = match &minutes.subject {
+        Subject::Election(election) => election.is_unpublished.then_some("minutes-verify-unpublished"),
+        Subject::Meeting(_) => (!held.is_empty()).then_some("minutes-verify-held"),
+    };
+    if let Some(caveat) = caveat {
         // Right under the heading, because it qualifies the instructions.
-        closing.insert(1, words.paragraph(Role::Body, "verify.held"));
+        closing.insert(1, words.paragraph(Role::Body, caveat));
     }
-    closing.extend(is_single_server.then(|| words.paragraph(Role::Note, "verify.singleServer")));
+    closing.extend(is_single_server.then(|| words.paragraph(Role::Note, "minutes-verify-single-server")));
     closing.extend(words.units_for_auditors());
-    closing.push(Block::Signatures(["sign.place", chair, "sign.secretary"].map(|key| texts.text(key)).into()));
+    closing.push(Block::Signatures(["minutes-sign-place", chair, "minutes-sign-secretary"].map(|key| texts.text(key)).into()));
     let sections = [opening].into_iter().chain(body).chain([closing]).collect();
-    Document { title, sections, missing_characters: texts.text("missingCharacters") }
+    Document { title, sections, missing_characters: texts.text("minutes-missing-characters") }
 }
 
 #[derive(Clone, Copy)]
-struct Words<'a> {
-    texts: &'a Catalogue,
+struct Words {
+    texts: Language,
     units: Units,
     has_weak_threshold: bool,
     majorities_include_absent: bool,
 }
 
-impl Words<'_> {
+impl Words {
     fn fact(self, key: &str, value: String) -> Fact {
         (self.texts.text(key), value)
     }
@@ -61,15 +66,23 @@ impl Words<'_> {
         Block::Text(role, self.texts.text(key))
     }
 
+    fn time(self, time: &Time) -> String {
+        self.texts.time(on_the_clock(time))
+    }
+
+    fn period(self, from: &Time, to: &Time) -> String {
+        self.texts.period(on_the_clock(from), on_the_clock(to))
+    }
+
     fn election(self, election: &Election) -> Section {
         let Election { opened, closed, entitled, voted, secrecy, count, .. } = election;
-        let period = opened.as_ref().zip(closed.as_ref()).map(|(from, to)| self.texts.period(from, to));
-        let mut facts: Vec<_> = period.map(|period| self.fact("facts.voting", period)).into_iter().collect();
-        facts.push(self.fact("facts.entitled", self.headcount(*entitled)));
-        facts.push(self.fact("facts.voted", self.turnout(*voted, entitled.people)));
-        facts.extend(self.secrecy("facts.ballot", secrecy, count.is_mixed));
+        let period = opened.as_ref().zip(closed.as_ref()).map(|(from, to)| self.period(from, to));
+        let mut facts: Vec<_> = period.map(|period| self.fact("minutes-facts-voting", period)).into_iter().collect();
+        facts.push(self.fact("minutes-facts-entitled", self.headcount(*entitled)));
+        facts.push(self.fact("minutes-facts-voted", self.turnout(*voted, entitled.people)));
+        facts.extend(self.secrecy("minutes-facts-ballot", secrecy, count.is_mixed));
         facts.extend(self.incidents(&count.incidents));
-        let warning = election.is_unpublished.then(|| self.paragraph(Role::Strong, "unpublished"));
+        let warning = election.is_unpublished.then(|| self.paragraph(Role::Strong, "minutes-unpublished"));
         warning.into_iter().chain([Block::Facts(facts)]).collect()
     }
 
@@ -82,7 +95,7 @@ impl Words<'_> {
     }
 
     fn numbered(self, number: u64, title: &str) -> String {
-        self.texts.fill("format.numbered", &[("number", &number.to_string()), ("title", title)])
+        self.texts.say("minutes-numbered", &[("number", &number.to_string()), ("title", title)])
     }
 
     fn headcount(self, Headcount { people, votes }: Headcount) -> String {
@@ -90,7 +103,7 @@ impl Words<'_> {
         if people == votes || number == self.weight(votes) {
             number
         } else {
-            self.texts.fill("weighted", &[("people", &number), ("votes", &self.weight(votes))])
+            self.texts.say("minutes-weighted", &[("people", &number), ("votes", &self.weight(votes))])
         }
     }
 
@@ -102,33 +115,34 @@ impl Words<'_> {
 
     /// Returns nothing if the quorum has no condition.
     fn quorum(self, Quorum { needed, counted }: Quorum) -> Option<String> {
-        let conditions = [("quorum.people", needed.people, counted.people), ("quorum.votes", needed.votes, counted.votes)];
+        let conditions =
+            [("minutes-quorum-people", needed.people, counted.people), ("minutes-quorum-votes", needed.votes, counted.votes)];
         let is_met = conditions.iter().all(|(_, needed, counted)| counted >= needed);
         let worded = conditions.into_iter().filter(|(_, needed, _)| *needed > 0).map(|(key, needed, counted)| {
-            let write = |figure| if key == "quorum.votes" { self.weight(figure) } else { self.texts.number(figure) };
-            self.texts.fill(key, &[("needed", &write(needed)), ("counted", &write(counted))])
+            let write = |figure| if key == "minutes-quorum-votes" { self.weight(figure) } else { self.texts.number(figure) };
+            self.texts.say(key, &[("needed", &write(needed)), ("counted", &write(counted))])
         });
         let conditions = worded.collect::<Vec<_>>().join("; ");
-        let key = if is_met { "quorum.met" } else { "quorum.missed" };
-        (!conditions.is_empty()).then(|| self.texts.fill(key, &[("conditions", &conditions)]))
+        let key = if is_met { "minutes-quorum-met" } else { "minutes-quorum-missed" };
+        (!conditions.is_empty()).then(|| self.texts.say(key, &[("conditions", &conditions)]))
     }
 
     fn secrecy(self, label: &str, secrecy: &Secrecy, is_mixed: bool) -> Vec<Fact> {
         let (mut level, trustees) = match secrecy {
-            Secrecy::Open => (self.texts.text("secrecy.open"), None),
-            Secrecy::Server => (self.texts.text("secrecy.server"), None),
+            Secrecy::Open => (self.texts.text("minutes-secrecy-open"), None),
+            Secrecy::Server => (self.texts.text("minutes-secrecy-server"), None),
             Secrecy::Trustees { names, threshold } => {
                 let level = self
                     .texts
-                    .fill("secrecy.trustees", &[("threshold", &threshold.to_string()), ("count", &names.len().to_string())]);
-                (level, Some(self.fact("facts.trustees", self.texts.list(names))))
+                    .say("minutes-secrecy-trustees", &[("threshold", &threshold.to_string()), ("count", &names.len().to_string())]);
+                (level, Some(self.fact("minutes-facts-trustees", self.texts.list(names))))
             }
         };
         if self.has_weak_threshold {
-            level = format!("{level} {}", self.texts.text("secrecy.weak"));
+            level = format!("{level} {}", self.texts.text("minutes-secrecy-weak"));
         }
         if is_mixed {
-            level = format!("{level} {}", self.texts.text("secrecy.mixed"));
+            level = format!("{level} {}", self.texts.text("minutes-secrecy-mixed"));
         }
         [self.fact(label, level)].into_iter().chain(trustees).collect()
     }
@@ -137,21 +151,25 @@ impl Words<'_> {
         let texts = self.texts;
         let worded = incidents.iter().map(|incident| match incident {
             Incident::VotersAdded { at, voters, reason } => {
-                let (voters, at) = (texts.number(*voters), texts.time(at));
-                self.fact("incident.added", texts.fill("incident.change", &[("what", &voters), ("at", &at), ("reason", reason)]))
+                let (voters, at) = (texts.number(*voters), self.time(at));
+                self.fact(
+                    "minutes-incident-added",
+                    texts.say("minutes-incident-change", &[("what", &voters), ("at", &at), ("reason", reason)]),
+                )
             }
             Incident::Withdrawal { at, name, reason } => self.fact(
-                "mark.withdrawn",
-                texts.fill("incident.change", &[("what", name), ("at", &texts.time(at)), ("reason", reason)]),
+                "minutes-mark-withdrawn",
+                texts.say("minutes-incident-change", &[("what", name), ("at", &self.time(at)), ("reason", reason)]),
             ),
             Incident::Restore { at, copied, may_have_lost_ballots, extended_until } => {
                 let mut sentences = vec![
-                    texts.fill("incident.restoredAt", &[("at", &texts.time(at)), ("copied", &texts.time(copied))]),
-                    texts.text(if *may_have_lost_ballots { "incident.lost" } else { "incident.nothingLost" }),
+                    texts.say("minutes-incident-restored-at", &[("at", &self.time(at)), ("copied", &self.time(copied))]),
+                    texts.text(if *may_have_lost_ballots { "minutes-incident-lost" } else { "minutes-incident-nothing-lost" }),
                 ];
-                sentences
-                    .extend(extended_until.iter().map(|until| texts.fill("incident.extended", &[("until", &texts.time(until))])));
-                self.fact("incident.restored", sentences.join(" "))
+                sentences.extend(
+                    extended_until.iter().map(|until| texts.say("minutes-incident-extended", &[("until", &self.time(until))])),
+                );
+                self.fact("minutes-incident-restored", sentences.join(" "))
             }
         });
         worded.collect()
@@ -159,16 +177,20 @@ impl Words<'_> {
 
     fn hashes(self, count: &Count) -> Vec<Fact> {
         let has_lot = count.questions.iter().flat_map(|question| &question.ties).any(|tie| tie.by == TieBreak::Lot);
-        let seed = has_lot.then(|| self.fact("verify.lotSeed", count.lot_seed.clone()));
-        [self.fact("verify.report", count.report.clone())].into_iter().chain(seed).collect()
+        let seed = has_lot.then(|| self.fact("minutes-verify-lot-seed", count.lot_seed.clone()));
+        [self.fact("minutes-verify-report", count.report.clone())].into_iter().chain(seed).collect()
     }
 
     fn verification(self, Verification { address, id, network }: &Verification, hashes: Vec<Fact>) -> Section {
-        let facts = [self.fact("verify.id", id.clone()), self.fact("verify.network", network.clone())];
+        let facts = [self.fact("minutes-verify-id", id.clone()), self.fact("minutes-verify-network", network.clone())];
         vec![
-            self.paragraph(Role::Heading, "verify.title"),
-            Block::Text(Role::Body, self.texts.fill("verify.how", &[("address", address)])),
+            self.paragraph(Role::Heading, "minutes-verify-title"),
+            Block::Text(Role::Body, self.texts.say("minutes-verify-how", &[("address", address)])),
             Block::Facts(facts.into_iter().chain(hashes).collect()),
         ]
     }
+}
+
+fn on_the_clock(Time { date, clock, zone }: &Time) -> voting_wording::Time<'_> {
+    voting_wording::Time::new(*date, *clock, zone)
 }

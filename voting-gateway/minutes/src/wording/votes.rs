@@ -5,7 +5,7 @@ use crate::document::{Block, Role};
 use crate::model::Question;
 use crate::units::Units;
 
-impl Words<'_> {
+impl Words {
     /// Returns the words for a question's own figures.
     pub(super) fn within(self, question: &Question) -> Self {
         if question.rule.is_by_head { Self { units: Units::WHOLE, ..self } } else { self }
@@ -22,12 +22,13 @@ impl Words<'_> {
     }
 
     pub(super) fn units_warning(self) -> Option<Block> {
-        (self.units == Units::Unknown).then(|| self.paragraph(Role::Body, "units.unknown"))
+        (self.units == Units::Unknown).then(|| self.paragraph(Role::Body, "minutes-units-unknown"))
     }
 
     pub(super) fn units_for_auditors(self) -> Option<Block> {
         let Units::Decimals(decimals @ 1..) = self.units else { return None };
-        let text = self.texts.fill("units.verify", &[("unit", &self.weight(1)), ("option", &format!("--decimals {decimals}"))]);
+        let text =
+            self.texts.say("minutes-units-verify", &[("unit", &self.weight(1)), ("option", &format!("--decimals {decimals}"))]);
         Some(Block::Text(Role::Note, text))
     }
 }

@@ -1,13 +1,15 @@
 //! The account of a result, in words and figures for a mail.
 
 use voting_api::{
-    DecidingFigure, OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, Scale, TieEnding, UnopenedEffectModel,
+    DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, QuestionKind,
+    ResultAccount, Scale, TieEnding, UnopenedEffectModel,
 };
+use voting_core::count::{BallotForm, CountMethodId};
 use voting_core::election::{Contest, Phase};
 use voting_core::state::{ElectionState, VoteState};
+use voting_wording::{Base, Majority, Rule, Unopened, Verdict};
 
 use super::Language;
-use crate::elections::disclosure::Disclosure;
 use crate::mail::one_line;
 
 /// The most rows for one question. The sentence above them names all winners.
@@ -21,9 +23,10 @@ pub(crate) struct Figures {
     pub(super) title: String,
     pub(super) outcome: String,
     /// The headings of the names and of the numbers.
-    pub(super) columns: [&'static str; 2],
+    pub(super) columns: [String; 2],
     pub(super) rows: Vec<Row>,
     pub(super) note: String,
+    pub(super) rule: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,7 +46,7 @@ impl Figures {
         language: Language,
     ) -> Vec<Self> {
         let mut elections: Vec<_> = elections.into_iter().collect();
-        elections.retain(|election| election.phase() == Phase::Published && Disclosure::of(election).is_none());
+        elections.retain(|election| election.phase() == Phase::Published);
         elections.sort_by_key(|election| election.vote().and_then(VoteState::call).map(|call| call.position));
         let (mut all, mut room) = (Vec::new(), MAX_ROWS_IN_ALL);
         for election in elections {
@@ -75,40 +78,51 @@ struct Question<'a> {
 
 impl Question<'_> {
     fn figures(&self, max_rows: usize) -> Figures {
-        let account = self.account;
+        let (account, language) = (self.account, self.language);
         let unit = match account.figure {
-            DecidingFigure::Points => "points",
-            DecidingFigure::FirstPreferences => "firstPreferences",
-            DecidingFigure::FinalRound => "finalRound",
-            DecidingFigure::Victories => "victories",
-            _ => "votes",
+            DecidingFigure::Points => "result-points",
+            DecidingFigure::FirstPreferences => "result-first-preferences",
+            DecidingFigure::FinalRound => "result-final-round",
+            DecidingFigure::Victories => "result-victories",
+            _ => "result-votes",
         };
-        let (title, outcome, columns) = (one_line(&self.texts.title), self.outcome(), [self.word("option"), self.word(unit)]);
+        let (title, outcome, rule) = (one_line(&self.texts.title), language.verdict(&self.verdict()), self.rule());
+        let columns = [language.text("result-option"), language.text(unit)];
         if account.verdict == PlainVerdict::Withheld {
-            return Figures { title, outcome, columns, rows: Vec::new(), note: self.unopened().unwrap_or_default() };
+            return Figures { title, outcome, columns, rows: Vec::new(), note: self.unopened().unwrap_or_default(), rule };
         }
         let mut rows = self.rows();
-        let (ballots, blank) = (self.language.number(account.ballots), self.votes(account.blank));
-        let turnout = if account.blank == 0 || self.is_motion() { "figures.ballots" } else { "figures.ballotsAndBlank" };
-        let mut note = vec![self.language.say(turnout, &[("ballots", &ballots), ("blank", &blank)])];
-        let vacant = self.language.number(account.vacant_seats.into());
-        note.extend((account.vacant_seats > 0).then(|| self.language.say("figures.vacant", &[("seats", &vacant)])));
+        let mut note = vec![language.say("mail-figures-ballots", &[("ballots", &language.number(account.ballots))])];
+        if account.blank > 0 && !self.is_motion() {
+            note.push(language.labelled("result-blank", &self.votes(account.blank)) + ".");
+        }
+        note.extend(language.vacancies(account.vacant_seats, account.unfilled_seats));
         note.extend(self.unopened());
-        note.extend(account.tied(TieEnding::Lot).next().map(|_| self.word("lot").to_owned()));
-        note.extend((rows.len() > max_rows).then(|| self.word("more").to_owned()));
+        note.extend(account.tied(TieEnding::Lot).next().map(|_| language.text("result-tie-lot")));
+        note.extend((rows.len() > max_rows).then(|| language.text("mail-figures-more")));
         rows.truncate(max_rows);
-        Figures { title, outcome, columns, rows, note: note.join(" ") }
+        Figures { title, outcome, columns, rows, note: note.join(" "), rule }
+    }
+
+    fn rule(&self) -> String {
+        let (account, method) = (self.account, CountMethodId::from(self.account.method));
+        let mut rule = Rule::new(method.as_str(), account.seats);
+        rule.majority = account.majority.map(majority);
+        rule.is_motion = self.is_motion();
+        rule.has_points = method.form() == BallotForm::Scores;
+        rule.is_by_head = account.by_head;
+        rule.audience = account.audience.as_deref().map(|name| (name, account.entitled.voters));
+        one_line(&self.language.rule(rule))
     }
 
     fn unopened(&self) -> Option<String> {
         let unopened = self.account.unopened?;
         let effect = match unopened.effect? {
-            UnopenedEffectModel::Harmless => "harmless",
-            UnopenedEffectModel::Decisive => "decisive",
-            _ => "notRuledOut",
+            UnopenedEffectModel::Harmless => Unopened::Harmless,
+            UnopenedEffectModel::Decisive => Unopened::Decisive,
+            _ => Unopened::NotRuledOut,
         };
-        let ballots = self.language.number(unopened.ballots);
-        Some(format!("{} {}", self.language.say("figures.unopened", &[("ballots", &ballots)]), self.word(effect)))
+        Some(self.language.unopened(unopened.ballots, effect))
     }
 
     fn rows(&self) -> Vec<Row> {
@@ -118,7 +132,7 @@ impl Question<'_> {
             has_won: option.mark == Some(OptionMark::Won),
         };
         let abstentions = self.is_motion().then(|| Row {
-            name: self.word("abstentions").to_owned(),
+            name: self.language.text("result-abstentions"),
             votes: self.votes(self.account.blank),
             has_won: false,
         });
@@ -128,41 +142,36 @@ impl Question<'_> {
 
     fn figure(&self, option: &OptionAccount) -> String {
         if option.mark == Some(OptionMark::Excluded) {
-            return self.word("excluded").to_owned();
+            return self.language.text("result-excluded");
         }
-        // Transfers are counted to five or more decimals, which are mostly zeros.
-        let figure = option.deciding.as_str();
-        let figure = if figure.contains('.') { figure.trim_end_matches('0').trim_end_matches('.') } else { figure };
         let share = option.share.as_ref().map(|share| format!(" ({})", self.language.percent(share)));
-        self.language.decimal(figure) + &share.unwrap_or_default()
+        self.language.decimal(&option.deciding) + &share.unwrap_or_default()
     }
 
-    fn outcome(&self) -> String {
-        let winners = self.account.winners();
-        let listed = |path: &str, names: Vec<String>| self.language.say(path, &[("names", &names.join(", "))]);
-        let word = match self.account.verdict {
-            PlainVerdict::Elected if self.account.kind == QuestionKind::Lists => {
-                return listed("figures.seats", winners.map(|list| format!("{} ({})", self.name(list), list.seats)).collect());
+    fn verdict(&self) -> Verdict {
+        let (account, is_proposal) = (self.account, self.account.kind.is_proposal());
+        let winners = account.winners();
+        match account.verdict {
+            PlainVerdict::Elected if account.kind == QuestionKind::Lists => {
+                Verdict::Seats(winners.map(|list| (self.name(list), list.seats)).collect())
             }
-            PlainVerdict::Elected | PlainVerdict::Answered => {
-                return listed("figures.winners", winners.map(|option| self.name(option)).collect());
-            }
-            PlainVerdict::Carried => "carried",
-            PlainVerdict::Rejected => "rejected",
-            PlainVerdict::NoQuorum => "noQuorum",
-            PlainVerdict::NoMajority => "noMajority",
-            PlainVerdict::Tied => "tied",
-            PlainVerdict::NoVotes => "noVotes",
-            PlainVerdict::Withheld => "withheld",
-            _ => "nobody",
-        };
-        self.word(word).to_owned()
+            PlainVerdict::Elected => Verdict::Elected(winners.map(|option| self.name(option)).collect()),
+            PlainVerdict::Answered => Verdict::Answered(winners.map(|option| self.name(option)).collect()),
+            PlainVerdict::Carried => Verdict::Carried,
+            PlainVerdict::Rejected => Verdict::Rejected,
+            PlainVerdict::NoQuorum => Verdict::NoQuorum,
+            PlainVerdict::NoMajority => Verdict::NoMajority { is_proposal },
+            PlainVerdict::Tied => Verdict::Tied { is_proposal },
+            PlainVerdict::NoVotes => Verdict::NoVotes,
+            PlainVerdict::Withheld => Verdict::Withheld { has_paper: account.paper.is_some() },
+            _ => Verdict::Nobody,
+        }
     }
 
     fn name(&self, option: &OptionAccount) -> String {
         match (self.is_motion(), option.option) {
-            (true, 0) => self.word("for").to_owned(),
-            (true, _) => self.word("against").to_owned(),
+            (true, 0) => self.language.text("result-for"),
+            (true, _) => self.language.text("result-against"),
             (false, at) => one_line(self.texts.options.get(usize::from(at)).map_or(&option.name, |translated| &translated.name)),
         }
     }
@@ -174,17 +183,24 @@ impl Question<'_> {
     fn is_motion(&self) -> bool {
         self.account.kind == QuestionKind::Motion
     }
+}
 
-    fn word(&self, key: &str) -> &'static str {
-        self.language.text(&format!("figures.{key}"))
-    }
+fn majority(MajorityAccount { rule, includes_absent, .. }: MajorityAccount) -> Majority {
+    let base = match rule.base {
+        MajorityOf::Cast => Base::Cast,
+        MajorityOf::WithAbstentions => Base::WithAbstentions,
+        MajorityOf::Entitled if includes_absent => Base::Members,
+        MajorityOf::Entitled => Base::Entitled,
+        MajorityOf::Present => Base::Present,
+    };
+    Majority::new((rule.numerator, rule.denominator), rule.comparison == MajorityComparison::AtLeast, base)
 }
 
 #[cfg(test)]
 mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
-    use voting_core::count::{CountMethodId, MajorityBase, Roll};
+    use voting_core::count::{MajorityBase, Roll};
     use voting_core::election::ElectionDefinition;
     use voting_core::entry::AttendanceChange;
     use voting_core::ranking::Ranking;
@@ -206,7 +222,8 @@ mod tests {
         let figures = Question { account: &account, texts: &texts, language: Language::ENGLISH }.figures(MAX_ROWS);
         let rows: Vec<_> = figures.rows.iter().map(|row| format!("{} {}", row.name, row.votes)).collect();
         assert_eq!(rows, ["Ada 35", "Bob 28", "Cyd excluded"]);
-        assert_eq!((figures.outcome.as_str(), figures.columns[1]), ("Outcome: Ada", "Votes in the final round"));
+        assert_eq!((figures.outcome.as_str(), figures.columns[1].as_str()), ("Elected: Ada", "Votes in the final round"));
+        assert_eq!(figures.rule, "Rule: Instant runoff");
     }
 
     #[test]

@@ -20,9 +20,9 @@ pub(crate) struct Draft {
     pub(crate) language: Language,
     pub(crate) template: Template,
     /// It may have placeholders.
-    pub(crate) heading: &'static str,
+    pub(crate) heading: String,
     /// The words on the button, which a paragraph of only `{link}` becomes.
-    pub(crate) button: &'static str,
+    pub(crate) button: String,
     pub(crate) values: Values,
     /// What `{result}` stands for.
     pub(crate) figures: Vec<Figures>,
@@ -35,13 +35,17 @@ pub(crate) struct Draft {
 impl Draft {
     /// Starts from the texts in a section of the language's catalogue.
     pub(crate) fn new(section: &str, language: Language, values: Values) -> Self {
-        let text = |key: &str| language.text(&format!("{section}.{key}"));
-        let template = Template::of(section, language);
+        let heading = language.template(&format!("{section}-heading"), &[]);
+        Self::with_template(Template::of(section, language), heading, section, language, values)
+    }
+
+    /// Takes only the button from the section. A mail without a link has none.
+    pub(crate) fn with_template(template: Template, heading: String, section: &str, language: Language, values: Values) -> Self {
         Self {
             language,
             template,
-            heading: text("heading"),
-            button: text("button"),
+            heading,
+            button: language.optional(&format!("{section}-button")).unwrap_or_default(),
             values,
             figures: Vec::new(),
             addressee: None,
@@ -60,7 +64,7 @@ impl Draft {
             reply_to: Some(organisation.email.clone()).filter(|email| self.takes_replies && !email.is_empty()),
             subject: self.subject(),
             text: plain::text(&blocks, organisation, language),
-            html: Page { language, organisation, sender, heading: &self.line(self.heading) }.html(&blocks),
+            html: Page { language, organisation, sender, heading: &self.line(&self.heading) }.html(&blocks),
             id: String::new(),
         }
     }
@@ -79,14 +83,14 @@ impl Draft {
         if whom.is_empty() && !self.takes_replies {
             return;
         }
-        let sentence = if whom.is_empty() { "frame.reply" } else { "frame.ask" };
+        let sentence = if whom.is_empty() { "mail-frame-reply" } else { "mail-frame-ask" };
         self.values.insert("contact", self.language.say(sentence, &[("contact", whom.trim_end_matches('.'))]));
     }
 
     fn subject(&self) -> String {
         let subject = self.line(&self.template.subject);
         match self.addressee.as_deref().filter(|_| !self.template.subject.contains("{name}")) {
-            Some(name) => one_line(&self.language.say("frame.subjectFor", &[("name", name), ("subject", &subject)])),
+            Some(name) => one_line(&self.language.say("mail-frame-subject-for", &[("name", name), ("subject", &subject)])),
             None => subject,
         }
     }
@@ -101,7 +105,7 @@ impl Draft {
             match paragraph.trim() {
                 "{link}" if !has_button => {
                     has_button = true;
-                    blocks.push(Block::Button { link: self.line("{link}"), label: self.button, is_spelled_out });
+                    blocks.push(Block::Button { link: self.line("{link}"), label: &self.button, is_spelled_out });
                 }
                 "{period}" => blocks.push(Block::Deadline(self.line("{period}"))),
                 _ => {
@@ -169,7 +173,7 @@ mod tests {
         let template = Template { subject: "{title}".into(), text: "Hello {name},\n\n<i>{title}</i> &\n{link}".into() };
         let title = "Board\r\nBcc: all@example.org\n\n<b>now</b>";
         let Letter { subject, text, html, .. } =
-            written(Draft { template, ..draft("invitation", Language::ENGLISH, "Ann \"<Ace>\" Lee", title) });
+            written(Draft { template, ..draft("mail-invitation", Language::ENGLISH, "Ann \"<Ace>\" Lee", title) });
         assert_eq!(subject, "Board Bcc: all@example.org <b>now</b>");
         assert!(text.starts_with("Hello Ann \"<Ace>\" Lee,\n\n<i>Board Bcc: all@example.org <b>now</b></i> &\nhttps://"), "{text}");
         assert!(html.contains(">Hello Ann &quot;&lt;Ace&gt;&quot; Lee,<") && html.contains(">&lt;i&gt;Board Bcc: "), "{html}");
@@ -179,16 +183,24 @@ mod tests {
     }
 
     #[test]
+    fn an_organisers_template_is_not_fluent() {
+        let own = "{ $name } { result-carried } { \"x\" }\n# *[one] = {name}";
+        let template = Template { subject: "Vote".into(), text: own.into() };
+        let text = written(Draft { template, ..draft("mail-invitation", Language::ENGLISH, "{title}", "Board") }).text;
+        assert_eq!(text, own.replace("{name}", "{title}"));
+    }
+
+    #[test]
     fn whoever_has_no_name_is_greeted_all_the_same() {
         for (tag, greeting) in [("en", "Hello,"), ("de", "Guten Tag,"), ("fr", "Bonjour,"), ("es", "Hola:")] {
-            let text = written(draft("invitation", Language::of(tag).unwrap(), "", "Board")).text;
+            let text = written(draft("mail-invitation", Language::of(tag).unwrap(), "", "Board")).text;
             assert!(text.starts_with(greeting), "{text}");
         }
     }
 
     #[test]
     fn the_access_code_has_a_line_of_its_own_if_there_is_one() {
-        for section in ["invitation", "reminder", "restored", "meeting", "correction"] {
+        for section in ["mail-invitation", "mail-reminder", "mail-restored", "mail-meeting", "mail-correction"] {
             for language in Language::all() {
                 let mut draft = draft(section, language, "Ann", "Board");
                 assert!(!written(draft.clone()).text.contains("/typed"), "{section} {language:?}");
@@ -201,7 +213,7 @@ mod tests {
 
     #[test]
     fn nothing_is_loaded_from_elsewhere() {
-        let html = written(draft("invitation", Language::ENGLISH, "Ann", "Board")).html;
+        let html = written(draft("mail-invitation", Language::ENGLISH, "Ann", "Board")).html;
         for loaded in ["<img", "<script", "<link", "src=", "url(", "@import"] {
             assert!(!html.contains(loaded), "{loaded}");
         }
@@ -213,7 +225,7 @@ mod tests {
             let tags = |name: &str, title: &str| {
                 let own = || name.to_owned();
                 let organisation = OrganisationProfile { name: own(), contact: own(), address: one_line(name), ..Default::default() };
-                draft("invitation", Language::GERMAN, name, title).letter(&organisation, ("", "")).html.matches('<').count()
+                draft("mail-invitation", Language::GERMAN, name, title).letter(&organisation, ("", "")).html.matches('<').count()
             };
             prop_assert_eq!(tags(&format!("x{name}"), &format!("x{title}")), tags("x", "x"));
         }

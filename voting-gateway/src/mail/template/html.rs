@@ -89,7 +89,7 @@ impl Page<'_> {
             }
             Block::Button { link, label, is_spelled_out } => {
                 let button = row(TEXT, &self.button(link, label));
-                let advice = format!("{}<br>\n{}", escaped(self.language.text("frame.copyLink")), escaped(link));
+                let advice = format!("{}<br>\n{}", escaped(&self.language.text("mail-frame-copy-link")), escaped(link));
                 if *is_spelled_out { button + &row(SMALL, &advice) } else { button }
             }
             Block::Figures(figures) => table(figures),
@@ -119,8 +119,9 @@ impl Page<'_> {
 
     fn footer(&self) -> String {
         let Footer { sender, links } = Footer::of(self.organisation, self.language);
-        let link =
-            |(label, url): (&str, String)| format!(r#"<a href="{}" style="color:#555555">{}</a>"#, escaped(&url), escaped(label));
+        let link = |(label, url): (String, String)| {
+            format!(r#"<a href="{}" style="color:#555555">{}</a>"#, escaped(&url), escaped(&label))
+        };
         let links: Vec<_> = links.into_iter().map(link).collect();
         sender.map(|sender| escaped(&sender) + "<br>\n").unwrap_or_default() + &links.join(" · ")
     }
@@ -130,7 +131,7 @@ fn row(style: &str, content: &str) -> String {
     format!("<tr><td align=\"left\" style=\"padding:0 0 18px;{FONT};{style}\">{content}</td></tr>\n")
 }
 
-fn table(Figures { title, outcome, columns: [option, unit], rows, note }: &Figures) -> String {
+fn table(Figures { title, outcome, columns: [option, unit], rows, note, rule }: &Figures) -> String {
     let line = |cell: &str, style: &str, name: &str, votes: &str| {
         let (style, name, votes) =
             (format!("padding:6px 0;border-bottom:1px solid #dddddd;{FONT};{style}"), escaped(name), escaped(votes));
@@ -147,7 +148,8 @@ fn table(Figures { title, outcome, columns: [option, unit], rows, note }: &Figur
         let head = line("th", SMALL, option, unit);
         content += &format!(r#"<table width="100%" cellpadding="0" cellspacing="0" border="0">{head}{lines}</table>"#);
     }
-    row(TEXT, &format!(r#"{content}<div style="{SMALL};line-height:28px">{}</div>"#, escaped(note)))
+    let below: Vec<_> = [note, rule].into_iter().filter(|text| !text.is_empty()).map(|text| escaped(text)).collect();
+    row(TEXT, &format!(r#"{content}<div style="{SMALL};padding-top:4px">{}</div>"#, below.join("<br>\n")))
 }
 
 /// Returns the row that shows an attached logo. Outlook needs its size as attributes. The name follows it, so it needs no words.

@@ -5,7 +5,7 @@
 //!  organiser's template ─────┴─▶ validate ─▶ fill in for one voter ─▶ blocks ─▶ text · HTML, with the organisation's name
 //! ```
 //!
-//! Values are escaped: they cannot end a header or a paragraph, or inject HTML.
+//! Values are escaped: they cannot end a header or a paragraph, or inject HTML. The catalogues are Fluent, but a template never is.
 
 mod block;
 mod figures;
@@ -109,19 +109,19 @@ impl Kind {
         Template::of(self.section(), language)
     }
 
-    /// Returns where the catalogues have its texts.
+    /// Returns how the ids of its messages begin.
     pub(crate) const fn section(self) -> &'static str {
         match self {
-            Self::Invitation => "invitation",
-            Self::Reminder => "reminder",
-            Self::Restored => "restored",
-            Self::Meeting => "meeting",
-            Self::Correction => "correction",
-            Self::Recorded => "recorded",
-            Self::Result => "result",
-            Self::AccountInvitation => "accountInvitation",
-            Self::AccountReset => "accountReset",
-            Self::AccountAlert => "accountAlert",
+            Self::Invitation => "mail-invitation",
+            Self::Reminder => "mail-reminder",
+            Self::Restored => "mail-restored",
+            Self::Meeting => "mail-meeting",
+            Self::Correction => "mail-correction",
+            Self::Recorded => "mail-recorded",
+            Self::Result => "mail-result",
+            Self::AccountInvitation => "mail-account-invitation",
+            Self::AccountReset => "mail-account-reset",
+            Self::AccountAlert => "mail-account-alert",
         }
     }
 }
@@ -129,7 +129,7 @@ impl Kind {
 impl Template {
     /// Returns the template in a section of a language's catalogue.
     fn of(section: &str, language: Language) -> Self {
-        let text = |key: &str| language.text(&format!("{section}.{key}")).to_owned();
+        let text = |key: &str| language.template(&format!("{section}-{key}"), &[]);
         Self { subject: text("subject"), text: text("text") }
     }
 

@@ -34,16 +34,6 @@ pub(super) fn placeholders(template: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Fills in these placeholders, and leaves the others as they are.
-pub(super) fn substitute(template: &str, values: &[(&str, &str)]) -> String {
-    let value = |name: &str| values.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned());
-    let filled = parts(template).map(|part| match part {
-        Part::Text(text) => text.to_owned(),
-        Part::Placeholder(name) => value(name).unwrap_or_else(|| format!("{{{name}}}")),
-    });
-    filled.collect()
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
@@ -53,7 +43,12 @@ mod tests {
     proptest! {
         #[test]
         fn any_words_are_taken_apart_and_lose_nothing(template in "[{}a-z <é\n]{0,40}") {
-            prop_assert_eq!(substitute(&template, &[]), template);
+            let written = parts(&template).map(|part| match part {
+                Part::Text(text) => text.to_owned(),
+                Part::Placeholder(name) => format!("{{{name}}}"),
+            });
+            let joined: String = written.collect();
+            prop_assert_eq!(joined, template);
         }
     }
 }

@@ -23,12 +23,12 @@ fn block(block: &Block<'_>) -> String {
         Block::Paragraph(spans) => spans.iter().map(Span::as_str).collect(),
         Block::Deadline(sentence) => sentence.clone(),
         Block::Button { link, label, .. } => format!("{label}:\n{link}"),
-        Block::Figures(Figures { title, outcome, columns: [_, unit], rows, note }) => {
+        Block::Figures(Figures { title, outcome, columns: [_, unit], rows, note, rule }) => {
             let unit = (!rows.is_empty()).then(|| format!("{unit}:"));
             let rows = rows.iter().map(|row| format!("- {}: {}", row.name, row.votes));
-            let lines: Vec<_> =
-                [title.clone(), outcome.clone()].into_iter().chain(unit).chain(rows).chain([note.clone()]).collect();
-            lines.join("\n").trim_end().to_owned()
+            let below = [note, rule].into_iter().filter(|line| !line.is_empty()).cloned();
+            let lines: Vec<_> = [title.clone(), outcome.clone()].into_iter().chain(unit).chain(rows).chain(below).collect();
+            lines.join("\n")
         }
     }
 }
@@ -37,14 +37,14 @@ fn block(block: &Block<'_>) -> String {
 pub(super) struct Footer {
     /// The organisation's name and address, on one line.
     pub(super) sender: Option<String>,
-    pub(super) links: Vec<(&'static str, String)>,
+    pub(super) links: Vec<(String, String)>,
 }
 
 impl Footer {
     pub(super) fn of(organisation: &OrganisationProfile, language: Language) -> Self {
         let OrganisationProfile { name, address, privacy_url, imprint_url, .. } = organisation;
         let lines: Vec<_> = name.lines().chain(address.lines()).map(one_line).filter(|line| !line.is_empty()).collect();
-        let links = [("frame.privacy", privacy_url), ("frame.imprint", imprint_url)].into_iter();
+        let links = [("mail-frame-privacy", privacy_url), ("mail-frame-imprint", imprint_url)].into_iter();
         let links = links.filter(|(_, url)| url.starts_with("https://") || url.starts_with("http://"));
         Self {
             sender: (!address.is_empty()).then(|| lines.join(", ")),

@@ -3,6 +3,7 @@
 use chrono::{Datelike as _, TimeZone as _, Timelike as _};
 use chrono_tz::Tz;
 use voting_core::time::Timestamp;
+use voting_wording::Time;
 
 use super::Language;
 
@@ -11,26 +12,9 @@ pub(crate) fn format_time(at: Timestamp, zone: Tz, language: Language) -> String
     let Some(at) = i64::try_from(at.as_millis()).ok().and_then(|millis| zone.timestamp_millis_opt(millis).single()) else {
         return at.to_string();
     };
-    let abbreviation = at.format("%Z").to_string();
-    let zone = match language.text(&format!("date.zones.{abbreviation}")) {
-        // A zone without an abbreviation is shown as its offset from UTC.
-        "" if abbreviation.starts_with(['+', '-']) => format!("UTC{abbreviation}"),
-        "" => abbreviation,
-        translated => translated.to_owned(),
-    };
-    let day = if at.day() == 1 { language.text("date.firstDay").to_owned() } else { at.day().to_string() };
-    language.say(
-        "date.format",
-        &[
-            ("weekday", language.text(&format!("date.weekdays.{}", at.weekday().number_from_monday()))),
-            ("day", &day),
-            ("month", language.text(&format!("date.months.{}", at.month()))),
-            ("year", &at.year().to_string()),
-            ("hour", &format!("{:02}", at.hour())),
-            ("minute", &format!("{:02}", at.minute())),
-            ("zone", &zone),
-        ],
-    )
+    let zone = at.format("%Z").to_string();
+    let time = Time::new((at.year(), at.month(), at.day()), (at.hour(), at.minute()), &zone);
+    language.time_with_weekday(time, at.weekday().number_from_monday())
 }
 
 #[cfg(test)]

@@ -52,7 +52,7 @@ impl KeyDeletion {
         let address = decrypt(&mail.secret, PURPOSE, &self.address).and_then(|bytes| String::from_utf8(bytes).ok());
         let (Some((_, trustee)), Some(address)) = (trustee, address) else { return Ok(None) };
         let values = values(&election, self.language, &trustee.name, mail.trustee_link(&election, trustee));
-        let draft = texts::draft("deleteKey", "", false, self.language, values);
+        let draft = texts::draft("mail-trustee-delete-key", "", false, self.language, values);
         compose::signed(mail, draft, (&trustee.name, &address)).await.map(Some)
     }
 }

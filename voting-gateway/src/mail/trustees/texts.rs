@@ -21,51 +21,52 @@ impl Visit {
     }
 
     pub(super) fn draft(&self, language: Language, mut values: Values) -> Draft {
-        let outlook: Vec<_> = self.outlook().into_iter().map(|key| language.text(&format!("trustee.visits.{key}"))).collect();
+        let outlook: Vec<_> = self.outlook().into_iter().map(|id| language.template(id, &[])).collect();
         values.insert("visits", self.visits_left.to_string());
         draft(self.section(), &outlook.join(" "), self.is_reminder, language, values)
     }
 
     const fn section(&self) -> &'static str {
         match self.task {
-            Task::Key => "key",
-            Task::Ceremony(_) => "ceremony",
-            Task::Mix => "mix",
-            Task::Decrypt => "decrypt",
-            Task::StartCeremony => "startCeremony",
-            Task::Publish if self.is_for_meeting => "publishMeeting",
-            Task::Publish => "publish",
+            Task::Key => "mail-trustee-key",
+            Task::Ceremony(_) => "mail-trustee-ceremony",
+            Task::Mix => "mail-trustee-mix",
+            Task::Decrypt => "mail-trustee-decrypt",
+            Task::StartCeremony => "mail-trustee-start-ceremony",
+            Task::Publish if self.is_for_meeting => "mail-trustee-publish-meeting",
+            Task::Publish => "mail-trustee-publish",
         }
     }
 
-    /// Returns the keys of the sentences about further visits.
+    /// Returns the ids of the sentences about further visits.
     fn outlook(&self) -> Vec<&'static str> {
         let before = match (self.task, self.visits_left) {
             (Task::StartCeremony | Task::Publish, _) => return Vec::new(),
-            (Task::Mix | Task::Decrypt, _) if self.is_for_meeting => return vec!["keepOpen"],
-            (Task::Mix, _) => return vec!["afterMixing"],
-            (Task::Decrypt, _) => return vec!["last"],
-            (_, 0) => "none",
-            (_, 1) => "one",
-            _ => "several",
+            (Task::Mix | Task::Decrypt, _) if self.is_for_meeting => return vec!["mail-trustee-visits-keep-open"],
+            (Task::Mix, _) => return vec!["mail-trustee-visits-after-mixing"],
+            (Task::Decrypt, _) => return vec!["mail-trustee-visits-last"],
+            (_, 0) => "mail-trustee-visits-none",
+            (_, 1) => "mail-trustee-visits-one",
+            _ => "mail-trustee-visits-several",
         };
         let after = match (self.is_for_meeting, self.is_mixed) {
-            (true, _) => "duringMeeting",
-            (false, true) => "afterwardsMixed",
-            (false, false) => "afterwards",
+            (true, _) => "mail-trustee-visits-during-meeting",
+            (false, true) => "mail-trustee-visits-afterwards-mixed",
+            (false, false) => "mail-trustee-visits-afterwards",
         };
         vec![before, after]
     }
 }
 
-/// Drafts a mail from one of the sections under `trustee`. `outlook` follows the link.
+/// Drafts a mail from the messages whose ids begin with `section`. `outlook` follows the link.
 pub(super) fn draft(section: &str, outlook: &str, is_reminder: bool, language: Language, values: Values) -> Draft {
-    let section = format!("trustee.{section}");
-    let text = |key: &str| language.text(&format!("{section}.{key}"));
-    let (greeting, heading) = (language.text("trustee.greeting"), text("subject"));
+    let [heading, purpose, action] =
+        ["subject", "purpose", "action"].map(|key| language.template(&format!("{section}-{key}"), &[]));
+    let greeting = language.template("mail-trustee-greeting", &[]);
+    let subject = if is_reminder { "mail-trustee-reminder" } else { "mail-trustee-subject" };
     let template = Template {
-        subject: language.say(if is_reminder { "trustee.reminder" } else { "trustee.subject" }, &[("subject", heading)]),
-        text: [greeting, text("purpose"), text("action"), "{link}", outlook, "{contact}", "{organiser}"].join("\n\n"),
+        subject: language.template(subject, &[("subject", &heading)]),
+        text: format!("{greeting}\n\n{purpose}\n\n{action}\n\n{{link}}\n\n{outlook}\n\n{{contact}}\n\n{{organiser}}"),
     };
-    Draft { template, heading, ..Draft::new(&section, language, values) }
+    Draft::with_template(template, heading, section, language, values)
 }

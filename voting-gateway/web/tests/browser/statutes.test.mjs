@@ -303,7 +303,7 @@ test('says so in the result, the spreadsheet and the minutes', async () => {
     await readMinutes(
       page,
       AMENDMENT,
-      `Elected: ${EXPECTED.board.join(' and ')} Seats for which nominations re-open: 1`,
+      `Elected: ${EXPECTED.board.join(' and ')} 1 seat stays vacant, and nominations re-open.`,
       `Elected: ${EXPECTED.chair}`,
       'Only for “Youth” (entitled to vote: 125)',
       `Quorum: met (members: ${youth.ballots}, needed: 13)`,

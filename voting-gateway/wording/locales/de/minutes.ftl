@@ -1,0 +1,107 @@
+minutes-title = Niederschrift: { $title }
+minutes-page = Seite { $page } von { $pages }
+minutes-unpublished = Dieses Ergebnis ist noch nicht veröffentlicht.
+minutes-weighted = { $people } (Stimmen: { $votes })
+minutes-missing-characters = Zeichen, die dieses Dokument nicht darstellen kann, stehen als [U+…] mit ihrer Unicode-Nummer. Die Website zeigt die richtige Schreibweise.
+minutes-numbered = { $number }. { $title }
+minutes-lists = Die Sitze verteilen sich wie folgt.
+
+minutes-units-unknown = Das Wählerverzeichnis liegt nicht mehr vor. Falls die Stimmgewichte Nachkommastellen hatten, sind die Stimmen unten in Zehnteln, Hundertsteln oder kleineren Teilen angegeben. An den Prozentzahlen und am Ergebnis ändert das nichts.
+minutes-units-verify = Intern wird in Schritten von { $unit } Stimmen gezählt. Mit „{ $option }“ zeigt „voting verify“ dieselben Zahlen wie hier.
+
+minutes-facts-voting = Wahlzeitraum
+minutes-facts-entitled = Stimmberechtigt
+minutes-facts-voted = Beteiligung
+minutes-facts-ballot = Art der Wahl
+minutes-facts-trustees = Treuhänder
+minutes-facts-quorum = Quorum
+
+minutes-secrecy-open = Offene Wahl. Die Stimmzettel sind unter Pseudonymen veröffentlicht.
+minutes-secrecy-server = Geheime Wahl. Der Schlüssel lag auf dem Server; wer ihn betreibt, hätte Stimmzettel entschlüsseln können.
+minutes-secrecy-trustees = Geheime Wahl. Zum Entschlüsseln nötige Treuhänder: { $threshold } von { $count }.
+minutes-secrecy-weak = Bei so wenigen hätte der Betreiber des Servers zwei Ergebnisse erhalten und durch ihren Vergleich auf Stimmen schließen können.
+minutes-secrecy-mixed = Rangfolgen wurden vor dem Entschlüsseln gemischt und sind anonym veröffentlicht.
+
+minutes-quorum-met = erreicht ({ $conditions })
+minutes-quorum-missed = nicht erreicht ({ $conditions })
+minutes-quorum-people = Mitglieder: { $counted }, nötig: { $needed }
+minutes-quorum-votes = Stimmen: { $counted }, nötig: { $needed }
+
+minutes-incident-added = Nachträglich aufgenommen
+minutes-incident-change = { $what }, am { $at }. Grund: { $reason }
+minutes-incident-restored = Server wiederhergestellt
+minutes-incident-restored-at = Am { $at }, aus einer Sicherung vom { $copied }.
+minutes-incident-lost = Dazwischen abgegebene Stimmen zählen nur, wenn sie erneut abgegeben wurden.
+minutes-incident-nothing-lost = Es sollte keine bestätigte Stimme fehlen.
+minutes-incident-extended = Die Wahl wurde bis zum { $until } verlängert.
+
+minutes-question-attachment = Anlage „{ $name }“, SHA-256: { $hash }
+minutes-question-ballots = Stimmzettel
+minutes-question-invalid = Ungültig
+minutes-question-share-of = Basis der Anteile
+minutes-question-needed = Nötige Mehrheit
+minutes-question-paper = Davon auf Papier: { $count }, ausgezählt von { $tellers }. Dieser Teil des Ergebnisses beruht auf ihren Angaben.
+
+minutes-table-share = Anteil
+minutes-table-total = Endstand
+minutes-table-outcome = Ergebnis
+minutes-table-step = Schritt { $number }
+minutes-table-against = vor { $number }
+minutes-table-pairs = „vor 1“ ist die Zahl der Stimmen, die eine Option vor Option 1 setzen, und so weiter.
+minutes-table-too-wide = Die Ergebnisseite zeigt die vollständige Auszählung.
+
+minutes-steps-surplus = Überschuss von { $names } übertragen
+minutes-steps-exclusion = { $names } ausgeschieden
+minutes-steps-adjustment = Anteile angepasst
+minutes-steps-fill = übrige Sitze besetzt
+
+minutes-mark-elected = Gewählt
+minutes-mark-vacant = Unbesetzt
+minutes-mark-withdrawn = Zurückgezogen
+
+minutes-meeting-opened = Beginn
+minutes-meeting-closed = Ende
+minutes-meeting-members = Mitglieder
+minutes-meeting-secret-votes = Geheime Abstimmungen
+minutes-meeting-running = Die Versammlung ist noch nicht beendet. Diese Niederschrift ist deshalb unvollständig.
+minutes-meeting-no-votes = Es wurde nicht abgestimmt.
+minutes-meeting-not-called = Nicht zur Abstimmung gestellt
+
+minutes-vote-secret = Geheime Abstimmung
+minutes-vote-by-name = Namentliche Abstimmung
+minutes-vote-from-floor = Antrag aus der Versammlung
+minutes-vote-follows = Folgt auf Abstimmung { $number }
+minutes-vote-present = Anwesend
+minutes-vote-represented = Durch Vollmacht vertreten
+minutes-vote-early = Abwesend, aber vorab abgestimmt
+minutes-vote-held = Diese Abstimmung ist ausgezählt. Das Ergebnis wurde nicht veröffentlicht, weil die Zahlen verraten könnten, wer wie abgestimmt hat.
+minutes-vote-verdict-only = Nur der Ausgang wurde verkündet. Die Zahlen wurden nicht veröffentlicht, weil sie verraten könnten, wer wie abgestimmt hat.
+minutes-vote-unfinished = Diese Abstimmung hat noch kein Ergebnis.
+minutes-vote-cancelled = Diese Abstimmung wurde abgebrochen. Grund: { $reason }
+
+minutes-names-title = Namentliches Ergebnis der Abstimmung { $number }
+minutes-names-member = Mitglied
+minutes-names-label = E-Mail oder Mitgliedsnummer
+minutes-names-choice = Stimme
+minutes-names-abstained = Enthaltung
+minutes-names-by-proxy = { $name } (per Vollmacht)
+minutes-names-not-entitled = Nicht stimmberechtigt
+minutes-names-on-paper = Auf Papier abgestimmt
+
+minutes-verify-title = So prüfen Sie das Ergebnis
+minutes-verify-held = Solange die Zahlen einer Abstimmung nicht veröffentlicht sind, sind die Wahldaten nicht öffentlich. Wer prüfen soll, erhält sie von der Versammlungsleitung. Die folgenden Schritte sind möglich, sobald alle Zahlen veröffentlicht sind.
+minutes-verify-unpublished = Die Wahldaten sind erst öffentlich, wenn das Ergebnis veröffentlicht ist. Dann sind die folgenden Schritte möglich.
+minutes-verify-single-server = Alle Instanzen laufen auf einem Server. Hinter den Signaturen in den Wahldaten steht also nur, wer ihn betreibt.
+minutes-verify-how =
+    Unter dieser Adresse können Sie die Stimmen im Browser nachzählen:
+    { $address }
+    Dort können Sie auch die Wahldaten herunterladen und mit „voting verify“ prüfen. Der Befehl muss diese Zahlen, diese Kennung und die Prüfsumme jedes Ergebnisses zeigen, und unter „genesis“ den Fingerabdruck des Netzes.
+minutes-verify-id = Kennung
+minutes-verify-network = Fingerabdruck des Netzes
+minutes-verify-report = Prüfsumme des Ergebnisses
+minutes-verify-lot-seed = Startwert für das Los
+
+minutes-sign-place = Ort und Datum
+minutes-sign-returning-officer = Wahlleitung
+minutes-sign-chair = Versammlungsleitung
+minutes-sign-secretary = Schriftführung

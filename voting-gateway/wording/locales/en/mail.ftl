@@ -1,0 +1,340 @@
+### Mails. Organisers see the texts of mails to voters as templates that they can change, so keep these to plain text and
+### variables, without selectors. An empty line begins a paragraph, and a paragraph of only the link becomes a button.
+
+mail-frame-subject-for = For { $name } – { $subject }
+mail-frame-ask = If you have any questions, contact { $contact }.
+mail-frame-reply = If you have any questions, just reply to this email.
+mail-frame-copy-link = If the button does not work, copy this address into your browser:
+mail-frame-privacy = Privacy notice
+mail-frame-imprint = Legal notice
+
+mail-invitation-subject = { $title }: your voting link
+mail-invitation-heading = { $title }
+mail-invitation-button = Go to your ballot
+mail-invitation-text =
+    Hello { $name },
+
+    You are invited to vote in “{ $title }”. It takes only a few minutes, and you do not need a password.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-reminder-subject = { $title }: you can still vote
+mail-reminder-heading = { $title }
+mail-reminder-button = Go to your ballot
+mail-reminder-text =
+    Hello { $name },
+
+    We have not received your vote in “{ $title }” yet. There is still time to take part.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-restored-subject = { $title }: we have no vote from you
+mail-restored-heading = { $title }
+mail-restored-button = Go to your ballot
+mail-restored-text =
+    Hello { $name },
+
+    Our voting server failed and had to be restored from a backup. Votes cast after that backup was made were lost, and we have no vote from you in “{ $title }”.
+
+    If you have already voted, please vote again, even if you have a receipt. Your vote will count only once. We are sorry for the trouble.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-meeting-subject = { $title }: your link for the meeting
+mail-meeting-heading = { $title }
+mail-meeting-button = Go to the meeting
+mail-meeting-text =
+    Hello { $name },
+
+    You are invited to “{ $title }”. Use your personal link to check in and to vote, in the hall or from home. It works for the whole meeting, and you do not need a password.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-correction-subject = { $title }: your link has changed
+mail-correction-heading = { $title }
+mail-correction-button = Use your new link
+mail-correction-text =
+    Hello { $name },
+
+    Here is your new link for “{ $title }”. Your old link and access code no longer work.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-recorded-subject = { $title }: your vote is recorded
+mail-recorded-heading = Your vote is recorded
+mail-recorded-button = Check your ballot
+mail-recorded-text =
+    Hello { $name },
+
+    Thank you for voting in “{ $title }”. Your ballot has been recorded under this code:
+    { $code }
+
+    You can use the code to check that your ballot is there.
+
+    { $link }
+
+    If you did not vote, tell us straight away. Someone else may have used your link.
+
+    { $contact }
+
+    { $organiser }
+
+mail-result-subject = { $title }: the result
+mail-result-heading = Result: { $title }
+mail-result-button = See the full result
+mail-result-text =
+    Hello { $name },
+
+    The result of “{ $title }” is ready. Thank you to everyone who took part.
+
+    { $result }
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-account-invitation-subject = Your account for elections
+mail-account-invitation-heading = Set up your account
+mail-account-invitation-button = Choose a password
+mail-account-invitation-text =
+    Hello { $name },
+
+    An account has been created for you. Once you have chosen a password, you can sign in as { $address }.
+
+    { $link }
+
+    The link works once, within 24 hours. If you were not expecting this email, you can ignore it.
+
+mail-account-reset-subject = A new password
+mail-account-reset-heading = Choose a new password
+mail-account-reset-button = Choose a password
+mail-account-reset-text =
+    Hello { $name },
+
+    We received a request to reset the password for { $address }.
+
+    { $link }
+
+    The link works once, within 24 hours. If you did not ask for it, you can ignore this email. Your password will stay the same.
+
+mail-account-alert-subject = { $event }
+mail-account-alert-heading = { $event }
+mail-account-alert-button = Review your account
+mail-account-alert-text =
+    Hello { $name },
+
+    This is a security notice for your account { $address }.
+
+    { $event }.
+    Device: { $device }
+    Time: { $time }
+
+    If you expected this, you do not need to do anything. If not, end any sessions that you do not recognise, change your password and tell an administrator.
+
+    { $link }
+
+mail-troubles-begun-subject = { $headline }
+mail-troubles-begun-heading = { $headline }
+mail-troubles-begun-button = Open the administration
+mail-troubles-begun-text =
+    Hello { $name },
+
+    Your voting server at { $server } needs your help. { $problem }
+
+    What this means for voters: { $voters }
+
+    What to do: { $action }
+
+    For whoever runs the server: { $detail }
+
+    { $link }
+
+    Every administrator gets this email. We will remind you once a day, and tell you when the problem is over.
+
+mail-troubles-over-subject = Resolved: { $headline }
+mail-troubles-over-heading = { $headline }
+mail-troubles-over-button = Open the administration
+mail-troubles-over-text =
+    Hello { $name },
+
+    The problem with your voting server at { $server } is over. { $outcome }
+
+    { $link }
+
+mail-troubles-reminder = Reminder: { $headline }
+
+mail-troubles-copy-headline = Your voting server cannot write its safety copy
+mail-troubles-copy-problem = It cannot keep its safety copy up to date.
+mail-troubles-copy-voters = They can still vote, but their ballots would be lost if the server failed now.
+mail-troubles-copy-action = Check that the copy’s folder or bucket can be reached and has room, and that its access key is still valid. The command “voting doctor” on the server helps to find the cause. The copy then catches up by itself.
+mail-troubles-copy-over = The safety copy is no longer failing
+mail-troubles-copy-outcome = Unless an administrator has turned the copy off, it is being written again.
+mail-troubles-copy-voters-waiting = New ballots stay pending, and nobody gets a receipt until the copy works again.
+
+mail-troubles-disk-headline = Your voting server is running out of disk space
+mail-troubles-disk-problem = Its disk is full, or nearly full.
+mail-troubles-disk-voters = Once the disk is full, no ballot can be recorded and the server may stop. Ballots that are already recorded are safe.
+mail-troubles-disk-action = Delete files that you no longer need, such as old logs, or enlarge the disk. Do not delete anything in the server’s data folder. If the disk was completely full, restart the server afterwards.
+mail-troubles-disk-over = Your voting server has enough disk space again
+mail-troubles-disk-outcome = There is enough room on its disk again.
+
+mail-troubles-clock-headline = Your voting server’s clock has jumped
+mail-troubles-clock-problem = Its clock has jumped, so the date may be wrong.
+mail-troubles-clock-voters = Until the time is right or has been confirmed, no election can be closed or counted, not even by hand, and no data is erased because of that date. Voting may be interrupted.
+mail-troubles-clock-action = Check the server’s date and time, and correct them if they are wrong. If they are right, confirm the time on the administration page.
+mail-troubles-clock-over = Your voting server trusts its clock again
+mail-troubles-clock-outcome = Elections close on schedule again. If voting was interrupted, consider extending it.
+
+mail-troubles-certificate-headline = Your voting server cannot renew its certificate
+mail-troubles-certificate-problem = It cannot obtain or renew the certificate that secures its web address.
+mail-troubles-certificate-voters = Once the certificate expires, browsers will warn them away from the site, and they will not be able to vote.
+mail-troubles-certificate-action = Check that the domain still points to this server, and that ports 80 and 443 are open to the internet. The server keeps trying. If you supply your own certificate, replace its files.
+mail-troubles-certificate-over = Your voting server has a valid certificate
+mail-troubles-certificate-outcome = It has a valid certificate again.
+
+mail-trial-subject = Test email from your voting server
+mail-trial-heading = Mail is working
+mail-trial-text =
+    Hello,
+
+    Your voting server can send mail. Members’ invitations will look like this message.
+
+mail-events-new-device = A new device signed in
+mail-events-password-changed = Your password was changed
+mail-events-passkey-added = A passkey was added
+mail-events-passkey-removed = A passkey was removed
+mail-events-authenticator-added = An authenticator app was set up
+mail-events-authenticator-removed = Your authenticator app was removed
+mail-events-recovery-codes-renewed = Your recovery codes were replaced
+mail-events-recovery-code-used = A recovery code was used
+mail-events-wrong-codes = Several wrong one-time codes were entered
+mail-events-factors-reset = An administrator removed your second factors
+mail-events-token-created = A token for a program was created
+mail-events-provider-linked = An organisation’s sign-in was linked to your account
+
+mail-period-between = You can vote from { $opens } until { $closes }.
+mail-period-until = You can vote until { $closes }.
+mail-period-not-open = You can vote as soon as the organiser opens voting.
+mail-period-open = Voting is open now, until the organiser closes it.
+mail-period-opens = the start of voting
+mail-period-closes = the close of voting
+
+mail-meeting-period-begun = The meeting has begun.
+mail-meeting-period-begins = The meeting begins on { $opens }.
+mail-meeting-period-not-open = You can check in as soon as the chair opens the meeting.
+mail-meeting-period-opens = the start of the meeting
+mail-meeting-period-closes = the end of the meeting
+
+mail-figures-ballots = Ballots cast: { $ballots }.
+mail-figures-more = The full result has the remaining figures.
+
+mail-trustee-greeting = Hello { $name },
+mail-trustee-subject = { $subject } ({ $title })
+mail-trustee-reminder = Reminder: { $subject } ({ $title })
+
+mail-trustee-key-subject = Please create your trustee key
+mail-trustee-key-purpose = You have been asked to be a trustee for “{ $title }”. Trustees keep the ballots secret: each holds a key, and it takes { $threshold } of the { $count } keys to unlock the result.
+mail-trustee-key-action = Creating your key takes about five minutes. The link is for you alone, so please do not forward this email.
+mail-trustee-key-button = Create your key
+
+mail-trustee-ceremony-subject = It is your turn in the key ceremony
+mail-trustee-ceremony-purpose = The trustees of “{ $title }” are creating the key that will encrypt the ballots. The next step is yours, and voting cannot open without it.
+mail-trustee-ceremony-action = Open this link on the device that has your key, or have your key file ready. It takes about a minute.
+mail-trustee-ceremony-button = Take your turn
+
+mail-trustee-mix-subject = Please shuffle the ballots
+mail-trustee-mix-purpose = Voting has closed for “{ $title }”. Before the rankings are decrypted, { $threshold } of the { $count } trustees must shuffle them, so that nobody can trace a ballot to its voter.
+mail-trustee-mix-action = Open this link on the device that has your key, or have your key file ready. Keep the page open until it has finished: about a minute, or longer for thousands of ballots.
+mail-trustee-mix-button = Shuffle the ballots
+
+mail-trustee-decrypt-subject = Please unlock the result
+mail-trustee-decrypt-purpose = Voting has closed for “{ $title }”. The votes can be counted once { $threshold } of the { $count } trustees have done their part of the decryption.
+mail-trustee-decrypt-action = Open this link on the device that has your key, or have your key file ready. It takes about a minute.
+mail-trustee-decrypt-button = Unlock the result
+
+mail-trustee-delete-key-subject = Please delete your trustee key
+mail-trustee-delete-key-purpose = The personal data of “{ $title }” has been erased, and your key is no longer needed. Once the trustees’ keys are gone, nobody can ever decrypt a ballot. The result can still be verified.
+mail-trustee-delete-key-action = Open this link in each browser that has your key, and the page removes it there. Then delete your key file and every copy of it.
+mail-trustee-delete-key-button = Remove my key
+
+mail-trustee-start-ceremony-subject = All trustees have their keys
+mail-trustee-start-ceremony-purpose = All trustees of “{ $title }” have created their keys.
+mail-trustee-start-ceremony-action = You can start the key ceremony as soon as the questions and the voter list are ready.
+mail-trustee-start-ceremony-button = Go to the key ceremony
+
+mail-trustee-publish-subject = The election is ready to announce
+mail-trustee-publish-purpose = The key ceremony for “{ $title }” is complete.
+mail-trustee-publish-action = Nobody can vote until you announce the election.
+mail-trustee-publish-button = Go to the election
+
+mail-trustee-publish-meeting-subject = The meeting is ready to announce
+mail-trustee-publish-meeting-purpose = The key ceremony for “{ $title }” is complete.
+mail-trustee-publish-meeting-action = The members’ links will not work until you announce the meeting.
+mail-trustee-publish-meeting-button = Go to the meeting
+
+mail-trustee-visits-none = This is your last visit before voting opens.
+mail-trustee-visits-one = After this, you need one more visit before voting opens.
+mail-trustee-visits-several = After this, you need at most { $visits } more visits before voting opens. One is enough if all trustees agree on a time and open the page together.
+mail-trustee-visits-during-meeting = During the meeting, you need to keep your page open, so that it can unlock each secret vote.
+mail-trustee-visits-afterwards = Unlocking the result takes one visit after voting closes. We will email you each time it is your turn.
+mail-trustee-visits-afterwards-mixed = Unlocking the result takes one or two visits after voting closes. We will email you each time it is your turn.
+mail-trustee-visits-keep-open = Please keep the page open until the meeting ends. It then unlocks each further secret vote by itself.
+mail-trustee-visits-after-mixing = If the others have not shuffled them yet, you may need one more visit to decrypt.
+mail-trustee-visits-last = This is your last visit for this election.

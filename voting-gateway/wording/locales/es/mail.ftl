@@ -1,0 +1,337 @@
+mail-frame-subject-for = Para { $name } – { $subject }
+mail-frame-ask = Si tiene alguna duda, póngase en contacto con { $contact }.
+mail-frame-reply = Si tiene alguna duda, responda a este correo.
+mail-frame-copy-link = Si el botón no funciona, copie esta dirección en su navegador:
+mail-frame-privacy = Política de privacidad
+mail-frame-imprint = Aviso legal
+
+mail-invitation-subject = { $title }: su enlace para votar
+mail-invitation-heading = { $title }
+mail-invitation-button = Ir a mi papeleta
+mail-invitation-text =
+    Hola, { $name }:
+
+    Le invitamos a participar en la votación «{ $title }». Solo le llevará unos minutos y no necesita contraseña.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-reminder-subject = { $title }: todavía puede votar
+mail-reminder-heading = { $title }
+mail-reminder-button = Ir a mi papeleta
+mail-reminder-text =
+    Hola, { $name }:
+
+    Aún no hemos recibido su voto en «{ $title }». Todavía está a tiempo de participar.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-restored-subject = { $title }: no nos consta su voto
+mail-restored-heading = { $title }
+mail-restored-button = Ir a mi papeleta
+mail-restored-text =
+    Hola, { $name }:
+
+    Nuestro servidor de votación sufrió una avería y hubo que restaurarlo a partir de una copia de seguridad. Los votos emitidos después de esa copia se han perdido, y no nos consta su voto en «{ $title }».
+
+    Si ya había votado, vuelva a hacerlo, aunque tenga un comprobante. Su voto solo contará una vez. Disculpe las molestias.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-meeting-subject = { $title }: su enlace para la asamblea
+mail-meeting-heading = { $title }
+mail-meeting-button = Ir a la asamblea
+mail-meeting-text =
+    Hola, { $name }:
+
+    Le invitamos a la asamblea «{ $title }». Con su enlace personal puede registrar su asistencia y votar, en la sala o desde casa. Sirve para toda la asamblea y no necesita contraseña.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-correction-subject = { $title }: su enlace ha cambiado
+mail-correction-heading = { $title }
+mail-correction-button = Abrir mi nuevo enlace
+mail-correction-text =
+    Hola, { $name }:
+
+    Este es su nuevo enlace para «{ $title }». El enlace y el código de acceso anteriores ya no son válidos.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-recorded-subject = { $title }: su voto ha quedado registrado
+mail-recorded-heading = Su voto ha quedado registrado
+mail-recorded-button = Comprobar mi papeleta
+mail-recorded-text =
+    Hola, { $name }:
+
+    Gracias por votar en «{ $title }». Su papeleta ha quedado registrada con este código:
+    { $code }
+
+    Con el código puede comprobar que su papeleta está en la urna.
+
+    { $link }
+
+    Si usted no ha votado, avísenos cuanto antes: es posible que otra persona haya usado su enlace.
+
+    { $contact }
+
+    { $organiser }
+
+mail-result-subject = { $title }: el resultado
+mail-result-heading = Resultado: { $title }
+mail-result-button = Ver el resultado completo
+mail-result-text =
+    Hola, { $name }:
+
+    Ya está disponible el resultado de «{ $title }». Gracias a todas las personas que han participado.
+
+    { $result }
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-account-invitation-subject = Su cuenta para las elecciones
+mail-account-invitation-heading = Active su cuenta
+mail-account-invitation-button = Elegir una contraseña
+mail-account-invitation-text =
+    Hola, { $name }:
+
+    Se ha creado una cuenta para usted. Cuando haya elegido una contraseña, podrá iniciar sesión como { $address }.
+
+    { $link }
+
+    El enlace es válido durante 24 horas y solo funciona una vez. Si no esperaba este correo, puede ignorarlo.
+
+mail-account-reset-subject = Una nueva contraseña
+mail-account-reset-heading = Elija una nueva contraseña
+mail-account-reset-button = Elegir una contraseña
+mail-account-reset-text =
+    Hola, { $name }:
+
+    Hemos recibido una solicitud para restablecer la contraseña de { $address }.
+
+    { $link }
+
+    El enlace es válido durante 24 horas y solo funciona una vez. Si no lo ha solicitado usted, ignore este correo: su contraseña no cambiará.
+
+mail-account-alert-subject = { $event }
+mail-account-alert-heading = { $event }
+mail-account-alert-button = Revisar mi cuenta
+mail-account-alert-text =
+    Hola, { $name }:
+
+    Este es un aviso de seguridad sobre su cuenta { $address }.
+
+    { $event }.
+    Dispositivo: { $device }
+    Fecha: { $time }
+
+    Si lo esperaba, no tiene que hacer nada. De lo contrario, cierre las sesiones que no reconozca, cambie su contraseña y avise a un administrador.
+
+    { $link }
+
+mail-troubles-begun-subject = { $headline }
+mail-troubles-begun-heading = { $headline }
+mail-troubles-begun-button = Abrir la administración
+mail-troubles-begun-text =
+    Hola, { $name }:
+
+    Su servidor de votación en { $server } necesita su ayuda. { $problem }
+
+    Qué supone para los votantes: { $voters }
+
+    Qué hacer: { $action }
+
+    Para quien gestiona el servidor: { $detail }
+
+    { $link }
+
+    Todos los administradores reciben este correo. Se lo recordaremos una vez al día y le avisaremos cuando el problema esté resuelto.
+
+mail-troubles-over-subject = Resuelto: { $headline }
+mail-troubles-over-heading = { $headline }
+mail-troubles-over-button = Abrir la administración
+mail-troubles-over-text =
+    Hola, { $name }:
+
+    El problema de su servidor de votación en { $server } está resuelto. { $outcome }
+
+    { $link }
+
+mail-troubles-reminder = Recordatorio: { $headline }
+
+mail-troubles-copy-headline = Su servidor de votación no puede escribir su copia de seguridad
+mail-troubles-copy-problem = No consigue mantener al día su copia de seguridad.
+mail-troubles-copy-voters = Pueden seguir votando, pero sus papeletas se perderían si el servidor fallara ahora.
+mail-troubles-copy-action = Compruebe que la carpeta o el bucket de la copia está accesible y tiene espacio, y que su clave de acceso sigue siendo válida. El comando «voting doctor» en el servidor ayuda a encontrar la causa. Después, la copia se pondrá al día por sí sola.
+mail-troubles-copy-over = La copia de seguridad ya no falla
+mail-troubles-copy-outcome = La copia vuelve a escribirse, salvo que un administrador la haya desactivado.
+mail-troubles-copy-voters-waiting = Las nuevas papeletas quedan pendientes y nadie recibe su comprobante hasta que la copia vuelva a funcionar.
+
+mail-troubles-disk-headline = Su servidor de votación se está quedando sin espacio en disco
+mail-troubles-disk-problem = Su disco está lleno o casi lleno.
+mail-troubles-disk-voters = Cuando el disco se llene, no se podrá registrar ninguna papeleta y el servidor podría detenerse. Las papeletas ya registradas se conservan.
+mail-troubles-disk-action = Borre los archivos que ya no necesite, como registros antiguos, o amplíe el disco. No borre nada de la carpeta de datos del servidor. Si el disco llegó a llenarse del todo, reinicie después el servidor.
+mail-troubles-disk-over = Su servidor de votación vuelve a tener espacio en disco
+mail-troubles-disk-outcome = Vuelve a haber espacio suficiente en su disco.
+
+mail-troubles-clock-headline = El reloj de su servidor de votación ha dado un salto
+mail-troubles-clock-problem = Su reloj ha dado un salto, por lo que la fecha podría ser incorrecta.
+mail-troubles-clock-voters = Hasta que la hora se corrija o se confirme, no se puede cerrar ni escrutar ninguna votación, ni siquiera manualmente, y no se borra ningún dato a causa de esa fecha. La votación puede quedar interrumpida.
+mail-troubles-clock-action = Compruebe la fecha y la hora del servidor y corríjalas si hace falta. Si son correctas, confirme la hora en la página de administración.
+mail-troubles-clock-over = Su servidor de votación vuelve a fiarse de su reloj
+mail-troubles-clock-outcome = Las votaciones vuelven a cerrarse a la hora prevista. Si alguna quedó interrumpida, considere ampliar el plazo.
+
+mail-troubles-certificate-headline = Su servidor de votación no puede renovar su certificado
+mail-troubles-certificate-problem = No consigue obtener o renovar el certificado que protege su dirección web.
+mail-troubles-certificate-voters = Cuando caduque el certificado, los navegadores mostrarán una advertencia y no será posible votar.
+mail-troubles-certificate-action = Compruebe que el dominio sigue apuntando a este servidor y que los puertos 80 y 443 son accesibles desde Internet. El servidor lo sigue intentando. Si usa su propio certificado, sustituya sus archivos.
+mail-troubles-certificate-over = Su servidor de votación tiene un certificado válido
+mail-troubles-certificate-outcome = Vuelve a tener un certificado válido.
+
+mail-trial-subject = Correo de prueba de su servidor de votación
+mail-trial-heading = El envío funciona
+mail-trial-text =
+    Hola:
+
+    Su servidor de votación puede enviar correos. Las invitaciones a los miembros tendrán el aspecto de este mensaje.
+
+mail-events-new-device = Inicio de sesión desde un dispositivo nuevo
+mail-events-password-changed = Se ha cambiado su contraseña
+mail-events-passkey-added = Se ha añadido una llave de acceso
+mail-events-passkey-removed = Se ha eliminado una llave de acceso
+mail-events-authenticator-added = Se ha configurado una aplicación de autenticación
+mail-events-authenticator-removed = Se ha eliminado su aplicación de autenticación
+mail-events-recovery-codes-renewed = Se han sustituido sus códigos de recuperación
+mail-events-recovery-code-used = Se ha usado un código de recuperación
+mail-events-wrong-codes = Se han introducido varios códigos de un solo uso incorrectos
+mail-events-factors-reset = Un administrador ha eliminado sus segundos factores
+mail-events-token-created = Se ha creado un token para un programa
+mail-events-provider-linked = Se ha vinculado a su cuenta el inicio de sesión de una organización
+
+mail-period-between = Puede votar desde el { $opens } hasta el { $closes }.
+mail-period-until = Puede votar hasta el { $closes }.
+mail-period-not-open = Podrá votar en cuanto se abra la votación.
+mail-period-open = La votación está abierta hasta que la organización la cierre.
+mail-period-opens = inicio de la votación
+mail-period-closes = cierre de la votación
+
+mail-meeting-period-begun = La asamblea ha comenzado.
+mail-meeting-period-begins = La asamblea comienza el { $opens }.
+mail-meeting-period-not-open = Podrá registrar su asistencia en cuanto se abra la sesión.
+mail-meeting-period-opens = inicio de la asamblea
+mail-meeting-period-closes = final de la asamblea
+
+mail-figures-ballots = Papeletas emitidas: { $ballots }.
+mail-figures-more = Las demás cifras están en el resultado completo.
+
+mail-trustee-greeting = Hola, { $name }:
+mail-trustee-subject = { $subject } ({ $title })
+mail-trustee-reminder = Recordatorio: { $subject } ({ $title })
+
+mail-trustee-key-subject = Cree su clave de custodio
+mail-trustee-key-purpose = Se le ha pedido que actúe como custodio en «{ $title }». Los custodios protegen el secreto del voto: cada uno guarda una clave, y el resultado solo se descifra con { $threshold } de las { $count } claves.
+mail-trustee-key-action = Crear su clave le llevará unos cinco minutos. El enlace es personal, así que no reenvíe este correo.
+mail-trustee-key-button = Crear mi clave
+
+mail-trustee-ceremony-subject = Es su turno en la ceremonia de claves
+mail-trustee-ceremony-purpose = Los custodios de «{ $title }» están creando la clave que cifrará las papeletas. El siguiente paso le corresponde a usted, y sin él no puede abrirse la votación.
+mail-trustee-ceremony-action = Abra este enlace en el dispositivo donde guarda su clave, o tenga a mano el archivo de la clave. Le llevará alrededor de un minuto.
+mail-trustee-ceremony-button = Ir a la ceremonia
+
+mail-trustee-mix-subject = Mezcle las papeletas
+mail-trustee-mix-purpose = La votación «{ $title }» se ha cerrado. Antes de descifrarlas, las papeletas deben ser mezcladas por { $threshold } de los { $count } custodios, para que nadie pueda saber de quién es cada una.
+mail-trustee-mix-action = Abra este enlace en el dispositivo donde guarda su clave, o tenga a mano el archivo de la clave. Deje la página abierta hasta que termine: alrededor de un minuto, o más si hay miles de papeletas.
+mail-trustee-mix-button = Mezclar las papeletas
+
+mail-trustee-decrypt-subject = Descifre el resultado
+mail-trustee-decrypt-purpose = La votación «{ $title }» se ha cerrado. Para el recuento, el resultado debe ser descifrado por { $threshold } de los { $count } custodios.
+mail-trustee-decrypt-action = Abra este enlace en el dispositivo donde guarda su clave, o tenga a mano el archivo de la clave. Le llevará alrededor de un minuto.
+mail-trustee-decrypt-button = Descifrar el resultado
+
+mail-trustee-delete-key-subject = Elimine su clave de custodio
+mail-trustee-delete-key-purpose = Los datos personales de la votación «{ $title }» se han borrado y su clave ya no es necesaria. Sin las claves de los custodios, nadie podrá descifrar ninguna papeleta. El resultado se puede seguir verificando.
+mail-trustee-delete-key-action = Abra este enlace en cada navegador donde guarde su clave y la página la eliminará. Después, borre el archivo de la clave y todas sus copias.
+mail-trustee-delete-key-button = Eliminar mi clave
+
+mail-trustee-start-ceremony-subject = Todos los custodios tienen su clave
+mail-trustee-start-ceremony-purpose = Todos los custodios de «{ $title }» han creado su clave.
+mail-trustee-start-ceremony-action = Podrá iniciar la ceremonia de claves en cuanto estén listas las preguntas y la lista de votantes.
+mail-trustee-start-ceremony-button = Ir a la ceremonia
+
+mail-trustee-publish-subject = Ya puede convocar la elección
+mail-trustee-publish-purpose = La ceremonia de claves de «{ $title }» ha terminado.
+mail-trustee-publish-action = Nadie podrá votar hasta que convoque la elección.
+mail-trustee-publish-button = Ir a la elección
+
+mail-trustee-publish-meeting-subject = Ya puede convocar la asamblea
+mail-trustee-publish-meeting-purpose = La ceremonia de claves de «{ $title }» ha terminado.
+mail-trustee-publish-meeting-action = Los enlaces de los miembros no funcionarán hasta que convoque la asamblea.
+mail-trustee-publish-meeting-button = Ir a la asamblea
+
+mail-trustee-visits-none = Esta es su última intervención antes de que se abra la votación.
+mail-trustee-visits-one = Después le quedará una intervención más antes de que se abra la votación.
+mail-trustee-visits-several = Después le quedarán como máximo { $visits } intervenciones antes de que se abra la votación. Basta con una si todos los custodios abren la página a la vez.
+mail-trustee-visits-during-meeting = Durante la asamblea deberá mantener su página abierta para que pueda descifrar cada votación secreta.
+mail-trustee-visits-afterwards = Tras el cierre, tendrá que intervenir una vez para descifrar el resultado. Le escribiremos cada vez que sea su turno.
+mail-trustee-visits-afterwards-mixed = Tras el cierre, tendrá que intervenir una o dos veces para descifrar el resultado. Le escribiremos cada vez que sea su turno.
+mail-trustee-visits-keep-open = Mantenga la página abierta hasta que termine la asamblea. Descifrará automáticamente las siguientes votaciones secretas.
+mail-trustee-visits-after-mixing = Si los demás aún no han mezclado las papeletas, quizá tenga que volver para descifrarlas.
+mail-trustee-visits-last = Esta es su última intervención en esta elección.

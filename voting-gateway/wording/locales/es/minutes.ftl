@@ -1,0 +1,107 @@
+minutes-title = Acta: { $title }
+minutes-page = Página { $page } de { $pages }
+minutes-unpublished = Este resultado aún no se ha publicado.
+minutes-weighted = { $people } (votos: { $votes })
+minutes-missing-characters = Los caracteres que este documento no puede mostrar aparecen como [U+…], con su número Unicode. El sitio web muestra la grafía original.
+minutes-numbered = { $number }. { $title }
+minutes-lists = Los puestos se reparten así.
+
+minutes-units-unknown = El censo ya no está disponible. Si sus ponderaciones tenían decimales, los votos que siguen se expresan en décimas, centésimas o partes menores. Los porcentajes y el resultado no cambian.
+minutes-units-verify = El registro cuenta en pasos de { $unit } votos. Para ver las mismas cifras que aquí, ejecute «voting verify» con «{ $option }».
+
+minutes-facts-voting = Periodo de votación
+minutes-facts-entitled = Con derecho a voto
+minutes-facts-voted = Participación
+minutes-facts-ballot = Tipo de votación
+minutes-facts-trustees = Custodios
+minutes-facts-quorum = Cuórum
+
+minutes-secrecy-open = Votación abierta. Las papeletas se publican con seudónimo.
+minutes-secrecy-server = Votación secreta. El servidor guardaba la clave, por lo que su operador habría podido descifrar papeletas.
+minutes-secrecy-trustees = Votación secreta. Custodios necesarios para descifrar: { $threshold } de { $count }.
+minutes-secrecy-weak = Al bastar tan pocos, quien administra el servidor podría haber obtenido dos resultados y deducido votos al compararlos.
+minutes-secrecy-mixed = Las papeletas con preferencias se mezclaron antes de descifrarlas y se publican de forma anónima.
+
+minutes-quorum-met = alcanzado ({ $conditions })
+minutes-quorum-missed = no alcanzado ({ $conditions })
+minutes-quorum-people = miembros: { $counted }, mínimo: { $needed }
+minutes-quorum-votes = votos: { $counted }, mínimo: { $needed }
+
+minutes-incident-added = Votantes añadidos
+minutes-incident-change = { $what }, el { $at }. Motivo: { $reason }
+minutes-incident-restored = Servidor restaurado
+minutes-incident-restored-at = El { $at }, a partir de una copia de seguridad del { $copied }.
+minutes-incident-lost = Los votos emitidos entre esos dos momentos solo cuentan si se volvieron a emitir.
+minutes-incident-nothing-lost = No debería faltar ningún voto confirmado.
+minutes-incident-extended = La votación se prorrogó hasta el { $until }.
+
+minutes-question-attachment = Anexo «{ $name }», SHA-256: { $hash }
+minutes-question-ballots = Papeletas
+minutes-question-invalid = Nulos
+minutes-question-share-of = Base de los porcentajes
+minutes-question-needed = Mayoría necesaria
+minutes-question-paper = Papeletas en papel incluidas: { $count }, escrutadas por { $tellers }. Esa parte del resultado se basa en su recuento.
+
+minutes-table-share = Porcentaje
+minutes-table-total = Total final
+minutes-table-outcome = Resultado
+minutes-table-step = Paso { $number }
+minutes-table-against = vs. { $number }
+minutes-table-pairs = «vs. 1» es el número de votos que sitúan una opción por delante de la opción 1, y así sucesivamente.
+minutes-table-too-wide = La página del resultado muestra el recuento completo.
+
+minutes-steps-surplus = transferencia del excedente de { $names }
+minutes-steps-exclusion = eliminación de { $names }
+minutes-steps-adjustment = ajuste de las cuotas
+minutes-steps-fill = asignación de los puestos restantes
+
+minutes-mark-elected = Elegido/a
+minutes-mark-vacant = Vacante
+minutes-mark-withdrawn = Retirada
+
+minutes-meeting-opened = Apertura
+minutes-meeting-closed = Cierre
+minutes-meeting-members = Miembros
+minutes-meeting-secret-votes = Votaciones secretas
+minutes-meeting-running = La asamblea aún no ha terminado, por lo que esta acta está incompleta.
+minutes-meeting-no-votes = No se ha celebrado ninguna votación.
+minutes-meeting-not-called = Puntos no sometidos a votación
+
+minutes-vote-secret = Votación secreta
+minutes-vote-by-name = Votación nominal
+minutes-vote-from-floor = Propuesta durante la sesión
+minutes-vote-follows = Sigue a la votación { $number }
+minutes-vote-present = Presentes
+minutes-vote-represented = Representados
+minutes-vote-early = Ausentes con voto anticipado
+minutes-vote-held = Esta votación ya se ha escrutado. Su resultado no se ha publicado, porque las cifras podrían revelar qué votó cada miembro.
+minutes-vote-verdict-only = Solo se anunció la decisión. Las cifras no se han publicado, porque podrían revelar qué votó cada miembro.
+minutes-vote-unfinished = Esta votación aún no tiene resultado.
+minutes-vote-cancelled = Esta votación se anuló. Motivo: { $reason }
+
+minutes-names-title = Detalle nominal de la votación { $number }
+minutes-names-member = Miembro
+minutes-names-label = Correo o número de socio
+minutes-names-choice = Voto
+minutes-names-abstained = Abstención
+minutes-names-by-proxy = { $name } (por delegación)
+minutes-names-not-entitled = Sin derecho a voto
+minutes-names-on-paper = Votó en papel
+
+minutes-verify-title = Cómo verificar el resultado
+minutes-verify-held = Mientras no se publiquen las cifras de una votación, el registro no es público. La presidencia puede entregarlo a quien deba auditarlo. Los pasos siguientes serán posibles cuando se publiquen todas las cifras.
+minutes-verify-unpublished = El registro no es público hasta que se publique el resultado. Los pasos siguientes serán posibles a partir de entonces.
+minutes-verify-single-server = Todas las autoridades funcionan en un mismo servidor, así que las firmas del registro solo valen lo que la palabra de quien lo opera.
+minutes-verify-how =
+    Puede repetir el recuento en su navegador en esta dirección:
+    { $address }
+    Allí también puede descargar el registro y comprobarlo con «voting verify». El comando debe mostrar estas cifras, este identificador y la huella de cada resultado, y la huella de la red como «genesis».
+minutes-verify-id = Identificador
+minutes-verify-network = Huella de la red
+minutes-verify-report = Huella del resultado
+minutes-verify-lot-seed = Semilla del sorteo
+
+minutes-sign-place = Lugar y fecha
+minutes-sign-returning-officer = Presidencia de la mesa
+minutes-sign-chair = Presidencia
+minutes-sign-secretary = Secretaría

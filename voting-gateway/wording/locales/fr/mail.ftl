@@ -1,0 +1,337 @@
+mail-frame-subject-for = Pour { $name } – { $subject }
+mail-frame-ask = Pour toute question, contactez { $contact }.
+mail-frame-reply = Pour toute question, répondez simplement à cet e-mail.
+mail-frame-copy-link = Si le bouton ne fonctionne pas, copiez cette adresse dans votre navigateur :
+mail-frame-privacy = Politique de confidentialité
+mail-frame-imprint = Mentions légales
+
+mail-invitation-subject = { $title } : votre lien pour voter
+mail-invitation-heading = { $title }
+mail-invitation-button = Accéder à mon bulletin
+mail-invitation-text =
+    Bonjour { $name },
+
+    Nous vous invitons à participer au vote « { $title } ». Cela ne prend que quelques minutes, et aucun mot de passe n’est nécessaire.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-reminder-subject = { $title } : vous pouvez encore voter
+mail-reminder-heading = { $title }
+mail-reminder-button = Accéder à mon bulletin
+mail-reminder-text =
+    Bonjour { $name },
+
+    Nous n’avons pas encore reçu votre vote pour « { $title } ». Il est encore temps de participer.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-restored-subject = { $title } : nous n’avons pas votre vote
+mail-restored-heading = { $title }
+mail-restored-button = Accéder à mon bulletin
+mail-restored-text =
+    Bonjour { $name },
+
+    Notre serveur de vote est tombé en panne et a dû être restauré à partir d’une sauvegarde. Les votes exprimés après cette sauvegarde ont été perdus, et nous n’avons aucun vote de votre part pour « { $title } ».
+
+    Si vous avez déjà voté, merci de voter à nouveau, même si vous avez un reçu. Votre vote ne comptera qu’une fois. Veuillez nous excuser pour ce désagrément.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-meeting-subject = { $title } : votre lien pour l’assemblée
+mail-meeting-heading = { $title }
+mail-meeting-button = Accéder à l’assemblée
+mail-meeting-text =
+    Bonjour { $name },
+
+    Nous vous invitons à l’assemblée « { $title } ». Votre lien personnel vous permet de signaler votre présence et de voter, dans la salle ou à distance. Il est valable pour toute l’assemblée, et aucun mot de passe n’est nécessaire.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-correction-subject = { $title } : votre lien a changé
+mail-correction-heading = { $title }
+mail-correction-button = Ouvrir mon nouveau lien
+mail-correction-text =
+    Bonjour { $name },
+
+    Voici votre nouveau lien pour « { $title } ». Votre ancien lien et votre ancien code d’accès ne sont plus valables.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-recorded-subject = { $title } : votre vote est enregistré
+mail-recorded-heading = Votre vote est enregistré
+mail-recorded-button = Vérifier mon bulletin
+mail-recorded-text =
+    Bonjour { $name },
+
+    Merci d’avoir participé au vote « { $title } ». Votre bulletin est enregistré sous ce code :
+    { $code }
+
+    Ce code vous permet de vérifier que votre bulletin se trouve bien dans l’urne.
+
+    { $link }
+
+    Si vous n’avez pas voté, prévenez-nous sans attendre : quelqu’un a peut-être utilisé votre lien.
+
+    { $contact }
+
+    { $organiser }
+
+mail-result-subject = { $title } : les résultats
+mail-result-heading = Résultats : { $title }
+mail-result-button = Voir les résultats complets
+mail-result-text =
+    Bonjour { $name },
+
+    Les résultats du vote « { $title } » sont disponibles. Merci à toutes les personnes qui ont participé.
+
+    { $result }
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-account-invitation-subject = Votre compte pour les élections
+mail-account-invitation-heading = Activez votre compte
+mail-account-invitation-button = Choisir un mot de passe
+mail-account-invitation-text =
+    Bonjour { $name },
+
+    Un compte a été créé pour vous. Après avoir choisi un mot de passe, vous pourrez vous connecter avec l’adresse { $address }.
+
+    { $link }
+
+    Ce lien est valable 24 heures et ne fonctionne qu’une fois. Si vous n’attendiez pas cet e-mail, vous pouvez l’ignorer.
+
+mail-account-reset-subject = Un nouveau mot de passe
+mail-account-reset-heading = Choisissez un nouveau mot de passe
+mail-account-reset-button = Choisir un mot de passe
+mail-account-reset-text =
+    Bonjour { $name },
+
+    Nous avons reçu une demande de réinitialisation du mot de passe pour { $address }.
+
+    { $link }
+
+    Ce lien est valable 24 heures et ne fonctionne qu’une fois. Si vous n’êtes pas à l’origine de cette demande, ignorez cet e-mail : votre mot de passe restera inchangé.
+
+mail-account-alert-subject = { $event }
+mail-account-alert-heading = { $event }
+mail-account-alert-button = Vérifier mon compte
+mail-account-alert-text =
+    Bonjour { $name },
+
+    Ceci est une alerte de sécurité concernant votre compte { $address }.
+
+    { $event }.
+    Appareil : { $device }
+    Date : { $time }
+
+    Si vous vous y attendiez, vous n’avez rien à faire. Sinon, fermez les sessions que vous ne reconnaissez pas, changez votre mot de passe et prévenez un administrateur.
+
+    { $link }
+
+mail-troubles-begun-subject = { $headline }
+mail-troubles-begun-heading = { $headline }
+mail-troubles-begun-button = Ouvrir l’administration
+mail-troubles-begun-text =
+    Bonjour { $name },
+
+    Votre serveur de vote { $server } a besoin de vous. { $problem }
+
+    Conséquences pour les votants : { $voters }
+
+    Que faire : { $action }
+
+    Pour la personne qui gère le serveur : { $detail }
+
+    { $link }
+
+    Tous les administrateurs reçoivent cet e-mail. Nous vous enverrons un rappel par jour, puis un message quand le problème sera résolu.
+
+mail-troubles-over-subject = Résolu : { $headline }
+mail-troubles-over-heading = { $headline }
+mail-troubles-over-button = Ouvrir l’administration
+mail-troubles-over-text =
+    Bonjour { $name },
+
+    Le problème de votre serveur de vote { $server } est résolu. { $outcome }
+
+    { $link }
+
+mail-troubles-reminder = Rappel : { $headline }
+
+mail-troubles-copy-headline = Votre serveur de vote ne peut pas écrire sa copie de sauvegarde
+mail-troubles-copy-problem = Il ne parvient pas à tenir sa copie de sauvegarde à jour.
+mail-troubles-copy-voters = Ils peuvent toujours voter, mais leurs bulletins seraient perdus si le serveur tombait en panne maintenant.
+mail-troubles-copy-action = Vérifiez que le dossier ou le bucket de la copie est accessible, qu’il y reste de la place et que sa clé d’accès est toujours valable. La commande « voting doctor » sur le serveur aide à trouver la cause. La copie rattrapera ensuite son retard toute seule.
+mail-troubles-copy-over = La copie de sauvegarde n’est plus en échec
+mail-troubles-copy-outcome = La copie est de nouveau écrite, sauf si un administrateur l’a désactivée.
+mail-troubles-copy-voters-waiting = Les nouveaux bulletins restent en attente, et personne ne reçoit de reçu tant que la copie ne fonctionne pas.
+
+mail-troubles-disk-headline = Votre serveur de vote manque d’espace disque
+mail-troubles-disk-problem = Son disque est plein ou presque plein.
+mail-troubles-disk-voters = Une fois le disque plein, aucun bulletin ne peut plus être enregistré et le serveur risque de s’arrêter. Les bulletins déjà enregistrés sont conservés.
+mail-troubles-disk-action = Supprimez les fichiers devenus inutiles, comme les anciens journaux, ou agrandissez le disque. Ne supprimez rien dans le dossier de données du serveur. Si le disque était complètement plein, redémarrez ensuite le serveur.
+mail-troubles-disk-over = Votre serveur de vote a de nouveau assez d’espace disque
+mail-troubles-disk-outcome = Il y a de nouveau assez de place sur son disque.
+
+mail-troubles-clock-headline = L’horloge de votre serveur de vote a fait un saut
+mail-troubles-clock-problem = Son horloge a fait un saut, et la date est peut-être fausse.
+mail-troubles-clock-voters = Tant que l’heure n’est pas corrigée ou confirmée, aucun scrutin ne peut être clos ni dépouillé, même manuellement, et aucune donnée n’est effacée en raison de cette date. Le vote peut être interrompu.
+mail-troubles-clock-action = Vérifiez la date et l’heure du serveur, et corrigez-les si nécessaire. Si elles sont exactes, confirmez l’heure sur la page d’administration.
+mail-troubles-clock-over = Votre serveur de vote se fie de nouveau à son horloge
+mail-troubles-clock-outcome = Les scrutins se terminent de nouveau à l’heure prévue. Si le vote a été interrompu, pensez à le prolonger.
+
+mail-troubles-certificate-headline = Votre serveur de vote ne peut pas renouveler son certificat
+mail-troubles-certificate-problem = Il ne parvient pas à obtenir ou à renouveler le certificat qui sécurise son adresse web.
+mail-troubles-certificate-voters = Une fois le certificat expiré, les navigateurs afficheront un avertissement et il ne sera plus possible de voter.
+mail-troubles-certificate-action = Vérifiez que le domaine pointe toujours vers ce serveur et que les ports 80 et 443 sont accessibles depuis Internet. Le serveur continue d’essayer. Si vous utilisez votre propre certificat, remplacez ses fichiers.
+mail-troubles-certificate-over = Votre serveur de vote a un certificat valide
+mail-troubles-certificate-outcome = Il dispose de nouveau d’un certificat valide.
+
+mail-trial-subject = E-mail de test de votre serveur de vote
+mail-trial-heading = L’envoi fonctionne
+mail-trial-text =
+    Bonjour,
+
+    Votre serveur de vote peut envoyer des e-mails. Les invitations des membres ressembleront à ce message.
+
+mail-events-new-device = Connexion depuis un nouvel appareil
+mail-events-password-changed = Votre mot de passe a été modifié
+mail-events-passkey-added = Une clé d’accès a été ajoutée
+mail-events-passkey-removed = Une clé d’accès a été supprimée
+mail-events-authenticator-added = Une application d’authentification a été configurée
+mail-events-authenticator-removed = Votre application d’authentification a été supprimée
+mail-events-recovery-codes-renewed = Vos codes de récupération ont été remplacés
+mail-events-recovery-code-used = Un code de récupération a été utilisé
+mail-events-wrong-codes = Plusieurs codes à usage unique erronés ont été saisis
+mail-events-factors-reset = Un administrateur a supprimé vos seconds facteurs
+mail-events-token-created = Un jeton a été créé pour un programme
+mail-events-provider-linked = L’identifiant d’une organisation a été associé à votre compte
+
+mail-period-between = Vous pouvez voter du { $opens } au { $closes }.
+mail-period-until = Vous pouvez voter jusqu’au { $closes }.
+mail-period-not-open = Vous pourrez voter dès l’ouverture du scrutin.
+mail-period-open = Le scrutin est ouvert jusqu’à sa clôture par les organisateurs.
+mail-period-opens = début du scrutin
+mail-period-closes = terme du scrutin
+
+mail-meeting-period-begun = L’assemblée a commencé.
+mail-meeting-period-begins = L’assemblée commence le { $opens }.
+mail-meeting-period-not-open = Vous pourrez signaler votre présence dès l’ouverture de la séance.
+mail-meeting-period-opens = début de l’assemblée
+mail-meeting-period-closes = terme de l’assemblée
+
+mail-figures-ballots = Bulletins déposés : { $ballots }.
+mail-figures-more = Les autres chiffres figurent dans les résultats complets.
+
+mail-trustee-greeting = Bonjour { $name },
+mail-trustee-subject = { $subject } ({ $title })
+mail-trustee-reminder = Rappel : { $subject } ({ $title })
+
+mail-trustee-key-subject = Merci de créer votre clé de garant
+mail-trustee-key-purpose = Le rôle de garant vous a été confié pour « { $title } ». Les garants protègent le secret du vote : chacun détient une clé, et il en faut { $threshold } sur { $count } pour déchiffrer le résultat.
+mail-trustee-key-action = La création de votre clé prend environ cinq minutes. Ce lien est strictement personnel : merci de ne pas transférer cet e-mail.
+mail-trustee-key-button = Créer ma clé
+
+mail-trustee-ceremony-subject = C’est votre tour dans la cérémonie des clés
+mail-trustee-ceremony-purpose = Les garants de « { $title } » créent la clé qui chiffrera les bulletins. La prochaine étape vous revient, et le scrutin ne peut pas s’ouvrir sans elle.
+mail-trustee-ceremony-action = Ouvrez ce lien sur l’appareil où se trouve votre clé, ou munissez-vous de votre fichier de clé. Cela prend environ une minute.
+mail-trustee-ceremony-button = Accéder à la cérémonie
+
+mail-trustee-mix-subject = Merci de mélanger les bulletins
+mail-trustee-mix-purpose = Le scrutin « { $title } » est clos. Avant le déchiffrement, les bulletins doivent être mélangés par { $threshold } des { $count } garants, pour que personne ne puisse relier un bulletin à son auteur.
+mail-trustee-mix-action = Ouvrez ce lien sur l’appareil où se trouve votre clé, ou munissez-vous de votre fichier de clé. Laissez la page ouverte jusqu’à la fin : environ une minute, davantage pour des milliers de bulletins.
+mail-trustee-mix-button = Mélanger les bulletins
+
+mail-trustee-decrypt-subject = Merci de déchiffrer le résultat
+mail-trustee-decrypt-purpose = Le scrutin « { $title } » est clos. Pour le dépouillement, le résultat doit être déchiffré par { $threshold } des { $count } garants.
+mail-trustee-decrypt-action = Ouvrez ce lien sur l’appareil où se trouve votre clé, ou munissez-vous de votre fichier de clé. Cela prend environ une minute.
+mail-trustee-decrypt-button = Déchiffrer le résultat
+
+mail-trustee-delete-key-subject = Merci de supprimer votre clé de garant
+mail-trustee-delete-key-purpose = Les données personnelles du scrutin « { $title } » ont été effacées, et votre clé n’est plus nécessaire. Une fois les clés des garants supprimées, personne ne pourra plus déchiffrer un bulletin. Le résultat reste vérifiable.
+mail-trustee-delete-key-action = Ouvrez ce lien dans chaque navigateur où se trouve votre clé : la page l’en retire. Supprimez ensuite votre fichier de clé et toutes ses copies.
+mail-trustee-delete-key-button = Retirer ma clé
+
+mail-trustee-start-ceremony-subject = Tous les garants ont leur clé
+mail-trustee-start-ceremony-purpose = Tous les garants de « { $title } » ont créé leur clé.
+mail-trustee-start-ceremony-action = Vous pourrez lancer la cérémonie des clés dès que les questions et la liste électorale seront prêtes.
+mail-trustee-start-ceremony-button = Accéder à la cérémonie
+
+mail-trustee-publish-subject = L’élection peut être annoncée
+mail-trustee-publish-purpose = La cérémonie des clés de « { $title } » est terminée.
+mail-trustee-publish-action = Personne ne peut voter tant que vous n’avez pas annoncé l’élection.
+mail-trustee-publish-button = Accéder à l’élection
+
+mail-trustee-publish-meeting-subject = L’assemblée peut être annoncée
+mail-trustee-publish-meeting-purpose = La cérémonie des clés de « { $title } » est terminée.
+mail-trustee-publish-meeting-action = Les liens des membres ne fonctionneront qu’une fois l’assemblée annoncée.
+mail-trustee-publish-meeting-button = Accéder à l’assemblée
+
+mail-trustee-visits-none = C’est votre dernière intervention avant l’ouverture du scrutin.
+mail-trustee-visits-one = Il vous restera ensuite une intervention avant l’ouverture du scrutin.
+mail-trustee-visits-several = Il vous restera ensuite au plus { $visits } interventions avant l’ouverture du scrutin. Une seule suffit si tous les garants ouvrent la page en même temps.
+mail-trustee-visits-during-meeting = Pendant l’assemblée, votre page devra rester ouverte pour déchiffrer chaque vote secret.
+mail-trustee-visits-afterwards = Après la clôture, vous interviendrez une fois pour déchiffrer le résultat. Nous vous écrirons chaque fois que ce sera votre tour.
+mail-trustee-visits-afterwards-mixed = Après la clôture, vous interviendrez une ou deux fois pour déchiffrer le résultat. Nous vous écrirons chaque fois que ce sera votre tour.
+mail-trustee-visits-keep-open = Merci de laisser la page ouverte jusqu’à la fin de l’assemblée. Elle déchiffrera automatiquement les votes secrets suivants.
+mail-trustee-visits-after-mixing = Si les autres n’ont pas encore mélangé les bulletins, vous devrez peut-être revenir pour le déchiffrement.
+mail-trustee-visits-last = C’est votre dernière intervention pour cette élection.

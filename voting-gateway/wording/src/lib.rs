@@ -1,0 +1,12 @@
+#![doc = include_str!("../README.md")]
+
+mod catalogue;
+mod formats;
+mod language;
+mod rule;
+mod verdict;
+
+pub use formats::Time;
+pub use language::Language;
+pub use rule::{Base, Majority, Rule};
+pub use verdict::{Unopened, Verdict};
