@@ -12,7 +12,7 @@ use crate::units::count_votes;
 
 /// The rule of a contest in which weights do not apply.
 pub(crate) const BY_HEAD: &str = "counted by head: every voter has the same weight";
-/// What a blank ballot is called in a motion.
+/// The choice that leaves a motion blank. Its figure is called abstentions.
 pub(crate) const ABSTAIN: &str = "Abstain";
 
 /// Words an account, from a server or a bundle.
@@ -61,6 +61,9 @@ impl Wording<'_> {
             }
             (true, blank) => format!("{ballots_cast}, {blank} of them blank"),
             (false, 0) => format!("{ballots_cast} with {}", count_votes(weight, scale)),
+            (false, blank) if kind == QuestionKind::Motion => {
+                format!("{ballots_cast} with {}, {} of them abstaining", count_votes(weight, scale), scale.format(blank))
+            }
             (false, blank) => format!("{ballots_cast} with {}, {} of them blank", count_votes(weight, scale), scale.format(blank)),
         }
     }
@@ -82,6 +85,7 @@ impl Wording<'_> {
     fn share_base(self) -> Option<String> {
         let &ResultAccount { ballots, weight, share_of, majority, roll: RollModel { voters, weight: of_roll }, .. } = self.0;
         let whole = share_of.filter(|whole| *whole != ballots || weight != ballots)?;
+        let is_motion = self.0.kind == QuestionKind::Motion;
         let what = match (majority.map_or(MajorityOf::Cast, |majority| majority.rule.base), self.is_scored()) {
             (MajorityOf::Entitled, _) if self.0.audience.is_some() => "the votes of the whole group, cast or not",
             (MajorityOf::Entitled, true) => "the most points that one option could get from the whole roll",
@@ -92,8 +96,10 @@ impl Wording<'_> {
             (MajorityOf::Present, true) => "the most points that one option could get from the members present",
             (MajorityOf::Present, false) => "the votes of the members present or represented, cast or not",
             (MajorityOf::WithAbstentions, true) => "the most points that one option could get from all ballots, blank or not",
-            (MajorityOf::WithAbstentions, false) => "all votes, including abstentions",
+            (MajorityOf::WithAbstentions, false) if is_motion => "all votes, including abstentions",
+            (MajorityOf::WithAbstentions, false) => "all votes, including blank ones",
             (MajorityOf::Cast, true) => "the most points that one option could get from the ballots that are not blank",
+            (MajorityOf::Cast, false) if is_motion => "the votes for and against, without abstentions",
             (MajorityOf::Cast, false) if weight == ballots => "all ballots that are not blank",
             (MajorityOf::Cast, false) => "the total weight of the ballots that are not blank",
         };
@@ -177,7 +183,7 @@ impl Wording<'_> {
         let ties = self.0.ties.iter().filter(|tie| tie.ended_by == TieEnding::MoreVotes);
         ties.map(|tie| {
             let (tied, picked) = (names(&tie.between), names(&tie.picked));
-            format!("{tied} were tied for the last seat; more votes come first; placed ahead: {picked}")
+            format!("{tied} were tied for the last seat. The higher number of votes decided in favour of {picked}.")
         })
         .collect()
     }
@@ -208,9 +214,10 @@ pub(crate) fn rules(contest: &Contest) -> Vec<String> {
     let thresholds = contest.thresholds;
     let votes = if contest.method.form() == BallotForm::Scores { "points" } else { "votes" };
     let goal = if thresholds.is_motion() { "to carry the motion" } else { "to win" };
+    let blank = if thresholds.is_motion() { "abstentions" } else { "blank ballots" };
     let majority = match thresholds.majority() {
-        Majority::Simple => Some(format!("{goal} takes more than half of the {votes}; blank ballots do not count")),
-        Majority::TwoThirds => Some(format!("{goal} takes two thirds of the {votes}; blank ballots do not count")),
+        Majority::Simple => Some(format!("{goal} takes more than half of the {votes}; {blank} do not count")),
+        Majority::TwoThirds => Some(format!("{goal} takes two thirds of the {votes}; {blank} do not count")),
         Majority::Absolute => Some(format!("{goal} takes more than half of the {votes} of the whole roll, however many vote")),
         _ => match thresholds.required() {
             Some(required) => Some(format!("{goal} takes {required}")),
@@ -254,6 +261,7 @@ mod tests {
     use voting_core::testing::definition;
 
     use super::*;
+    use crate::result::options_table;
 
     const TEN: Roll = Roll { voters: 10, weight: None };
 
@@ -314,6 +322,16 @@ mod tests {
         let (carried, rejected) = (lines(&motion, &[0, 0]), lines(&motion, &[1, 1]));
         assert!(carried.ends_with("(at least 3/4 of the votes cast) reached: it takes 2 votes\nThe motion is carried.\n"));
         assert!(rejected.ends_with("(at least 3/4 of the votes cast) missed: it takes 2 votes\nThe motion is rejected.\n"));
+    }
+
+    #[test]
+    fn a_motion_has_abstentions_and_no_blank_ballots() {
+        let motion = asked(&["For", "Against"], Thresholds { majority: Majority::Simple, quorum_percent: 0 }.as_motion());
+        for weight in [1, 5] {
+            let account = counted(&motion, Roll { voters: 10, weight: Some(50) }, &[(Some(0), weight), (None, weight)]);
+            let text = options_table(&account) + &Wording(&account).lines() + &rules(&motion).concat();
+            assert!(text.contains("Abstentions") && !text.contains("blank") && !text.contains("Abstain"), "{text}");
+        }
     }
 
     #[test]

@@ -5,7 +5,7 @@ use voting_core::election::{BallotForm, CountMethodId, Phase};
 use voting_gateway::api::{ContestResult, OptionAccount, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel};
 
 use crate::client::Client;
-use crate::decision::{ABSTAIN, Wording};
+use crate::decision::Wording;
 use crate::disclosure::revealed;
 use crate::election::Noted;
 use crate::exit::Result;
@@ -15,17 +15,15 @@ use crate::{restores, units};
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
 pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(AccountedResult, String)> {
     let result = client.accounted_result(shown).await?;
-    let mut text =
-        result_text(&result, result.accounts()) + units::doubt(result.units()) + &restores::describe(&shown.notes.restores);
     let reasons = revealed(&shown.election, &shown.notes);
-    if result.phase() == Ok(Phase::Tallied) && !reasons.is_empty() {
-        text.push_str(&format!("This result is held back, so take care before you pass it on.{reasons}\n"));
-    }
+    let text = result_text(&result, result.accounts(), &reasons)
+        + units::doubt(result.units())
+        + &restores::describe(&shown.notes.restores);
     Ok((result, text))
 }
 
-/// Formats a result as text.
-fn result_text(result: &ShownResult, accounts: &[ResultAccount]) -> String {
+/// Formats a result as text. `reasons` are the sentences on what it would reveal, if anything.
+fn result_text(result: &ShownResult, accounts: &[ResultAccount], reasons: &str) -> String {
     if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
@@ -44,7 +42,11 @@ fn result_text(result: &ShownResult, accounts: &[ResultAccount]) -> String {
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
         text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
     }
-    text.push_str(if result.phase() == Ok(Phase::Tallied) {
+    let is_unpublished = result.phase() == Ok(Phase::Tallied);
+    if is_unpublished && !reasons.is_empty() {
+        return format!("{text}This result is held back, so take care before you pass it on.{reasons}\n");
+    }
+    text.push_str(if is_unpublished {
         "This is the final result. Anyone can check it once it is published: voting export, voting verify.\n"
     } else if result.is_final {
         "This is the final result. Anyone can check it: voting export, voting verify.\n"
@@ -77,7 +79,7 @@ pub(crate) fn options_table(account: &ResultAccount) -> String {
         BallotForm::Ranking => ("first preferences", "at the end"),
     };
     let is_motion = account.kind == QuestionKind::Motion;
-    let abstentions = is_motion.then(|| [ABSTAIN.to_owned(), scale.format(account.blank), String::new(), String::new()]);
+    let abstentions = is_motion.then(|| ["Abstentions".to_owned(), scale.format(account.blank), String::new(), String::new()]);
     table(["option", votes, further, ""], account.options.iter().map(row).chain(abstentions))
 }
 
@@ -116,9 +118,13 @@ mod tests {
 
     /// Formats the result of a gateway that sends no accounts.
     fn text_of(shown: &ShownResult) -> String {
+        text_revealing(shown, "")
+    }
+
+    fn text_revealing(shown: &ShownResult, reasons: &str) -> String {
         let (rules, notes) = (definition(1, &["Ada", "Bob"]).contests, ElectionNotes::default());
         let (election, result) = ((rules.as_slice(), &notes), (&shown.result, &shown.notes));
-        result_text(shown, &ResultAccount::of_reported(election, result, &UnopenedNotes::default(), &[], Scale::WHOLE))
+        result_text(shown, &ResultAccount::of_reported(election, result, &UnopenedNotes::default(), &[], Scale::WHOLE), reasons)
     }
 
     #[test]
@@ -145,12 +151,19 @@ mod tests {
         let text = text_of(&result);
         assert!(text.contains("elected") && text.contains("by lot between Bob and Ada."), "{text}");
         result.result.contests[0].ties[0].by = "more-votes".to_owned();
-        assert!(text_of(&result).contains("Ada and Bob were tied for the last seat; more votes come first; placed ahead: Bob"));
+        assert!(
+            text_of(&result)
+                .contains("Ada and Bob were tied for the last seat. The higher number of votes decided in favour of Bob.")
+        );
         result.result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = text_of(&result);
         assert!(missed.contains("nobody is elected") && !missed.contains("tied"), "{missed}");
         result.result.contests[0].decision = Some(Decision::Tied);
         assert!(text_of(&result).contains("A tie between Bob and Ada: nobody is elected."));
+        result.result.phase = Phase::Tallied.to_string();
+        assert!(text_of(&result).contains("This is the final result."));
+        let held = text_revealing(&result, " Only two voted.");
+        assert!(held.ends_with("before you pass it on. Only two voted.\n") && !held.contains("final result"), "{held}");
         result.result.phase = Phase::Cancelled.to_string();
         assert_eq!(text_of(&result), "The election was cancelled: there is no result.\n");
     }
