@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Responses are unsigned. Holding an entry is only a progress hint for a waiting voter: certificates alone prove that it is
-//! recorded. A checkpoint signature can be verified on its own.
+//! recorded. A checkpoint signature can be verified on its own. A height only says how long to wait for blocks.
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
@@ -22,7 +22,7 @@ use tokio::time::{Instant, timeout_at};
 use tracing::debug;
 use voting_core::codec::Canonical;
 use voting_core::crypto::Signature;
-use voting_core::ids::{AuthorityIndex, ElectionId, EntryHash};
+use voting_core::ids::{AuthorityIndex, ElectionId, EntryHash, Height};
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport};
 
 /// The maximum number of entries in one inquiry. Answering that many takes microseconds.
@@ -36,6 +36,11 @@ const RESEND_TIMEOUT: Duration = Duration::from_millis(500);
 /// The delay before asking again when authorities are behind.
 const RETRY_DELAY: Duration = Duration::from_millis(20);
 
+/// How long to wait for the authorities' heights: several round trips between continents.
+const HEIGHT_PATIENCE: Duration = Duration::from_millis(500);
+/// The least time from one inquiry about heights to the next. Anybody can cause one, with a request that is refused.
+const HEIGHT_INTERVAL: Duration = Duration::from_millis(10);
+
 /// The content of an inquiry.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) enum Question {
@@ -48,6 +53,8 @@ pub(crate) enum Question {
         /// Number of entries.
         size: u64,
     },
+    /// How far is an authority's final state? Authorities up to 0.1.2 do not answer.
+    Height,
 }
 
 /// The content of a response.
@@ -57,6 +64,8 @@ pub(crate) enum Answer {
     Holding(Vec<bool>),
     /// The signature on the checkpoint's text, or `None` if the authority's log is shorter.
     Checkpoint(Option<Signature>),
+    /// The height of its last final block.
+    Height(Height),
 }
 
 /// A question, as it is sent.
@@ -130,6 +139,40 @@ impl Authorities {
         holders
     }
 
+    /// Returns the final height of each authority that answers in time. Every answer is given after this call has begun.
+    pub(crate) async fn heights(&self, quorum: usize) -> Vec<Height> {
+        let Self::Remote(inquiries) = self else { return self.ask_heights(quorum).await };
+        // The round that is under way may have been answered too early. So callers wait for it, and share the next.
+        let begun = inquiries.height_rounds.load(Ordering::SeqCst);
+        let shared = async {
+            let mut last = inquiries.last_heights.lock().await;
+            if last.number <= begun {
+                if Instant::now() < last.next_at {
+                    tokio::time::sleep_until(last.next_at).await;
+                }
+                let number = inquiries.height_rounds.fetch_add(1, Ordering::SeqCst) + 1;
+                last.next_at = Instant::now() + HEIGHT_INTERVAL;
+                last.heights = self.ask_heights(quorum).await;
+                last.number = number;
+            }
+            last.heights.clone()
+        };
+        // Two rounds, and time for their sends.
+        tokio::time::timeout(3 * HEIGHT_PATIENCE, shared).await.unwrap_or_default()
+    }
+
+    async fn ask_heights(&self, quorum: usize) -> Vec<Height> {
+        let mut heights = Vec::new();
+        let take = |_: AuthorityIndex, answer: Answer| {
+            if let Answer::Height(height) = answer {
+                heights.push(height);
+            }
+            heights.len() >= quorum
+        };
+        self.ask(&Question::Height, HEIGHT_PATIENCE, take).await;
+        heights
+    }
+
     /// Collects signatures on a checkpoint. `take` verifies each one and returns `true` once it has enough. Until then the
     /// inquiry is repeated, because an authority may be slightly behind.
     pub(crate) async fn sign(
@@ -170,17 +213,36 @@ impl fmt::Debug for Authorities {
 
 type AnswerSender = mpsc::Sender<(AuthorityIndex, Answer)>;
 
+/// The last inquiry about heights that has ended.
+struct HeightRound {
+    number: u64,
+    heights: Vec<Height>,
+    /// When the next one may begin.
+    next_at: Instant,
+}
+
 /// Sends a follower's inquiries and routes the responses to the waiting callers.
 pub(crate) struct Inquiries {
     transport: Arc<dyn Transport>,
     authorities: Mutex<Arc<[NodeName]>>,
     next: AtomicU64,
     waiting: Mutex<HashMap<u64, AnswerSender>>,
+    /// How many inquiries about heights have begun.
+    height_rounds: AtomicU64,
+    /// Locked during such an inquiry.
+    last_heights: tokio::sync::Mutex<HeightRound>,
 }
 
 impl Inquiries {
     pub(crate) fn new(transport: Arc<dyn Transport>, authorities: Vec<NodeName>) -> Self {
-        Self { transport, authorities: Mutex::new(authorities.into()), next: AtomicU64::new(1), waiting: Mutex::default() }
+        Self {
+            transport,
+            authorities: Mutex::new(authorities.into()),
+            next: AtomicU64::new(1),
+            waiting: Mutex::default(),
+            height_rounds: AtomicU64::new(0),
+            last_heights: tokio::sync::Mutex::new(HeightRound { number: 0, heights: Vec::new(), next_at: Instant::now() }),
+        }
     }
 
     /// Replaces the recipients after an epoch change.
@@ -345,6 +407,27 @@ mod tests {
         }
         assert_eq!(signed, (0..3).map(AuthorityIndex).collect::<Vec<_>>());
         assert_eq!(began.elapsed(), GRACE_PERIOD);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn callers_share_an_inquiry_about_heights_but_none_that_began_before_them() {
+        let network = MemoryNetwork::new();
+        let authority = network.join("a0".into());
+        let inquiries = Arc::new(Inquiries::new(Arc::new(network.join("gateway".into())), vec![NodeName::from("a0")]));
+        let all = Authorities::Remote(Arc::clone(&inquiries));
+        let answer_in_turn = async {
+            for height in [Height(1), Height(2)] {
+                let asked = Inquiry::from_canonical(&authority.receive().await.unwrap().bytes).unwrap();
+                assert_eq!(asked.question, Question::Height);
+                let bytes = Response { number: asked.number, answer: Answer::Height(height) }.to_canonical().into();
+                inquiries.receive_response(&Envelope { from: NodeName::from("a0"), kind: MessageKind::Response, bytes });
+            }
+        };
+        let began = Instant::now();
+        let (first, second, third, ()) = tokio::join!(all.heights(1), all.heights(1), all.heights(1), answer_in_turn);
+        assert_eq!([first, second, third], [1, 2, 2].map(|height| vec![Height(height)]));
+        assert_eq!(began.elapsed(), HEIGHT_INTERVAL);
+        assert!(all.heights(1).await.is_empty(), "an older authority does not answer");
     }
 
     /// Local authorities. Authority `i` signs from its question number `from[i]` on.

@@ -12,6 +12,7 @@
 mod apply;
 pub mod archive;
 pub mod boards;
+mod catch_up;
 pub mod chains;
 pub mod clock;
 pub mod deploy;

@@ -88,32 +88,41 @@ struct Snapshot {
 /// Recent entry statuses, and the callers that wait for one.
 #[derive(Debug)]
 struct EntryTracker {
-    statuses: LruCache<EntryHash, EntryStatus>,
-    /// The height at which each entry was last refused.
-    refused_at: LruCache<EntryHash, Height>,
+    statuses: LruCache<EntryHash, Record>,
     waiting: HashMap<EntryHash, Vec<oneshot::Sender<EntryStatus>>>,
+}
+
+/// What is known of one entry.
+#[derive(Debug)]
+struct Record {
+    status: EntryStatus,
+    /// The height at which a refusal was judged, if its authority has said so.
+    refused_at: Option<Height>,
 }
 
 impl EntryTracker {
     fn new() -> Self {
         let capacity = const { NonZeroUsize::new(REMEMBERED_ENTRIES).unwrap() };
-        Self { statuses: LruCache::sparse(capacity), refused_at: LruCache::sparse(capacity), waiting: HashMap::new() }
+        Self { statuses: LruCache::sparse(capacity), waiting: HashMap::new() }
     }
 
     /// Sets an entry's status, unless it is final. An update does not postpone its eviction.
-    fn remember(&mut self, hash: EntryHash, status: EntryStatus) {
+    fn remember(&mut self, hash: EntryHash, status: EntryStatus, refused_at: Option<Height>) {
+        let record = Record { status, refused_at };
         match self.statuses.peek_mut(&hash) {
             // A quorum's block outweighs one authority's refusal, whichever arrives first.
-            Some(EntryStatus::Final(_)) => {}
-            Some(current) => *current = status,
-            None => drop(self.statuses.put(hash, status)),
+            Some(Record { status: EntryStatus::Final(_), .. }) => {}
+            Some(current) => *current = record,
+            None => drop(self.statuses.put(hash, record)),
         }
     }
 
-    fn wake(&mut self, hash: &EntryHash, status: &EntryStatus) {
-        for waiter in self.waiting.remove(hash).unwrap_or_default() {
+    /// Wakes an entry's waiters with its outcome, and remembers it.
+    fn decide(&mut self, hash: EntryHash, status: EntryStatus, refused_at: Option<Height>) {
+        for waiter in self.waiting.remove(&hash).unwrap_or_default() {
             let _ = waiter.send(status.clone()); // the waiter may have given up
         }
+        self.remember(hash, status, refused_at);
     }
 }
 
@@ -244,8 +253,7 @@ impl Replica {
         let mut entries = self.entries.lock();
         for (index, entry) in committed.entries.iter().enumerate() {
             let status = EntryStatus::Final(Position { height: head.height, index: index as u32 });
-            entries.wake(&entry.hash(), &status);
-            entries.remember(entry.hash(), status);
+            entries.decide(entry.hash(), status, None);
         }
         drop(entries);
         let _ = self.blocks.send(committed); // there may be no subscribers
@@ -261,34 +269,29 @@ impl Replica {
 
     /// Marks an entry as pending, unless it is already final.
     pub fn note_pending(&self, hash: EntryHash) {
-        self.entries.lock().remember(hash, EntryStatus::Pending);
+        self.entries.lock().remember(hash, EntryStatus::Pending, None);
     }
 
     /// Marks an entry as refused, unless it is already final, and wakes its waiters.
     pub fn note_refused(&self, hash: EntryHash, code: impl Into<Cow<'static, str>>, reason: String) {
-        let code = code.into();
-        let status = EntryStatus::Refused { code, reason };
-        let mut entries = self.entries.lock();
-        entries.wake(&hash, &status);
-        entries.remember(hash, status);
+        self.entries.lock().decide(hash, EntryStatus::Refused { code: code.into(), reason }, None);
     }
 
     /// Like [`Replica::note_refused`], for an authority that has judged the entry on its final state at `height`.
     pub fn note_refused_at(&self, hash: EntryHash, height: Height, code: impl Into<Cow<'static, str>>, reason: String) {
-        self.entries.lock().refused_at.put(hash, height);
-        self.note_refused(hash, code, reason);
+        self.entries.lock().decide(hash, EntryStatus::Refused { code: code.into(), reason }, Some(height));
     }
 
-    /// Returns the height at which an entry was last refused. Authorities up to 0.1.2 do not report it.
+    /// Returns the height at which an entry was judged, while its status is `Refused`. Authorities up to 0.1.2 do not report it.
     #[must_use]
     pub fn refused_at(&self, hash: &EntryHash) -> Option<Height> {
-        self.entries.lock().refused_at.peek(hash).copied()
+        self.entries.lock().statuses.peek(hash).and_then(|record| record.refused_at)
     }
 
     /// Returns an entry's cached status.
     #[must_use]
     pub fn status(&self, hash: &EntryHash) -> EntryStatus {
-        self.entries.lock().statuses.peek(hash).cloned().unwrap_or(EntryStatus::Unknown)
+        self.entries.lock().statuses.peek(hash).map_or(EntryStatus::Unknown, |record| record.status.clone())
     }
 
     /// Starts waiting for an entry's outcome.
@@ -305,7 +308,7 @@ impl Replica {
         Waiter(receiver)
     }
 
-    /// Puts an entry into this chain's queue, unless its outcome is known.
+    /// Puts an entry into this chain's queue, with this replica's height, unless its outcome is known. It is then pending.
     ///
     /// # Errors
     /// [`QueueError`] if the queue does not take it.
@@ -319,11 +322,21 @@ impl Replica {
         if let Some(position) = self.find_entry(&entry) {
             return Ok(Submitted::Decided(EntryStatus::Final(position)));
         }
+        let height = self.snapshot.borrow().state.height();
         // A refused entry may have become valid. But while the queue still lists it, no authority judges it again.
-        if queue.submit(entry).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
+        if queue.submit_at(entry, height).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
             return Ok(Submitted::Decided(known));
         }
+        self.note_queued(hash);
         Ok(Submitted::Waiting(waiter))
+    }
+
+    /// Marks a watched entry as pending, unless its outcome has arrived sooner than the queue's answer.
+    fn note_queued(&self, hash: EntryHash) {
+        let mut entries = self.entries.lock();
+        if entries.waiting.contains_key(&hash) {
+            entries.remember(hash, EntryStatus::Pending, None);
+        }
     }
 
     /// Finds an unverified entry in the final state. A new entry of an election costs no signature check.
@@ -420,6 +433,20 @@ mod tests {
         replica.note_refused(other, "wrong_phase", "not open".to_owned());
         let refused = EntryStatus::Refused { code: "wrong_phase".into(), reason: "not open".to_owned() };
         assert_eq!(waiter.wait(Duration::ZERO).await, refused);
+    }
+
+    #[test]
+    fn a_refusal_and_its_height_come_and_go_together() {
+        let chain = TestChain::new(1);
+        let (replica, hash) = (Replica::new(chain.state.clone(), None, Boards::new(chain.chain())), EntryHash([1; 32]));
+        let _first = replica.watch(hash);
+        replica.note_refused_at(hash, Height(7), "inquorate", "too few".to_owned());
+        replica.note_queued(hash);
+        assert_eq!(replica.refused_at(&hash), Some(Height(7)), "the refusal overtook the queue's answer");
+
+        let _second = replica.watch(hash);
+        replica.note_queued(hash);
+        assert_eq!((replica.status(&hash), replica.refused_at(&hash)), (EntryStatus::Pending, None));
     }
 
     #[tokio::test]

@@ -56,6 +56,15 @@ impl Chain {
     pub fn new(replica: Arc<Replica>, ledger: Arc<dyn Ledger>, queue: Arc<dyn BallotQueue>, network: NetworkView) -> Self {
         Self { partition: replica.state().partition(), replica, ledger, queue, network }
     }
+
+    /// Asks the authorities for their final heights, and waits until the replica has those blocks. Returns false if it is still behind
+    /// after `patience`. Authorities that do not answer within half a second are not waited for.
+    pub async fn catch_up(&self, patience: Duration) -> bool {
+        let epoch = Arc::clone(self.replica.state().epoch());
+        let quorum = usize::from(epoch.quorum);
+        let reported = self.network.authorities.heights(quorum).await;
+        crate::catch_up::reach(&self.replica, reported, epoch.authorities.len().saturating_sub(quorum), patience).await
+    }
 }
 
 impl fmt::Debug for Chain {
@@ -107,6 +116,13 @@ impl NetworkView {
     /// Marks the view of a network whose authorities all run in this process.
     pub(crate) fn in_one_process(self) -> Self {
         Self { is_one_process: true, ..self }
+    }
+
+    /// Returns a view in which no authority answers an inquiry. For tests of a gateway that lags without knowing it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unanswered(self) -> Self {
+        Self { authorities: Authorities::Local(Vec::new().into()), ..self }
     }
 
     /// Whether all authorities run in this process, so that one operator holds all their keys.

@@ -253,6 +253,7 @@ async fn the_stores_of_one_process_offer_snapshots() {
 #[tokio::test(start_paused = true)]
 async fn the_memory_queue_conforms() {
     queue::run_all(&Memory::new()).await;
+    queue::entries_keep_their_heights(&Memory::new()).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -127,12 +127,14 @@ async fn the_backends_on_a_cluster_conform() {
     let redis = Redis::on(RedisServers::cluster(3));
     assert_eq!(redis.servers.masters().len(), 3);
     tokio::join!(store::run_all(&redis), queue::run_all(&redis), lock::run_all(&redis), transport::run_all(&redis));
+    queue::entries_keep_their_heights(&redis).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn the_backends_on_a_single_server_conform() {
     let redis = Redis::on(RedisServers::single());
     tokio::join!(store::run_all(&redis), queue::run_all(&redis), lock::run_all(&redis), transport::run_all(&redis));
+    queue::entries_keep_their_heights(&redis).await;
 }
 
 /// The cases that hold for any number of buckets. Order and capacity apply only per bucket.

@@ -35,9 +35,6 @@ pub const MAX_HELD: usize = 5_000;
 const MAX_CHANGES_WAITING: usize = 4;
 /// How long an entry may be held: many times the time to finality.
 pub const MAX_HOLD_TIME: Duration = Duration::from_millis(1_000);
-/// How often an authority that may be behind holds an entry again. That outlasts the lag of a busy machine. Without a limit, an entry
-/// that the others refused long ago could still enter a block.
-const MAX_EXTENSIONS: u8 = 2;
 /// How long ready entries wait for a block before they are rechecked: many times the time to finality.
 const RECHECK_AFTER: Duration = Duration::from_millis(1_000);
 /// The number of entries that are then rechecked. One valid entry is enough for a block, and an outage must not cost a full pool's checks each time.
@@ -95,7 +92,8 @@ pub struct Mempool {
     next: u64,
     /// The wall time from the last [`Mempool::set_time`].
     time: Timestamp,
-    may_be_behind: bool,
+    /// Set only by released programs.
+    pub(crate) may_be_behind: bool,
     undecided: Vec<EntryHash>,
 }
 
@@ -104,7 +102,6 @@ struct Slot {
     entry: Arc<VerifiedEntry>,
     number: u64,
     held_until: Option<Duration>,
-    extensions: u8,
 }
 
 impl Mempool {
@@ -112,12 +109,6 @@ impl Mempool {
     /// pool uses the time of the last block.
     pub const fn set_time(&mut self, now: Timestamp) {
         self.time = now;
-    }
-
-    /// Says whether there may be final blocks that this authority lacks. They could make a held entry valid, so one that is past its
-    /// deadline is then not refused. It is held a little longer, and finally left [undecided](Mempool::take_undecided).
-    pub const fn set_may_be_behind(&mut self, may_be_behind: bool) {
-        self.may_be_behind = may_be_behind;
     }
 
     /// Says whether this node is outside the authorities. It can never propose an entry, so it leaves those that no block takes
@@ -133,6 +124,15 @@ impl Mempool {
 
     /// Validates an entry against the finalized state and adds it. `now` is monotonic time.
     pub fn admit(&mut self, entry: Arc<VerifiedEntry>, tip: &Tip, now: Duration) -> Admission {
+        self.add(entry, tip, now, true)
+    }
+
+    /// Like [`Mempool::admit`], but refuses an entry that would be held.
+    pub fn admit_if_valid(&mut self, entry: Arc<VerifiedEntry>, tip: &Tip, now: Duration) -> Admission {
+        self.add(entry, tip, now, false)
+    }
+
+    fn add(&mut self, entry: Arc<VerifiedEntry>, tip: &Tip, now: Duration, may_hold: bool) -> Admission {
         if self.entries.contains_key(&entry.hash()) {
             return Admission::Known;
         }
@@ -144,7 +144,7 @@ impl Mempool {
         }
         let held_until = match validate(&entry, tip, self.time) {
             Ok(()) => None,
-            Err(refusal) => match hold_time(&entry, &refusal) {
+            Err(refusal) => match hold_time(&entry, &refusal).filter(|_| may_hold) {
                 None => return Admission::Refused(refusal),
                 Some(_) if self.held.len() >= MAX_HELD => return Admission::Full,
                 Some(hold_time) => Some(now + hold_time),
@@ -184,7 +184,7 @@ impl Mempool {
             None => drop(self.ready.insert(number, Arc::clone(&entry))),
             Some(until) => drop(self.held.insert((until, entry.hash()))),
         }
-        self.entries.insert(entry.hash(), Slot { entry, number, held_until, extensions: 0 });
+        self.entries.insert(entry.hash(), Slot { entry, number, held_until });
         self.schedule_recheck(tip, now);
         if held_until.is_some() { Admission::Held } else { Admission::Ready }
     }
@@ -359,10 +359,6 @@ impl Mempool {
                     (Some(hold_time), None) => Some(now + hold_time),
                     (Some(_), Some(until)) if now < until => continue,
                     (Some(hold_time), Some(_)) if is_being_certified => Some(now + hold_time),
-                    (Some(hold_time), Some(_)) if self.may_be_behind && slot.extensions < MAX_EXTENSIONS => {
-                        slot.extensions += 1;
-                        Some(now + hold_time)
-                    }
                     (Some(_), Some(_)) if self.may_be_behind => {
                         self.remove(&hash);
                         self.undecided.push(hash);
@@ -659,26 +655,17 @@ mod tests {
     }
 
     #[test]
-    fn held_ballots_are_judged_once_the_authority_has_caught_up() {
+    fn an_early_entry_can_be_turned_away_instead_of_held() {
         let (mut chain, election) = (TestChain::new(4), definition(1, &["A", "B"]));
-        let [member, stranger] = [0, 1].map(|voter| verified(&chain, &vote(&chain, &election, voter, 0)));
-        let mut pool = Mempool::default();
-        for ballot in [&member, &stranger] {
-            assert_eq!(pool.admit(Arc::clone(ballot), &tip(&chain), NOW), Admission::Held);
-        }
-        pool.set_may_be_behind(true);
-        assert_eq!(pool.expire(&tip(&chain), NOW + MAX_HOLD_TIME), []);
-        assert_eq!(pool.finalized(&[], &tip(&chain), NOW + 2 * MAX_HOLD_TIME), []);
-
+        let (ballot, mut pool) = (verified(&chain, &vote(&chain, &election, 0, 0)), Mempool::default());
+        let admission = pool.admit_if_valid(Arc::clone(&ballot), &tip(&chain), NOW);
+        assert!(matches!(admission, Admission::Refused(Refusal::UnknownElection { .. })) && pool.is_empty());
         chain.open_election(&election, 1).unwrap();
-        pool.set_may_be_behind(false);
-        let refused = pool.finalized(&[], &tip(&chain), NOW + 3 * MAX_HOLD_TIME);
-        assert!(matches!(refused.as_slice(), [(hash, Refusal::NotCertified { .. })] if *hash == stranger.hash()));
-        assert!(pool.is_ready(&member.hash()));
-        assert_eq!(pool.take_undecided(), []);
+        assert_eq!(pool.admit_if_valid(ballot, &tip(&chain), NOW), Admission::Ready);
     }
 
     #[test]
+    #[allow(deprecated, reason = "released behaviour")]
     fn an_authority_that_stays_behind_refuses_only_what_no_block_can_make_valid() {
         let (mut chain, election) = opened(1);
         let [second, stranger] = [0, 1].map(|voter| verified(&chain, &vote(&chain, &election, voter, 1)));
@@ -692,9 +679,7 @@ mod tests {
         chain.append(&[first]).unwrap();
         assert!(matches!(pool.finalized(&block, &tip(&chain), NOW).as_slice(), [(_, Refusal::AlreadyVoted { .. })]));
 
-        for _ in 0..=MAX_EXTENSIONS {
-            assert_eq!(pool.expire(&tip(&chain), pool.next_expiry().unwrap()), []);
-        }
+        assert_eq!(pool.expire(&tip(&chain), pool.next_expiry().unwrap()), []);
         assert!(pool.is_empty());
         assert_eq!([pool.take_undecided(), pool.take_undecided()], [vec![stranger.hash()], vec![]]);
     }

@@ -18,7 +18,7 @@ use voting_core::ids::{BlockHash, ChainId, Height, PartitionId};
 use voting_core::seams::{Clock, Envelope, Ledger, LedgerBatch, LedgerError, MessageKind, NodeName, Transport, TransportError};
 use voting_core::state::LedgerState;
 
-use super::{Blocks, Follow, REQUEST_INTERVAL, RefusedEntries, RefusedEntry, WINDOW_BLOCKS};
+use super::{Blocks, Follow, REQUEST_INTERVAL, RefusedEntries, WINDOW_BLOCKS};
 use crate::apply::apply_block;
 use crate::chains::MainChain;
 use crate::clock::{ClockConfig, ClockMessage, SyncedClock, TICK, handle_time_response, request_time};
@@ -332,15 +332,7 @@ impl FollowerTask {
                 Err(error) => debug!(from = %envelope.from, %error, "not blocks"),
             },
             MessageKind::Status => match RefusedEntries::from_canonical(&envelope.bytes) {
-                Ok(refused) => {
-                    let (height, refused) = refused.into_parts();
-                    for RefusedEntry { entry, code, reason } in refused {
-                        match height {
-                            Some(height) => self.replica.note_refused_at(entry, height, code, reason),
-                            None => self.replica.note_refused(entry, code, reason),
-                        }
-                    }
-                }
+                Ok(refused) => refused.note_in(&self.replica),
                 Err(error) => debug!(from = %envelope.from, %error, "not refused entries"),
             },
             MessageKind::Heartbeat => drop(self.heartbeats.try_send(envelope)), // full: dropped

@@ -5,6 +5,7 @@
 //!  follower ◀── Blocks as they become final ───── authority
 //!           ◀── Status: refusals, and height ──── every authority
 //!  follower ── Inquiry, Holding ──────────────── every authority, if somebody waits for an entry
+//!  follower ── Inquiry, Height ───────────────── every authority, before a write or a refusal
 //! ```
 //!
 //! A follower trusts certificates of a quorum and nothing else: not the authority that it happens to

@@ -1,4 +1,4 @@
-//! The message by which an authority tells followers of the entries that it has refused, and at which height.
+//! The message by which an authority tells followers and its peers of the entries that it has refused, and at which height.
 //!
 //! Released followers read only a plain list of refusals, and a second message could be lost on its own. So the height is the list's
 //! first item, under a hash that no entry has. They take it for the refusal of an entry that nobody waits for.
@@ -7,6 +7,8 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use voting_core::codec::Canonical;
 use voting_core::ids::{EntryHash, Height};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
+
+use crate::replica::Replica;
 
 /// Marks the item whose `reason` is the height, in decimal.
 const NO_ENTRY: EntryHash = EntryHash([0; 32]);
@@ -35,8 +37,24 @@ impl RefusedEntries {
         Self(std::iter::once(first).chain(refusals).collect())
     }
 
+    /// Whether the message says at which height its entries were judged.
+    pub(crate) fn has_height(&self) -> bool {
+        self.0.first().is_some_and(|item| item.entry == NO_ENTRY)
+    }
+
+    /// Marks the entries as refused, and wakes their waiters.
+    pub(crate) fn note_in(self, replica: &Replica) {
+        let (height, refusals) = self.into_parts();
+        for RefusedEntry { entry, code, reason } in refusals {
+            match height {
+                Some(height) => replica.note_refused_at(entry, height, code, reason),
+                None => replica.note_refused(entry, code, reason),
+            }
+        }
+    }
+
     /// Returns the height, which released authorities do not send, and the refusals.
-    pub(crate) fn into_parts(self) -> (Option<Height>, Vec<RefusedEntry>) {
+    fn into_parts(self) -> (Option<Height>, Vec<RefusedEntry>) {
         let (marked, refusals): (Vec<_>, Vec<_>) = self.0.into_iter().partition(|item| item.entry == NO_ENTRY);
         (marked.first().and_then(|item| item.reason.parse().ok()).map(Height), refusals)
     }

@@ -1,4 +1,4 @@
-//! Answers followers' inquiries about held entries and checkpoint signatures.
+//! Answers followers' inquiries about held entries, checkpoint signatures and the final height.
 
 use bytes::Bytes;
 use tracing::debug;
@@ -17,6 +17,7 @@ pub(super) fn answer(shared: &Shared, question: &Question) -> Option<Answer> {
         Question::Holding(entries) if entries.len() > MAX_INQUIRY => None,
         Question::Holding(entries) => Some(Answer::Holding(holds(shared, entries))),
         Question::Checkpoint { election, size } => Some(Answer::Checkpoint(sign(shared, *election, *size))),
+        Question::Height => Some(Answer::Height(shared.replica.state().height())),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Tells from the heartbeats whether this authority's state is recent enough to judge entries by.
+//! Tells whether this authority's state is recent enough to judge entries by: from their heights, or else from the heartbeats.
 //!
 //! An authority that is cut off from its peers may still reach the queue. It would refuse every ballot of an election or a voter that
 //! it has not heard of. None of those counts as work, so it would not notice a stall either.
@@ -19,21 +19,27 @@ impl Shared {
         !self.has_quorum_of(|member| matches!(member.health, Health::Alive | Health::Unknown))
     }
 
-    /// Removes newly final entries from the mempool, and returns those that `tip` refuses. An entry that a missing block could make
-    /// valid is not refused. It stays in the queue, which hands it out again.
+    /// Removes newly final entries from the mempool, and returns those that `tip` refuses. An entry for which `tip` may be too old is
+    /// not refused. It stays in the queue, which hands it out again.
     pub(super) fn revalidate_mempool(&self, finalized: &[Arc<VerifiedEntry>], tip: &Tip) -> Vec<(EntryHash, Refusal)> {
-        let may_be_behind = !self.is_newest(tip.state.height());
         let is_observer = self.seat().me.is_none();
-        let mut mempool = self.mempool();
-        mempool.set_is_observer(is_observer);
-        mempool.set_may_be_behind(may_be_behind);
-        let refused = mempool.finalized(finalized, tip, self.clock.monotonic());
-        self.taken.settle(mempool.take_undecided().into_iter());
+        let (refused, undecided) = {
+            let mut mempool = self.mempool();
+            mempool.set_is_observer(is_observer);
+            (mempool.finalized(finalized, tip, self.clock.monotonic()), mempool.take_undecided())
+        };
+        let (refused, too_new): (Vec<_>, Vec<_>) =
+            refused.into_iter().partition(|(hash, _)| self.may_refuse(hash, tip.state.height()));
+        self.taken.remove(undecided.into_iter().chain(too_new.into_iter().map(|(hash, _)| hash)));
         refused
     }
 
-    /// Whether a quorum has reported, within the time for which an entry is held, that it has no block above `height`.
-    fn is_newest(&self, height: Height) -> bool {
+    /// Whether `height` is at least what an entry's sender had seen. If that is not known, a quorum must have reported, within the
+    /// time for which an entry is held, that it has no later block.
+    fn may_refuse(&self, entry: &EntryHash, height: Height) -> bool {
+        if let Some(seen) = self.taken.height_of(entry) {
+            return height >= seen;
+        }
         self.has_quorum_of(|member| {
             member.silent_for().is_some_and(|silence| silence < MAX_HOLD_TIME)
                 && member.heartbeat.as_ref().is_some_and(|heartbeat| heartbeat.height <= height)

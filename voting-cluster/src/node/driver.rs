@@ -371,7 +371,8 @@ impl Driver {
             (tree.finalized().state.height(), self.shared.revalidate_mempool(&[], tree.finalized()))
         };
         self.shared.note_work();
-        intake::refuse(&self.shared, height, refused).await;
+        intake::share_ripe(&self.shared).await;
+        super::settle::refuse(&self.shared, height, refused).await;
     }
 }
 

@@ -1,30 +1,37 @@
-//! First stage: takes entries from the queue and from other authorities, verifies them, shares them and admits them to the
-//! mempool.
+//! First stage: takes entries from the queue and from other authorities, verifies them, admits them to the mempool and shares them.
 //!
-//! The node that took an entry acknowledges it once it is final or refused. If that node dies first, the queue redelivers the
-//! entry.
+//! An entry that is shared may be recorded by anybody. So an authority judges first, and shares nothing that it refuses. And it refuses
+//! nothing while it is below the height that the entry's sender had seen.
+//!
+//! | the final state finds the entry | at the sender's height or above | below it |
+//! |---|---|---|
+//! | valid | shared | shared |
+//! | early | held, and shared once it is valid | parked |
+//! | invalid | refused | parked |
+//!
+//! A parked entry is judged when the height is reached. If that takes too long, it is shared without a verdict, and left in the queue.
+//! An early ballot is always held and shared, because the leader puts it right behind its certification. An entry without a height is
+//! shared before it is judged, because this authority cannot tell whether it lags.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
-use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
-use tokio::task::JoinSet;
+use tokio::time::{Instant, timeout_at};
 use tracing::{debug, warn};
 use voting_core::block::{EntryBytes, MAX_BLOCK_BYTES};
 use voting_core::codec::Canonical;
 use voting_core::entry::{Entry, EntryError, VerifiedEntry};
-use voting_core::ids::{EntryHash, Height};
+use voting_core::ids::Height;
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
-use voting_core::seams::{BallotQueue, Delivery, MessageKind};
+use voting_core::seams::{DeliveryAt, MessageKind};
 use voting_core::state::Refusal;
 
 use super::Shared;
-use crate::follow::{RefusedEntries, RefusedEntry};
+use super::settle::{acknowledge, named_height, refuse, refuse_invalid, repeat_refusal};
 use crate::mempool::Admission;
 
 /// Entries taken at a time: some 10 ms of verification on one core.
@@ -43,10 +50,10 @@ const MEMPOOL_HIGH_WATER: usize = crate::mempool::MAX_ENTRIES / 2;
 /// The delay while intake is paused or the queue is unavailable.
 const RETRY_DELAY: Duration = Duration::from_millis(50);
 
-/// The target size of one acknowledgement call when there is a backlog.
-const ACK_BATCH_ENTRIES: usize = 4_096;
-/// The maximum number of concurrent acknowledgement calls.
-const MAX_ACKS_IN_FLIGHT: usize = 16;
+/// How long an entry waits for this authority to reach its height. An authority normally lags by milliseconds.
+const MAX_PARKED_TIME: Duration = Duration::from_millis(500);
+/// Batches that may wait like that. A sender can name any height, so their number needs a bound as well as their time.
+pub(super) const MAX_PARKED_BATCHES: usize = 16;
 
 /// With this many entries ready, a short delay of further ones costs nothing.
 const BUSY_ENTRIES: usize = 64;
@@ -77,28 +84,17 @@ impl SharedBatch {
     }
 }
 
-/// Entries that this node took from the queue and has not settled yet.
-#[derive(Debug, Default)]
-pub(super) struct TakenEntries(Mutex<HashSet<EntryHash>>);
+/// A verified entry, and the height that its sender had seen. One without a height is with the other authorities already.
+type Arrival = (Arc<VerifiedEntry>, Option<Height>);
 
-impl TakenEntries {
-    fn insert(&self, hashes: impl Iterator<Item = EntryHash>) {
-        self.0.lock().extend(hashes);
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.0.lock().len()
-    }
-
-    /// Removes the given entries, and returns those that this node took.
-    pub(super) fn settle(&self, hashes: impl Iterator<Item = EntryHash>) -> Vec<EntryHash> {
-        let mut taken = self.0.lock();
-        hashes.filter(|hash| taken.remove(hash)).collect()
-    }
+/// Entries that wait for this authority to reach their heights.
+pub(super) struct ParkedBatch {
+    entries: Vec<Arrival>,
+    until: Instant,
 }
 
 /// Takes entries from the queue until the node stops.
-pub(super) async fn run(shared: Arc<Shared>) {
+pub(super) async fn run(shared: Arc<Shared>, parking: mpsc::Sender<ParkedBatch>) {
     let mut reclaimed_at = shared.clock.monotonic();
     loop {
         // An observer leaves the queue to the authorities. So does one whose state may be too old to judge entries by.
@@ -111,14 +107,15 @@ pub(super) async fn run(shared: Arc<Shared>) {
         let reclaims = now.saturating_sub(reclaimed_at) >= ABANDONED_AFTER / 2;
         let taken = if reclaims {
             reclaimed_at = now;
-            shared.queue.reclaim(&shared.name.0, BATCH_ENTRIES, ABANDONED_AFTER).await
+            shared.queue.reclaim_with_heights(&shared.name.0, BATCH_ENTRIES, ABANDONED_AFTER).await
         } else {
-            shared.queue.take(&shared.name.0, BATCH_ENTRIES, TAKE_WAIT).await
+            shared.queue.take_with_heights(&shared.name.0, BATCH_ENTRIES, TAKE_WAIT).await
         };
         match taken {
             Ok(deliveries) if deliveries.is_empty() => {}
             Ok(deliveries) => {
-                admit_deliveries(&shared, deliveries).await;
+                let too_new = admit_deliveries(&shared, deliveries).await;
+                park(&shared, &parking, too_new).await;
                 if !shared.shared_work.has_siblings() && shared.mempool().ready() >= BUSY_ENTRIES {
                     tokio::time::sleep(BATCHING_DELAY).await;
                 }
@@ -139,26 +136,73 @@ impl Shared {
     }
 }
 
-async fn admit_deliveries(shared: &Shared, deliveries: Vec<Delivery>) {
-    shared.taken.insert(deliveries.iter().map(|delivery| delivery.hash));
-    let hashes: Vec<_> = deliveries.iter().map(|delivery| delivery.hash).collect();
-    let results = shared.verify_all(deliveries.into_iter().map(|delivery| delivery.entry).collect()).await;
-    let mut verified = Vec::with_capacity(results.len());
-    for (hash, result) in hashes.into_iter().zip(results) {
-        match result {
-            Ok(entry) => verified.push(entry),
-            Err(error) => refuse_entry(shared, hash, &error).await,
+/// Verifies and admits entries from the queue. Returns those that need a newer state.
+async fn admit_deliveries(shared: &Shared, deliveries: Vec<DeliveryAt>) -> Vec<Arrival> {
+    shared.taken.insert(&deliveries);
+    let (mut labels, mut entries) = (Vec::new(), Vec::new());
+    for taken in deliveries {
+        if !repeat_refusal(shared, &taken).await {
+            labels.push((taken.delivery.hash, named_height(&taken)));
+            entries.push(taken.delivery.entry);
         }
     }
-    share(shared, &verified).await;
-    admit(shared, verified).await;
+    let results = shared.verify_all(entries).await;
+    let mut verified: Vec<Arrival> = Vec::with_capacity(results.len());
+    for ((hash, seen), result) in labels.into_iter().zip(results) {
+        match result {
+            Ok(entry) => verified.push((entry, seen)),
+            Err(error) => refuse_invalid(shared, hash, error.code(), error.to_string()).await,
+        }
+    }
+    let unnamed: Vec<_> = verified.iter().filter(|(_, seen)| seen.is_none()).map(|(entry, _)| Arc::clone(entry)).collect();
+    share(shared, &unnamed).await;
+    admit(shared, verified).await
+}
+
+/// Lets entries wait for their heights, if there is room.
+async fn park(shared: &Shared, parking: &mpsc::Sender<ParkedBatch>, entries: Vec<Arrival>) {
+    if entries.is_empty() {
+        return;
+    }
+    if let Err(full) = parking.try_send(ParkedBatch { entries, until: Instant::now() + MAX_PARKED_TIME }) {
+        pass_on(shared, full.into_inner().entries).await;
+    }
+}
+
+/// Judges parked entries once their heights are reached, until the node stops.
+pub(super) async fn admit_parked(shared: Arc<Shared>, mut parked: mpsc::Receiver<ParkedBatch>) {
+    while let Some(ParkedBatch { entries, until }) = parked.recv().await {
+        let needed = entries.iter().filter_map(|(_, seen)| *seen).max().unwrap_or(Height(0));
+        let _ = timeout_at(until, shared.replica.reached(needed)).await; // the height may be enough for some of them
+        let too_new = admit(&shared, entries).await;
+        pass_on(&shared, too_new).await;
+    }
+}
+
+/// Leaves entries to the other authorities. They record the valid ones, and the queue hands out the rest again.
+async fn pass_on(shared: &Shared, entries: Vec<Arrival>) {
+    let entries: Vec<_> = entries.into_iter().map(|(entry, _)| entry).collect();
+    shared.taken.remove(entries.iter().map(|entry| entry.hash()));
+    share(shared, &entries).await;
+}
+
+/// Shares the entries that were held back and have become valid.
+pub(super) async fn share_ripe(shared: &Shared) {
+    let ripe: Vec<_> = {
+        let mempool = shared.mempool();
+        let mut unshared = shared.unshared.lock();
+        let ripe = unshared.iter().filter(|hash| mempool.is_ready(hash)).filter_map(|hash| mempool.get(hash).cloned()).collect();
+        unshared.retain(|hash| mempool.get(hash).is_some() && !mempool.is_ready(hash));
+        ripe
+    };
+    share(shared, &ripe).await;
 }
 
 /// Shares and admits an entry that this authority created. It bypasses the queue, so the caller must watch its outcome.
 pub(super) async fn offer(shared: &Shared, entry: EntryBytes) {
     let verified: Vec<_> = shared.verify_all(vec![entry]).await.into_iter().flatten().collect();
     share(shared, &verified).await;
-    admit(shared, verified).await;
+    admit(shared, verified.into_iter().map(|entry| (entry, None)).collect()).await;
 }
 
 /// Verifies and admits the entries that other authorities share. Their word that an entry is valid counts for nothing.
@@ -175,7 +219,7 @@ pub(super) async fn admit_shared(shared: &Shared, mut batches: mpsc::Receiver<Sh
             }
             next = if bytes < JOINED_BYTES { batches.try_recv().ok() } else { None };
         }
-        let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
+        let verified = shared.verify_all(unknown).await.into_iter().flatten().map(|entry| (entry, None)).collect();
         admit(shared, verified).await;
     }
 }
@@ -205,94 +249,47 @@ async fn share(shared: &Shared, entries: &[Arc<VerifiedEntry>]) {
     }
 }
 
-async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
+/// Judges entries by the table above. Returns those that it would park.
+async fn admit(shared: &Shared, entries: Vec<Arrival>) -> Vec<Arrival> {
     let now = shared.clock.monotonic();
-    let (mut settled, mut voters) = (Vec::new(), 0);
-    let (entries, early): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| shared.may_admit(entry));
-    let mut refused: Vec<_> = early.iter().map(|entry| (entry.hash(), Refusal::OtherChain)).collect();
+    let (mut settled, mut accepted, mut too_new, mut voters) = (Vec::new(), Vec::new(), Vec::new(), 0);
+    let (entries, early): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(entry, _)| shared.may_admit(entry));
+    let mut refused: Vec<_> = early.iter().map(|(entry, _)| (entry.hash(), Refusal::OtherChain)).collect();
     let height = {
         let tree = shared.tree.lock();
         let mut mempool = shared.mempool();
-        for entry in entries {
-            let (hash, is_voters) = (entry.hash(), matches!(entry.entry(), Entry::Cast(_) | Entry::Certify(_)));
-            match mempool.admit(entry, tree.finalized(), now) {
-                Admission::Ready if is_voters => voters += 1,
-                Admission::Ready | Admission::Held | Admission::Known => {}
-                // It stays in the queue, untouched, and is handed out again later.
-                Admission::Full => drop(shared.taken.settle(std::iter::once(hash))),
-                Admission::Final => settled.push(hash),
+        let tip = tree.finalized();
+        for (entry, seen) in entries {
+            let (hash, is_ballot) = (entry.hash(), matches!(entry.entry(), Entry::Cast(_)));
+            let is_behind = seen.is_some_and(|seen| tip.state.height() < seen);
+            let admission = if is_behind && !is_ballot {
+                mempool.admit_if_valid(Arc::clone(&entry), tip, now)
+            } else {
+                mempool.admit(Arc::clone(&entry), tip, now)
+            };
+            if admission == Admission::Ready && matches!(entry.entry(), Entry::Cast(_) | Entry::Certify(_)) {
+                voters += 1;
+            }
+            match admission {
+                Admission::Refused(_) if is_behind => too_new.push((entry, seen)),
                 Admission::Refused(refusal) => refused.push((hash, refusal)),
+                Admission::Final => settled.push(hash),
+                // It stays in the queue, untouched, and is handed out again later.
+                Admission::Full => drop(shared.taken.remove(std::iter::once(hash))),
+                Admission::Ready | Admission::Held | Admission::Known => match seen {
+                    None => {}
+                    Some(_) if is_ballot || mempool.is_ready(&hash) => accepted.push(entry),
+                    Some(_) => shared.unshared.lock().extend([hash]),
+                },
             }
         }
-        tree.finalized().state.height()
+        tip.state.height()
     };
+    // Before the proposer wakes, because a proposal may name its entries only by hash.
+    share(shared, &accepted).await;
     (0..voters).for_each(|_| shared.pace.lock().note_arrival(now));
     shared.note_work();
     acknowledge(shared, settled.into_iter());
     refuse(shared, height, refused).await;
-}
-
-/// Reports entries that the ledger's rules refuse in the final state at `height`.
-pub(super) async fn refuse(shared: &Shared, height: Height, refused: Vec<(EntryHash, Refusal)>) {
-    let refused = refused.into_iter().map(|(hash, refusal)| (hash, refusal.code(), refusal.to_string())).collect();
-    refuse_all(shared, height, refused).await;
-}
-
-/// Reports an entry that is invalid at every height.
-async fn refuse_entry(shared: &Shared, hash: EntryHash, error: &EntryError) {
-    refuse_all(shared, Height(0), vec![(hash, error.code(), error.to_string())]).await;
-}
-
-/// Notifies local waiters and followers, and acknowledges the entries. Only the authority that took an entry notifies followers,
-/// so they receive each refusal once.
-async fn refuse_all(shared: &Shared, height: Height, refused: Vec<(EntryHash, &'static str, String)>) {
-    for (hash, code, reason) in &refused {
-        shared.hooks.refused(*hash, code, reason);
-        shared.replica.note_refused_at(*hash, height, *code, reason.clone());
-    }
-    let mine: HashSet<_> = shared.taken.settle(refused.iter().map(|(hash, ..)| *hash)).into_iter().collect();
-    let refused = refused.into_iter().filter(|(hash, ..)| mine.contains(hash));
-    let refusals: Vec<_> = refused.map(|(entry, code, reason)| RefusedEntry { entry, code: code.to_owned(), reason }).collect();
-    if !refusals.is_empty() {
-        let bytes = Bytes::from(RefusedEntries::judged_at(height, refusals).to_canonical());
-        if let Err(error) = shared.transport.broadcast(MessageKind::Status, bytes).await {
-            debug!(%error, "followers were not told of refused entries; they will see them pending");
-        }
-    }
-    settle(shared, mine.into_iter().collect());
-}
-
-/// Acknowledges the entries that this node took from the queue.
-pub(super) fn acknowledge(shared: &Shared, hashes: impl Iterator<Item = EntryHash>) {
-    settle(shared, shared.taken.settle(hashes));
-}
-
-/// Queues the acknowledgement, so that an unavailable queue cannot delay the next block.
-fn settle(shared: &Shared, mine: Vec<EntryHash>) {
-    if !mine.is_empty() && shared.settled.try_send(mine).is_err() {
-        debug!("entries were not acknowledged; they will be handed out again and found final");
-    }
-}
-
-/// Sends acknowledgements in batches until the node stops. An unresponsive shard blocks the others only once
-/// [`MAX_ACKS_IN_FLIGHT`] calls wait for it.
-pub(super) async fn send_acknowledgements(queue: Arc<dyn BallotQueue>, mut settled: mpsc::Receiver<Vec<EntryHash>>) {
-    let mut settling = JoinSet::new();
-    while let Some(mut hashes) = settled.recv().await {
-        while settling.try_join_next().is_some() {}
-        if settling.len() >= MAX_ACKS_IN_FLIGHT {
-            settling.join_next().await;
-        }
-        while hashes.len() < ACK_BATCH_ENTRIES
-            && let Ok(more) = settled.try_recv()
-        {
-            hashes.extend(more);
-        }
-        let queue = Arc::clone(&queue);
-        settling.spawn(async move {
-            if let Err(error) = queue.acknowledge(&hashes).await {
-                debug!(%error, "entries could not be acknowledged; they will be handed out again and found final");
-            }
-        });
-    }
+    too_new
 }

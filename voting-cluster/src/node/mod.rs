@@ -25,10 +25,12 @@ mod receive;
 mod recover;
 mod relay;
 mod seat;
+mod settle;
 mod shared_work;
 mod short;
 mod tree;
 
+use std::collections::HashSet;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -79,7 +81,7 @@ pub trait NodeHooks: Send + Sync + 'static {
         None
     }
 
-    /// An entry was refused, with a stable code and a readable reason.
+    /// This authority has refused an entry, with a stable code and a readable reason. Its peers may never see that entry.
     fn refused(&self, _entry: EntryHash, _code: &'static str, _reason: &str) {}
 
     /// An authority contradicted itself; both signed votes are in the evidence.
@@ -236,7 +238,9 @@ struct Shared {
     hooks: Arc<dyn NodeHooks>,
     replica: Arc<Replica>,
     members: watch::Receiver<Vec<Member>>,
-    taken: intake::TakenEntries,
+    taken: settle::TakenEntries,
+    /// Held entries that no other authority has been sent. Locked after `mempool`.
+    unshared: Mutex<HashSet<EntryHash>>,
     shared_work: Arc<SharedWork>,
     /// Lock order: `short` or `tree`, then `mempool`.
     short: Mutex<short::ShortProposals>,
@@ -383,7 +387,8 @@ impl Node {
                 hooks,
                 replica: Arc::clone(&replica),
                 members: members.clone(),
-                taken: intake::TakenEntries::default(),
+                taken: settle::TakenEntries::default(),
+                unshared: Mutex::default(),
                 shared_work: Arc::clone(&shared_work),
                 short: Mutex::default(),
                 tree: Mutex::new(Tree::new(tip)),
@@ -408,8 +413,10 @@ impl Node {
                 replica: Arc::clone(&replica),
             };
             let (mut background, held) = (JoinSet::new(), Arc::downgrade(&shared));
-            background.spawn(intake::run(Arc::clone(&shared)).boxed());
-            background.spawn(intake::send_acknowledgements(Arc::clone(&shared.queue), to_settle).boxed());
+            let (parking, parked) = mpsc::channel(intake::MAX_PARKED_BATCHES);
+            background.spawn(intake::run(Arc::clone(&shared), parking).boxed());
+            background.spawn(intake::admit_parked(Arc::clone(&shared), parked).boxed());
+            background.spawn(settle::send_acknowledgements(Arc::clone(&shared.queue), to_settle).boxed());
             background.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived).boxed());
             if let Some(main) = main {
                 background.spawn(relay::run(Arc::clone(&shared), main).boxed());

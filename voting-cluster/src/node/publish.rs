@@ -9,7 +9,8 @@ use std::sync::Arc;
 use voting_core::block::FinalizedBlock;
 use voting_core::seams::Clock as _;
 
-use super::intake::{acknowledge, refuse};
+use super::intake::share_ripe;
+use super::settle::{acknowledge, refuse};
 use super::tree::Candidate;
 use super::{NodeHooks, Shared};
 use crate::replica::Committed;
@@ -34,6 +35,7 @@ pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, can
     shared.hooks.finalized(&committed);
     shared.replica.publish(committed);
     shared.note_progress();
+    share_ripe(shared).await;
     acknowledge(shared, candidate.entries.iter().map(|entry| entry.hash()));
     refuse(shared, candidate.tip.state.height(), refused).await;
 }

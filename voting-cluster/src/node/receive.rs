@@ -16,6 +16,7 @@ use voting_core::seams::{Envelope, MessageKind, NodeName};
 use super::intake::{self, SharedBatch, SharedEntries};
 use super::short::ShortMessage;
 use super::{Routes, Shared, answers};
+use crate::follow::RefusedEntries;
 
 /// Shared batches waiting for verification. A burst brings many small ones, and a leader that drops the last of them has nothing to
 /// propose: those voters would wait for seconds, until the queue hands their ballots out again.
@@ -77,7 +78,17 @@ impl<D: Fn(NodeName, Message)> Router<'_, D> {
             MessageKind::Clock => drop(self.routes.clock.try_send((envelope, self.shared.clock.monotonic()))),
             MessageKind::Heartbeat => drop(self.routes.heartbeats.try_send(envelope)),
             MessageKind::Inquiry => drop(self.inquiries.try_send(envelope)),
-            MessageKind::Blocks | MessageKind::Status | MessageKind::Response => {}
+            MessageKind::Status => self.refusals(&envelope),
+            MessageKind::Blocks | MessageKind::Response => {}
+        }
+    }
+
+    /// Notes a peer's refusals. It has not shared those entries, and somebody in this process may wait for them.
+    fn refusals(&self, Envelope { from, bytes, .. }: &Envelope) {
+        match RefusedEntries::from_canonical(bytes) {
+            Ok(refused) if refused.has_height() => refused.note_in(&self.shared.replica),
+            Ok(_) => {}
+            Err(error) => debug!(%from, %error, "not refused entries"),
         }
     }
 

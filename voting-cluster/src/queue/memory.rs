@@ -13,9 +13,11 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
-use voting_core::ids::EntryHash;
+use voting_core::ids::{EntryHash, Height};
 use voting_core::seams::queue::MAX_DELIVERIES;
-use voting_core::seams::{BallotQueue, Clock, Delivery, QueueDepth, QueueError, SubmitOutcome};
+use voting_core::seams::{BallotQueue, Clock, Delivery, DeliveryAt, QueueDepth, QueueError, SubmitOutcome};
+
+use super::heights::without_heights;
 
 /// A full queue empties at the pace of blocks: about one per second.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
@@ -42,6 +44,7 @@ struct Inner {
 
 struct Item {
     entry: EntryBytes,
+    height: Height,
     attempts: u32,
     place: Place,
 }
@@ -67,13 +70,13 @@ impl Inner {
     }
 
     /// Hands out an entry that has just left `waiting` or `taken`.
-    fn hand_out(&mut self, hash: EntryHash, now: Duration) -> Option<Delivery> {
+    fn hand_out(&mut self, hash: EntryHash, now: Duration) -> Option<DeliveryAt> {
         let number = self.number();
         let item = self.items.get_mut(&hash)?;
         item.attempts += 1;
         item.place = Place::Taken(now, number);
         self.taken.insert((now, number), hash);
-        Some(Delivery { hash, entry: item.entry.clone(), attempt: item.attempts })
+        Some(DeliveryAt::new(Delivery { hash, entry: item.entry.clone(), attempt: item.attempts }, item.height))
     }
 }
 
@@ -84,7 +87,7 @@ impl MemoryQueue {
         Self { capacity, clock, inner: Mutex::default(), arrived: Notify::new() }
     }
 
-    fn take_now(&self, max: usize) -> Vec<Delivery> {
+    fn take_now(&self, max: usize) -> Vec<DeliveryAt> {
         let now = self.clock.monotonic();
         let mut inner = self.inner.lock();
         let mut deliveries = Vec::new();
@@ -102,6 +105,18 @@ impl MemoryQueue {
 #[async_trait]
 impl BallotQueue for MemoryQueue {
     async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        self.submit_at(entry, Height(0)).await
+    }
+
+    async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
+        self.take_with_heights(consumer, max, wait).await.map(without_heights)
+    }
+
+    async fn reclaim(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
+        self.reclaim_with_heights(consumer, max, idle).await.map(without_heights)
+    }
+
+    async fn submit_at(&self, entry: EntryBytes, height: Height) -> Result<SubmitOutcome, QueueError> {
         let hash = entry.hash();
         let mut inner = self.inner.lock();
         if inner.items.contains_key(&hash) {
@@ -111,14 +126,14 @@ impl BallotQueue for MemoryQueue {
             return Err(QueueError::Full { capacity: self.capacity, retry_after: RETRY_AFTER });
         }
         let number = inner.number();
-        inner.items.insert(hash, Item { entry, attempts: 0, place: Place::Waiting(number) });
+        inner.items.insert(hash, Item { entry, height, attempts: 0, place: Place::Waiting(number) });
         inner.waiting.insert(number, hash);
         drop(inner);
         self.arrived.notify_one();
         Ok(SubmitOutcome::Queued)
     }
 
-    async fn take(&self, _consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
+    async fn take_with_heights(&self, _consumer: &str, max: usize, wait: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
         let deadline = Instant::now() + wait.min(MAX_WAIT);
         loop {
             let deliveries = self.take_now(max);
@@ -139,7 +154,7 @@ impl BallotQueue for MemoryQueue {
         Ok(())
     }
 
-    async fn reclaim(&self, _consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
+    async fn reclaim_with_heights(&self, _consumer: &str, max: usize, idle: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
         let now = self.clock.monotonic();
         let mut inner = self.inner.lock();
         let first_of_this_call = inner.next + 1;

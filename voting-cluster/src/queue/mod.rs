@@ -1,5 +1,6 @@
 //! Backends of [`voting_core::seams::BallotQueue`].
 
+mod heights;
 mod layout;
 mod memory;
 #[cfg(feature = "redis")]

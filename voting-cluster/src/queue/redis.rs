@@ -1,7 +1,7 @@
 //! The ballot queue on Redis: one stream per bucket, spread over the shards.
 //!
 //! ```text
-//!  NS:{queue:P:B}:queue:stream        stream: waiting and taken entries, field = hash, value = bytes
+//!  NS:{queue:P:B}:queue:stream        stream: waiting and taken entries, as hash → bytes, then `height` → decimal
 //!  NS:{queue:P:B}:queue:known         hash: entry hash → stream id, so that an entry is queued once
 //!  NS:{queue:P:B}:queue:looks         hash: consumer → its last non-empty poll, with first and last stream id
 //!  NS:{queue:P:B}:queue:dead          stream: about the last 1,000 dead letters, with reasons
@@ -12,6 +12,8 @@
 //! An entry's hash selects its bucket. Order and capacity apply per bucket. Consumer *i* of *n* is woken for the buckets *b* with
 //! *b* mod *n* = *i*, so an entry wakes one consumer. Each also polls all other buckets, which drains those of a dead consumer.
 //! Every write is one script that is safe to repeat. An entry becomes a dead letter after `MAX_DELIVERIES` deliveries.
+//!
+//! Programs up to 0.1.2 write and read only an entry's first field, so they can share the streams with newer ones.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::fmt;
@@ -26,10 +28,11 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
-use voting_core::ids::EntryHash;
+use voting_core::ids::{EntryHash, Height};
 use voting_core::seams::queue::MAX_DELIVERIES;
-use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
+use voting_core::seams::{BallotQueue, Delivery, DeliveryAt, QueueDepth, QueueError, SubmitOutcome};
 
+use super::heights::without_heights;
 use super::layout::{MAX_BUCKETS, QueueLayout, Share};
 use crate::redis::{Redis, RedisError, Script, Subscriber, Subscription, convert, random_number};
 
@@ -46,14 +49,14 @@ const ACK_BATCH_ENTRIES: usize = 500;
 /// The consumer group.
 const GROUP: &str = "authorities";
 
-/// KEYS: stream, known, channel. ARGV: hash, entry, bound, group.
+/// KEYS: stream, known, channel. ARGV: hash, entry, bound, group, height.
 static SUBMIT: Script = Script::new(
     r"
 local place = redis.call('HGET', KEYS[2], ARGV[1])
 if place and #redis.call('XRANGE', KEYS[1], place, place) > 0 then return 'present' end
 local length = redis.call('XLEN', KEYS[1])
 if length >= tonumber(ARGV[3]) then return 'full' end
-place = redis.call('XADD', KEYS[1], '*', ARGV[1], ARGV[2])
+place = redis.call('XADD', KEYS[1], '*', ARGV[1], ARGV[2], 'height', ARGV[5])
 redis.call('HSET', KEYS[2], ARGV[1], place)
 local pending = redis.pcall('XPENDING', KEYS[1], ARGV[4])
 if pending.err or length <= pending[1] then redis.call('SPUBLISH', KEYS[3], '') end
@@ -182,7 +185,7 @@ struct Shared {
 /// Poll results that no caller has taken yet.
 #[derive(Default)]
 struct PollResults {
-    deliveries: VecDeque<Delivery>,
+    deliveries: VecDeque<DeliveryAt>,
     failed: Option<RedisError>,
 }
 
@@ -295,7 +298,7 @@ impl RedisQueue {
 
 impl Shared {
     /// Takes up to `max` polled entries or, if there are none, the error of a failed poll.
-    fn take_polled(&self, max: usize) -> Result<Option<Vec<Delivery>>, RedisError> {
+    fn take_polled(&self, max: usize) -> Result<Option<Vec<DeliveryAt>>, RedisError> {
         let mut polled = self.polled.lock();
         let some = max.min(polled.deliveries.len());
         if some == 0 {
@@ -308,7 +311,7 @@ impl Shared {
         Ok(Some(deliveries))
     }
 
-    async fn poll(&self, bucket: &Bucket, consumer: &str, count: usize) -> Result<Vec<Delivery>, RedisError> {
+    async fn poll(&self, bucket: &Bucket, consumer: &str, count: usize) -> Result<Vec<DeliveryAt>, RedisError> {
         bucket.has_arrivals.store(false, Ordering::Release);
         *bucket.polled_at.lock() = Some(Instant::now());
         let poll_id = format!("{:032x}", random_number()?);
@@ -321,19 +324,22 @@ impl Shared {
     }
 
     /// Converts a stream entry into its first delivery.
-    fn first_delivery(&self, entry: Value) -> Result<Delivery, RedisError> {
+    fn first_delivery(&self, entry: Value) -> Result<DeliveryAt, RedisError> {
         let (stream_id, fields): (String, Vec<Vec<u8>>) = convert(entry)?;
-        let bytes = fields.into_iter().nth(1).ok_or_else(unreadable)?;
-        Ok(self.deliver(stream_id, EntryBytes::new(bytes), 1))
+        self.deliver(stream_id, fields, 1)
     }
 
-    fn deliver(&self, stream_id: String, entry: EntryBytes, attempt: u32) -> Delivery {
+    /// Reads a stream entry, whose `fields` are names and values in turn.
+    fn deliver(&self, stream_id: String, fields: Vec<Vec<u8>>, attempt: u32) -> Result<DeliveryAt, RedisError> {
+        let mut values = fields.into_iter().skip(1).step_by(2);
+        let entry = EntryBytes::new(values.next().ok_or_else(unreadable)?);
+        let height = values.next().and_then(|text| String::from_utf8(text).ok()?.parse::<u64>().ok()).unwrap_or(0);
         let hash = entry.hash();
         let mut stream_ids = self.stream_ids.lock();
         if stream_ids.len() < MAX_CACHED_IDS {
             stream_ids.insert(hash, stream_id);
         }
-        Delivery { hash, entry, attempt }
+        Ok(DeliveryAt::new(Delivery { hash, entry, attempt }, Height(height)))
     }
 }
 
@@ -354,11 +360,23 @@ impl From<RedisError> for QueueError {
 #[async_trait]
 impl BallotQueue for RedisQueue {
     async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        self.submit_at(entry, Height(0)).await
+    }
+
+    async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
+        self.take_with_heights(consumer, max, wait).await.map(without_heights)
+    }
+
+    async fn reclaim(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
+        self.reclaim_with_heights(consumer, max, idle).await.map(without_heights)
+    }
+
+    async fn submit_at(&self, entry: EntryBytes, height: Height) -> Result<SubmitOutcome, QueueError> {
         let hash = entry.hash();
         let bucket = &self.shared.buckets[self.bucket_of(&hash)];
         let keys = [&bucket.stream, &bucket.known, &bucket.channel];
-        let bound = self.bound().to_string();
-        let args: [&[u8]; 4] = [&hash.0, entry.as_slice(), bound.as_bytes(), GROUP.as_bytes()];
+        let (bound, height) = (self.bound().to_string(), height.0.to_string());
+        let args: [&[u8]; 5] = [&hash.0, entry.as_slice(), bound.as_bytes(), GROUP.as_bytes(), height.as_bytes()];
         let answer = match SUBMIT.run(&self.shared.redis, &keys, &args).await {
             // A server that is out of memory counts as a full queue.
             Err(error) if error.code() == Some("OOM") => "full".to_owned(),
@@ -372,7 +390,7 @@ impl BallotQueue for RedisQueue {
         }
     }
 
-    async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
+    async fn take_with_heights(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
         self.listen();
         let deadline = Instant::now() + wait.min(MAX_WAIT);
         if max == 0 {
@@ -401,7 +419,7 @@ impl BallotQueue for RedisQueue {
         {
             // Drop polled entries that are acknowledged before anyone took them.
             let settled: HashSet<_> = hashes.iter().collect();
-            self.shared.polled.lock().deliveries.retain(|delivery| !settled.contains(&delivery.hash));
+            self.shared.polled.lock().deliveries.retain(|polled| !settled.contains(&polled.delivery.hash));
         }
         let mut by_bucket: Vec<Vec<Vec<u8>>> = vec![Vec::new(); self.shared.buckets.len()];
         {
@@ -422,7 +440,7 @@ impl BallotQueue for RedisQueue {
         Ok(())
     }
 
-    async fn reclaim(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
+    async fn reclaim_with_heights(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
         let mut deliveries = Vec::new();
         for bucket in &self.shared.buckets {
             let most = max - deliveries.len();
@@ -435,8 +453,7 @@ impl BallotQueue for RedisQueue {
             let answer = RECLAIM.run(&self.shared.redis, &keys, &args).await?;
             for item in answer.into_sequence().map_err(|_| unreadable())? {
                 let (stream_id, attempt, fields): (String, u32, Vec<Vec<u8>>) = convert(item)?;
-                let entry = fields.into_iter().nth(1).ok_or_else(unreadable)?;
-                deliveries.push(self.shared.deliver(stream_id, EntryBytes::new(entry), attempt));
+                deliveries.push(self.shared.deliver(stream_id, fields, attempt)?);
             }
         }
         Ok(deliveries)

@@ -119,4 +119,11 @@ impl Mempool {
     pub const fn tell_time(&mut self, now: Timestamp) {
         self.set_time(now);
     }
+
+    /// Says whether there may be final blocks that this authority lacks. A held entry that is past its deadline is then not refused,
+    /// but left [undecided](Self::take_undecided).
+    #[deprecated(note = "compare the state's height with `DeliveryAt::height`")]
+    pub const fn set_may_be_behind(&mut self, may_be_behind: bool) {
+        self.may_be_behind = may_be_behind;
+    }
 }

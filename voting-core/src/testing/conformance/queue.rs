@@ -10,9 +10,9 @@ use parking_lot::Mutex;
 use super::{HANG_TIMEOUT, Runtime, SHORT_DELAY, Task, poll_once, task};
 use crate::block::EntryBytes;
 use crate::entry::MAX_ENTRY_BYTES;
-use crate::ids::EntryHash;
+use crate::ids::{EntryHash, Height};
 use crate::seams::queue::MAX_DELIVERIES;
-use crate::seams::{BallotQueue, Delivery, QueueError, SubmitOutcome};
+use crate::seams::{BallotQueue, Delivery, DeliveryAt, QueueError, SubmitOutcome};
 
 /// Builds the queues under test.
 #[async_trait]
@@ -24,7 +24,7 @@ pub trait QueueBuilder: Runtime {
     async fn build(&self, capacity: usize) -> (Self::Guard, Arc<dyn BallotQueue>);
 }
 
-/// Runs every case.
+/// Runs every case that all queues must pass. One that keeps heights also runs [`entries_keep_their_heights`].
 pub async fn run_all<B: QueueBuilder>(builder: &B) {
     entries_come_out_oldest_first(builder).await;
     what_is_there_is_taken_at_once(builder).await;
@@ -41,6 +41,7 @@ pub async fn run_all<B: QueueBuilder>(builder: &B) {
     hopeless_entries_are_given_up(builder).await;
     a_full_queue_refuses_and_loses_nothing(builder).await;
     a_dropped_take_loses_nothing(builder).await;
+    senders_and_consumers_need_not_know_of_heights(builder).await;
 }
 
 fn entry(n: u64) -> EntryBytes {
@@ -255,6 +256,37 @@ pub async fn abandoned_entries_are_reclaimed<B: QueueBuilder>(builder: &B) {
     }
     assert_eq!(depth(&queue).await, (1, 2));
     assert_eq!(take(&queue, 10).await, deliveries([2], 1), "what only waits is not reclaimed");
+}
+
+/// The methods with and without heights work on the same entries, so that older and newer programs can share a queue.
+pub async fn senders_and_consumers_need_not_know_of_heights<B: QueueBuilder>(builder: &B) {
+    let (_guard, queue) = builder.build(10).await;
+    assert_eq!(queue.submit_at(entry(1), Height(7)).await, Ok(SubmitOutcome::Queued));
+    assert_eq!(queue.submit(entry(1)).await, Ok(SubmitOutcome::Present));
+    assert_eq!(take(&queue, 10).await, deliveries([1], 1));
+    submit(&queue, 2).await;
+    assert_eq!(queue.submit_at(entry(2), Height(7)).await, Ok(SubmitOutcome::Present));
+    assert_eq!(queue.take_with_heights("a consumer", 10, Duration::ZERO).await, Ok(vec![delivery_at(2, 1, Height(0))]));
+    acknowledge(&queue, [1, 2]).await;
+    assert_eq!(depth(&queue).await, (0, 0));
+}
+
+/// Every delivery has the height of the submission that queued the entry.
+pub async fn entries_keep_their_heights<B: QueueBuilder>(builder: &B) {
+    let (_guard, queue) = builder.build(10).await;
+    for height in [Height(7), Height(u64::MAX)] {
+        assert_eq!(queue.submit_at(entry(1), height).await, Ok(SubmitOutcome::Queued));
+        assert_eq!(queue.submit_at(entry(1), Height(8)).await, Ok(SubmitOutcome::Present));
+        assert_eq!(queue.take_with_heights("a consumer", 10, Duration::ZERO).await, Ok(vec![delivery_at(1, 1, height)]));
+        builder.pass(SHORT_DELAY).await;
+        let reclaimed = queue.reclaim_with_heights("another consumer", 10, SHORT_DELAY / 2).await;
+        assert_eq!(reclaimed, Ok(vec![delivery_at(1, 2, height)]));
+        acknowledge(&queue, [1]).await;
+    }
+}
+
+fn delivery_at(n: u64, attempt: u32, height: Height) -> DeliveryAt {
+    DeliveryAt::new(Delivery { hash: entry(n).hash(), entry: entry(n), attempt }, height)
 }
 
 /// Reclaiming returns the longest-idle entries first, up to the limit, and each only once.
