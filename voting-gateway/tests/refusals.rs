@@ -1,10 +1,13 @@
 //! One authority's refusal is only an opinion. The gateway reports it once its own replica agrees.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use reqwest::Method;
 use serde_json::{Value, json};
 use voting_cluster::clock::{ClockConfig, SystemClock};
 use voting_cluster::ledger::MemoryLedger;
@@ -19,11 +22,12 @@ use voting_gateway::{Backend, Config, GatewayState, Role};
 
 use crate::organisers::someone;
 use crate::support::intercepted::{Intercepted, OnSubmit};
+use crate::support::lagging::Lag;
 use crate::support::straggler::Straggler;
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_vote_opens_although_an_authority_that_lags_refuses_it() {
+async fn a_vote_opens_although_an_authority_that_lags_takes_the_entry() {
     let links = MemoryNetwork::new();
     let (network, straggler) = Straggler::start(&links).await;
     // As in a network of processes, the gateway follows the authorities, and hears the refusals of each.
@@ -52,18 +56,53 @@ async fn a_vote_opens_although_an_authority_that_lags_refuses_it() {
     // Bob makes the quorum, and the straggler never learns of it.
     post(format!("/meetings/{id}/check-in"), json!({"label": "bob@example.com"})).await;
 
-    // First the others get the entry from the straggler, and record it. Then they get it only if the gateway submits it again.
-    for loses_entries in [false, true] {
+    // Without a height, the straggler refuses. First the others get the entry from it, and record it. Then they get it only if the
+    // gateway submits it again. With a height, the straggler passes the entry on without a verdict.
+    for (gets_no_heights, loses_entries) in [(true, false), (true, true), (false, false)] {
+        straggler.gets_no_heights.store(gets_no_heights, Ordering::SeqCst);
         straggler.loses_entries.store(loses_entries, Ordering::SeqCst);
         let refusals = straggler.refusals.load(Ordering::SeqCst);
         let motion = json!({"contests": [{"title": "Accounts", "motion": true}], "secret": false, "when": "now"});
         let vote = post(format!("/meetings/{id}/votes"), motion).await;
         assert_eq!(vote["phase"], "open", "{vote}");
-        assert!(straggler.refusals.load(Ordering::SeqCst) > refusals, "the straggler has refused it");
+        assert_eq!(straggler.refusals.load(Ordering::SeqCst) > refusals, gets_no_heights, "whether the straggler has refused it");
         post(format!("/meetings/{id}/votes/{}/close", vote["id"].as_str().unwrap()), json!({})).await;
     }
     follower.shutdown().await.unwrap();
     gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_gateway_that_lags_catches_up_before_it_refuses() {
+    let here = Gateway::start().await;
+    let mut lag = None;
+    let there = here.another(|backend| lag = Some(Lag::noticed(backend))).await;
+    let (lag, admin, alice) = (lag.unwrap(), here.login("admin").await, here.login("alice").await);
+    let ask_there = async |method: Method, path: String, body: Option<Value>| {
+        let mut asked = Box::pin(here.ask_at(there.address, method, &path, Some(&admin), body));
+        let early = tokio::time::timeout(Duration::from_millis(100), &mut asked).await;
+        assert!(early.is_err(), "{path} was answered from an old state: {early:?}");
+        lag.release();
+        asked.await
+    };
+
+    lag.fall_behind().await;
+    let id = here.open(&admin, |_| {}).await;
+    assert_eq!(ask_there(Method::GET, format!("/elections/{id}"), None).await.1["phase"], "open");
+
+    lag.fall_behind().await;
+    here.certify(&id, &alice, &key_of(1)).await;
+    let ballot = STANDARD.encode(here.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical());
+    let (status, answer) = ask_there(Method::PUT, format!("/votes/{id}"), Some(json!({"ballot": ballot}))).await;
+    assert_eq!(status, 201, "{answer}");
+
+    lag.fall_behind().await;
+    assert_eq!(here.post(&format!("/elections/{id}/close"), Some(&admin), json!({"publish": false})).await.0, 200);
+    let (status, answer) = ask_there(Method::POST, format!("/elections/{id}/publish-result"), Some(json!({}))).await;
+    assert_eq!(status, 200, "{answer}");
+    there.stop().await;
+    lag.end();
+    here.stop().await;
 }
 
 /// Puts ballots into a queue that only the test reads.
@@ -111,5 +150,31 @@ async fn a_ballot_stays_pending_until_the_replica_confirms_its_refusal() {
     }
     let (_, status) = gateway.get(&path, None).await;
     assert_eq!((&status["status"], &status["reason_code"]), (&json!("refused"), &json!("wrong_phase")), "{status}");
+    gateway.stop().await;
+}
+
+/// Loses the first certification that it gets.
+#[derive(Default)]
+struct LosesCertification(AtomicBool);
+
+#[async_trait]
+impl OnSubmit for LosesCertification {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        let certifies = matches!(Entry::from_canonical(entry.as_slice()), Ok(Entry::Certify(_)));
+        if certifies && !self.0.swap(true, Ordering::SeqCst) { Ok(SubmitOutcome::Queued) } else { queue.submit(entry).await }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_first_ballot_is_not_refused_because_its_certification_is_late() {
+    let gateway = Gateway::with(Config { ballot_wait: PATIENCE, ..roomy() }, |backend| {
+        backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: LosesCertification::default() });
+    })
+    .await;
+    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let id = gateway.open(&admin, |_| {}).await;
+    let ballot = json!({"ballot": STANDARD.encode(gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical())});
+    let (status, answer) = gateway.ask(Method::PUT, &format!("/votes/{id}?certify=true"), Some(&alice), Some(ballot)).await;
+    assert_eq!(status, 201, "{answer}");
     gateway.stop().await;
 }

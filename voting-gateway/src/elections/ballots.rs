@@ -8,7 +8,7 @@ use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, SignedBallot};
 use voting_core::election::Entitlement;
 use voting_core::entry::{CertifiedVoter, EntryBytes, VerifiedEntry};
-use voting_core::ids::{BallotHash, Pseudonym};
+use voting_core::ids::{BallotHash, ElectionId, Pseudonym};
 use voting_core::state::{ElectionState, Position, Refusal};
 
 use super::service::Elections;
@@ -25,6 +25,16 @@ pub(crate) enum Cast {
     Pending,
 }
 
+/// A ballot that the ledger's state accepts.
+enum Checked {
+    Recorded(Position),
+    /// It is valid in `election`, behind the certification if there is one.
+    New {
+        election: Arc<ElectionState>,
+        certification: Option<EntryBytes>,
+    },
+}
+
 impl Elections {
     /// Casts a ballot of `election`, and waits a while for it to be recorded. `hash` is the ballot's.
     ///
@@ -36,16 +46,14 @@ impl Elections {
         voter: Option<(Pseudonym, Entitlement)>,
     ) -> Result<Cast, Problem> {
         let (id, deadline) = (election.id(), Instant::now() + self.ledgers.ballot_wait());
-        let (cast, position) = match election.ballot_position(hash) {
-            Some(position) => (Cast::AlreadyRecorded(position), position),
-            None if self.opened_ballots.contains(hash) => return Err(Code::BallotVoided.into()),
-            None => {
-                self.ledgers.check_deadline(election)?;
-                let certification = self.first_key(election, &signed.ballot, voter).await?;
-                let election = match certification {
-                    Some(_) => Arc::clone(election),
-                    None => self.ledgers.check_ballot(&signed.ballot).await?,
-                };
+        let checked = match self.check(election, (hash, &signed.ballot), voter).await {
+            // Another gateway may already have told the voter that the vote is open, or that the key is certified.
+            Err(problem) if depends_on_state(&problem) => Box::pin(self.check_again(id, (hash, &signed.ballot), voter)).await?,
+            checked => checked?,
+        };
+        let (cast, position) = match checked {
+            Checked::Recorded(position) => (Cast::AlreadyRecorded(position), position),
+            Checked::New { election, certification } => {
                 let entry = self.verified(&election, signed).await?;
                 match self.ledgers.submit_ballot((id, hash), entry.bytes(), certification).await? {
                     EntryStatus::Final(position) => (Cast::Recorded(position), position),
@@ -56,6 +64,40 @@ impl Elections {
         };
         let is_safe = self.ledgers.becomes_safe(id, position.height, deadline.saturating_duration_since(Instant::now())).await;
         Ok(if is_safe { cast } else { Cast::Pending })
+    }
+
+    /// Checks a ballot against the ledger's state, without its signature and proofs.
+    async fn check(
+        &self,
+        election: &Arc<ElectionState>,
+        (hash, ballot): (BallotHash, &Ballot),
+        voter: Option<(Pseudonym, Entitlement)>,
+    ) -> Result<Checked, Problem> {
+        if let Some(position) = election.ballot_position(hash) {
+            return Ok(Checked::Recorded(position));
+        }
+        if self.opened_ballots.contains(hash) {
+            return Err(Code::BallotVoided.into());
+        }
+        self.ledgers.check_deadline(election)?;
+        let certification = self.first_key(election, ballot, voter).await?;
+        let election = match certification {
+            Some(_) => Arc::clone(election),
+            None => self.ledgers.check_ballot(ballot)?,
+        };
+        Ok(Checked::New { election, certification })
+    }
+
+    /// Like [`Self::check`], once the replica has caught up with the authorities.
+    async fn check_again(
+        &self,
+        id: ElectionId,
+        ballot: (BallotHash, &Ballot),
+        voter: Option<(Pseudonym, Entitlement)>,
+    ) -> Result<Checked, Problem> {
+        self.ledgers.catch_up(id).await?;
+        let election = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        self.check(&election, ballot, voter).await
     }
 
     /// Checks the challenge of `ballot`, which is how earlier clients test the seal, and drops it.
@@ -116,4 +158,9 @@ impl Elections {
             _ => Problem::refused(code, reason),
         }
     }
+}
+
+/// Whether a newer state could do away with a problem. It does not with a rate limit, or a fault of the server.
+fn depends_on_state(problem: &Problem) -> bool {
+    Code::parse(problem.code()).is_some_and(|code| code != Code::TooManyRequests && code.status() < 500)
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use tokio::time::{Instant, timeout_at};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, SignedBallot};
 use voting_core::entry::{CertifiedVoter, Entry, EntryBytes, VerifiedEntry};
@@ -10,32 +9,18 @@ use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
 
 use super::caches::{SubmittedBallot, Unrecorded};
-use super::confirm::{Verdict, enqueue, outcome, review};
+use super::confirm::{Submission, Verdict, enqueue, outcome, review};
 use super::service::Ledgers;
-use super::submit::CLIENT_LEAD;
 use crate::codes::Code;
 use crate::problem::Problem;
 
 impl Ledgers {
     /// Checks that a ballot may be submitted, and returns the election state that accepted it.
-    ///
-    /// Another gateway may already have told the voter that the key is certified or the election is open. In those two cases,
-    /// this briefly waits for new blocks before it refuses.
-    pub(crate) async fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
-        let replica = &self.chains.of(ballot.election).replica;
-        let (mut heights, until) = (replica.heights(), Instant::now() + CLIENT_LEAD);
-        loop {
-            let state = replica.state();
-            let election = state.election(ballot.election).ok_or(Refusal::UnknownElection { election: ballot.election })?;
-            let refusal = match state.check_ballot(ballot) {
-                Ok(()) => return Ok(Arc::clone(election)),
-                Err(refusal) => refusal,
-            };
-            let is_early = matches!(refusal, Refusal::NotCertified { .. } | Refusal::Phase { .. }) && !refusal.is_permanent();
-            if !is_early || !matches!(timeout_at(until, heights.changed()).await, Ok(Ok(()))) {
-                return Err(refusal);
-            }
-        }
+    pub(crate) fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
+        let state = self.chains.of(ballot.election).replica.state();
+        let election = state.election(ballot.election).ok_or(Refusal::UnknownElection { election: ballot.election })?;
+        state.check_ballot(ballot)?;
+        Ok(Arc::clone(election))
     }
 
     /// Signs the certification of a voter's first key, and returns it if the next block could hold both it and the ballot.
@@ -67,13 +52,10 @@ impl Ledgers {
     ) -> Result<EntryStatus, Problem> {
         let chain = self.chains.of(election);
         self.submitted_ballots.insert(ballot, SubmittedBallot { election, entry: entry.hash() });
-        // The ballot goes first: it waits for its certification, whereas that would start a block without it.
-        let submitted = enqueue(&chain, entry).await?;
-        self.unrecorded_ballots.insert(ballot, entry.clone());
-        if let Some(certification) = certification {
-            chain.queue.submit(certification).await?;
-        }
-        let status = outcome(&chain, entry, submitted, self.waits.ballot).await;
+        let submission = Submission::ballot(entry.clone(), certification);
+        let submitted = enqueue(&chain, &submission).await?;
+        self.unrecorded_ballots.insert(ballot, submission.clone());
+        let status = outcome(&chain, &submission, submitted, self.waits.ballot).await;
         self.unrecorded_ballots.note(ballot, &status);
         Ok(status)
     }
@@ -81,16 +63,16 @@ impl Ledgers {
     /// Like [`Self::ballot_status`], but first reviews a refusal that came after the ballot's request had ended. A ballot that may
     /// still be recorded is submitted again.
     pub(crate) async fn review_ballot(&self, ballot: BallotHash) -> EntryStatus {
-        if let Some(Unrecorded::Undecided(entry)) = self.unrecorded_ballots.get(&ballot)
+        if let Some(Unrecorded::Undecided(submission)) = self.unrecorded_ballots.get(&ballot)
             && let Some(submitted) = self.submitted_ballots.get(&ballot)
         {
             let chain = self.chains.of(submitted.election);
             if let EntryStatus::Refused { code, reason } = chain.replica.status(&submitted.entry) {
-                let verdict = review(&chain, &entry, &code, &reason).await;
+                let verdict = review(&chain, &submission, &code, &reason).await;
                 match verdict {
                     Verdict::Decided(status) => self.unrecorded_ballots.note(ballot, &status),
                     // If the queue does not take it, the next question tries again.
-                    Verdict::Overruled => drop(enqueue(&chain, &entry).await),
+                    Verdict::Overruled => drop(enqueue(&chain, &submission).await),
                     Verdict::Behind => {}
                 }
             }

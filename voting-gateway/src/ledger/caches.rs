@@ -10,9 +10,10 @@ use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_cluster::embedded::QUEUE_CAPACITY;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
-use voting_core::entry::EntryBytes;
 use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId};
 use voting_core::receipt::BlockReceipts;
+
+use super::confirm::Submission;
 
 /// As many as the replica remembers the status of.
 const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
@@ -51,8 +52,8 @@ impl SubmittedBallots {
 /// What is known of a ballot that was not seen recorded.
 #[derive(Clone)]
 pub(super) enum Unrecorded {
-    /// Its entry, which is needed to review a refusal.
-    Undecided(EntryBytes),
+    /// What was submitted, which is needed to review a refusal.
+    Undecided(Submission),
     /// Its confirmed refusal.
     Refused(EntryStatus),
 }
@@ -60,7 +61,7 @@ pub(super) enum Unrecorded {
 /// The newest ballots that this gateway has submitted and not seen recorded.
 pub(crate) struct UnrecordedBallots {
     /// With the time of their submission, oldest first.
-    undecided: Mutex<LruCache<BallotHash, (EntryBytes, Instant)>>,
+    undecided: Mutex<LruCache<BallotHash, (Submission, Instant)>>,
     refused: Mutex<LruCache<BallotHash, EntryStatus>>,
 }
 
@@ -72,9 +73,9 @@ impl UnrecordedBallots {
         }
     }
 
-    pub(super) fn insert(&self, ballot: BallotHash, entry: EntryBytes) {
+    pub(super) fn insert(&self, ballot: BallotHash, submission: Submission) {
         self.refused.lock().pop(&ballot);
-        self.recent().put(ballot, (entry, Instant::now()));
+        self.recent().put(ballot, (submission, Instant::now()));
     }
 
     /// Notes a ballot's confirmed status.
@@ -88,12 +89,12 @@ impl UnrecordedBallots {
     }
 
     pub(super) fn get(&self, ballot: &BallotHash) -> Option<Unrecorded> {
-        let undecided = self.recent().peek(ballot).map(|(entry, _)| Unrecorded::Undecided(entry.clone()));
+        let undecided = self.recent().peek(ballot).map(|(submission, _)| Unrecorded::Undecided(submission.clone()));
         self.refused.lock().peek(ballot).cloned().map(Unrecorded::Refused).or(undecided)
     }
 
     /// Returns the undecided ballots, without those that are too old.
-    fn recent(&self) -> MutexGuard<'_, LruCache<BallotHash, (EntryBytes, Instant)>> {
+    fn recent(&self) -> MutexGuard<'_, LruCache<BallotHash, (Submission, Instant)>> {
         let mut undecided = self.undecided.lock();
         while undecided.peek_lru().is_some_and(|(_, (_, since))| since.elapsed() >= UNDECIDED_FOR) {
             undecided.pop_lru();
@@ -121,6 +122,8 @@ impl ReceiptCache {
 
 #[cfg(test)]
 mod tests {
+    use voting_core::entry::EntryBytes;
+
     use super::super::confirm::refused;
     use super::*;
 
@@ -129,7 +132,7 @@ mod tests {
         let ballots = UnrecordedBallots::new();
         let [waiting, rejected] = [1, 2].map(|byte| BallotHash([byte; 32]));
         for ballot in [waiting, rejected] {
-            ballots.insert(ballot, EntryBytes::new(vec![0]));
+            ballots.insert(ballot, Submission::ballot(EntryBytes::new(vec![0]), None));
         }
         ballots.note(rejected, &refused("wrong_phase", "it is closed".to_owned()));
         assert!(matches!(ballots.get(&waiting), Some(Unrecorded::Undecided(_))));

@@ -19,7 +19,6 @@ use voting_core::ids::{BlockHash, ElectionId, EntryHash};
 use voting_core::state::{ElectionState, LedgerState, Refusal};
 
 use super::service::Ledgers;
-use super::submit::undecided;
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -40,6 +39,16 @@ impl Plan {
     }
 }
 
+/// How the ledger has answered a plan.
+pub(crate) enum Ending {
+    /// The goal is reached.
+    Reached,
+    /// The ledger has refused the entry, and the plan has no other.
+    Refused(Problem),
+    /// The authorities have not decided in time. The entry may still be recorded.
+    Undecided,
+}
+
 /// Makes a plan for a state. It may be called several times, and its last answer counts.
 pub(crate) type Planner<'a> = dyn FnMut(&Basis<'_>) -> Result<Plan, Problem> + Send + 'a;
 
@@ -55,10 +64,21 @@ impl Ledgers {
     /// between the state that the plan saw and its own.
     pub(crate) fn ensure<'a>(&'a self, id: ElectionId, plan: &'a mut Planner<'a>) -> BoxFuture<'a, Result<(), Problem>> {
         Box::pin(async move {
+            match self.attempt(id, plan).await? {
+                Ending::Reached => Ok(()),
+                Ending::Refused(problem) => Err(problem),
+                Ending::Undecided => Err(Code::NoQuorum.into()),
+            }
+        })
+    }
+
+    /// Like [`Self::ensure`], for a caller that must tell the ledger's refusal from a failure of the plan or the queue.
+    pub(crate) fn attempt<'a>(&'a self, id: ElectionId, plan: &'a mut Planner<'a>) -> BoxFuture<'a, Result<Ending, Problem>> {
+        Box::pin(async move {
             let mut turn = None;
-            let mut refused: Option<(EntryHash, EntryStatus)> = None;
+            let mut refused: Option<(EntryHash, Problem)> = None;
             for _ in 0..MAX_ATTEMPTS {
-                let Plan::Submit(entry) = plan(&self.basis(id))? else { return Ok(()) };
+                let Plan::Submit(entry) = plan(&self.basis(id))? else { return Ok(Ending::Reached) };
                 if let Entry::Act(signed) = entry.as_ref() {
                     self.check_date_for(&signed.content.act)?;
                     if turn.is_none() {
@@ -70,12 +90,12 @@ impl Ledgers {
                 }
                 let hash = entry.to_bytes().hash();
                 if let Some((_, refusal)) = refused.take_if(|(earlier, _)| *earlier == hash) {
-                    return Err(undecided(refusal));
+                    return Ok(Ending::Refused(refusal));
                 }
                 match self.submit(&entry).await? {
-                    EntryStatus::Final(_) => return Ok(()),
-                    refusal @ EntryStatus::Refused { .. } => refused = Some((hash, refusal)),
-                    status => return Err(undecided(status)),
+                    EntryStatus::Final(_) => return Ok(Ending::Reached),
+                    EntryStatus::Refused { code, reason } => refused = Some((hash, Problem::refused(&code, reason))),
+                    EntryStatus::Pending | EntryStatus::Unknown => return Ok(Ending::Undecided),
                 }
             }
             Err(Problem::new(Code::ActSequence, "somebody else is changing this election; check it and try again"))

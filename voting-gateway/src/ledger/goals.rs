@@ -44,7 +44,7 @@ impl Ledgers {
         // A meeting has no count of its own.
         let next = if seen.is_meeting() && seen.phase() == Phase::Closed { Some(Phase::Published) } else { seen.phase().next() };
         let act = Act::Advance { to };
-        // This replica may lag, so the authorities judge any other step.
+        // The authorities judge any other step, and word its refusal.
         if next == Some(to) { self.reach(seen.id(), to, act).await } else { self.act(seen.id(), act).await }
     }
 

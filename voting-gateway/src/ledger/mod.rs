@@ -22,6 +22,6 @@ mod service;
 mod submit;
 pub(crate) mod visibility;
 
-pub(crate) use ensure::Plan;
+pub(crate) use ensure::{Ending, Plan};
 pub(crate) use goals::{ActCheck, has_reached};
 pub(crate) use service::{Ledgers, Signers, Waits};

@@ -48,7 +48,7 @@ pub(super) async fn conceal(access: &Access, request: &mut Request, operation: O
 }
 
 /// Parses a segment of a path as a handler would: after the router has decoded it.
-fn id_in(segment: &str) -> Option<ElectionId> {
+pub(super) fn id_in(segment: &str) -> Option<ElectionId> {
     let (decoded, _) = form_urlencoded::parse(segment.as_bytes()).next().filter(|_| !segment.contains(['=', '&']))?;
     decoded.parse().ok()
 }

@@ -1,12 +1,13 @@
 //! The steps around every handler. [`pipeline`] runs them in this order:
 //!
 //! ```text
-//!  prefix ─▶ CORS preflight ─▶ body limits, strict JSON ─▶ idempotency key ─▶ handler ─▶ audit log ─▶ headers ─▶ metrics
+//!  prefix ─▶ CORS preflight ─▶ body limits, strict JSON ─▶ newest blocks ─▶ idempotency key ─▶ handler ─▶ audit log ─▶ headers ─▶ metrics
 //! ```
 //!
 //! In a [job](crate::jobs), the handler and the audit log go on after the response.
 
 pub(crate) mod body;
+mod catch_up;
 mod headers;
 mod idempotency;
 mod jobs;

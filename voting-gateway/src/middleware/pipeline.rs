@@ -22,7 +22,7 @@ use voting_cluster::archive::unless_damaged;
 use super::jobs::Candidate;
 use super::prefix::Prefix;
 use super::schemas::Schemas;
-use super::{body, headers, idempotency, members_only};
+use super::{body, catch_up, headers, idempotency, members_only};
 use crate::access::bearer_token;
 use crate::accounts::Role;
 use crate::audit;
@@ -158,6 +158,9 @@ impl Pipeline {
             Err(problem) => return problem.into_response(),
         };
         jobs::report(0, 0);
+        if let Err(problem) = catch_up::before(&self.state.ledgers, (method, path), operation).await {
+            return problem.into_response();
+        }
         let is_private = match members_only::conceal(&self.state.access, &mut request, operation).await {
             Ok(is_private) => is_private,
             Err(problem) => return problem.into_response(),

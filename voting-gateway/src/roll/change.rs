@@ -29,7 +29,6 @@
 
 use std::sync::Arc;
 
-use voting_cluster::EntryStatus;
 use voting_core::count::Roll;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
@@ -46,6 +45,7 @@ use super::service::Rolls;
 use super::write::write;
 use super::{Change, Difference, ImportSummary, List, Size, len, pending, register, weigh};
 use crate::codes::Code;
+use crate::ledger::{Ending, Plan};
 use crate::problem::Problem;
 
 /// Attempts when other acts take the sequence number first.
@@ -145,7 +145,7 @@ impl Rolls {
     ) -> Result<bool, Problem> {
         let (store, id, act) = (self.store.as_ref(), election.id(), self.ledgers.next_act(election, act));
         let Some(slot) = pending::begin(store, id, free, &act, changes).await? else { return Ok(false) };
-        match self.decide(&act).await? {
+        match self.decide(id, &act).await? {
             ActOutcome::Final => {
                 let written = async {
                     write(store, id, changes, sequence_of(&act), progress).await?;
@@ -207,7 +207,7 @@ impl Rolls {
                 continue;
             }
             let act = if is_weighed { Act::Advance { to } } else { size_act(size.roll()) };
-            match self.decide(&self.ledgers.next_act(&election, act)).await? {
+            match self.decide(id, &self.ledgers.next_act(&election, act)).await? {
                 ActOutcome::Final | ActOutcome::Overtaken => {}
                 ActOutcome::Refused(problem) => return Err(*problem),
                 ActOutcome::Undecided => return Err(Code::NoQuorum.into()),
@@ -229,7 +229,7 @@ impl Rolls {
         loop {
             let slot = pending::read(store, id).await?;
             let Some(change) = &slot.pending else { return Ok(slot.condition) };
-            match self.decide(&change.act()?).await? {
+            match self.decide(id, &change.act()?).await? {
                 ActOutcome::Final => {
                     if let Some(changes) = pending::changes(store, id, change).await? {
                         write(store, id, &changes, sequence_of(&change.act()?), &Progress::default()).await?;
@@ -241,7 +241,7 @@ impl Rolls {
                 ActOutcome::Refused(_) => {
                     let election = self.current_election(id)?;
                     if let ActOutcome::Refused(problem) =
-                        self.decide(&self.ledgers.next_act(&election, no_op_act(&election))).await?
+                        self.decide(id, &self.ledgers.next_act(&election, no_op_act(&election))).await?
                     {
                         return Err(*problem);
                     }
@@ -257,13 +257,14 @@ impl Rolls {
         self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
     }
 
-    /// Submits an act and waits for its outcome.
-    async fn decide(&self, entry: &Entry) -> Result<ActOutcome, Problem> {
-        Ok(match self.ledgers.submit(entry).await? {
-            EntryStatus::Final(_) => ActOutcome::Final,
-            EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => ActOutcome::Overtaken,
-            EntryStatus::Refused { code, reason } => ActOutcome::Refused(Box::new(Problem::refused(&code, reason))),
-            EntryStatus::Pending | EntryStatus::Unknown => ActOutcome::Undecided,
+    /// Submits an act and waits for its outcome. Its plan never changes, because the act goes with what was read from the store.
+    async fn decide(&self, id: ElectionId, entry: &Entry) -> Result<ActOutcome, Problem> {
+        let ending = self.ledgers.attempt(id, &mut |_| Ok(Plan::submit(entry.clone()))).await?;
+        Ok(match ending {
+            Ending::Reached => ActOutcome::Final,
+            Ending::Refused(problem) if problem.is(Code::ActSequence) => ActOutcome::Overtaken,
+            Ending::Refused(problem) => ActOutcome::Refused(Box::new(problem)),
+            Ending::Undecided => ActOutcome::Undecided,
         })
     }
 

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use voting_core::block::EntryBytes;
-use voting_core::ids::EntryHash;
-use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
+use voting_core::ids::{EntryHash, Height};
+use voting_core::seams::{BallotQueue, Delivery, DeliveryAt, QueueDepth, QueueError, SubmitOutcome};
 use voting_gateway::Backend;
 
 /// The hook that handles a submitted entry.
@@ -41,6 +41,29 @@ impl<T: OnSubmit> BallotQueue for Intercepted<T> {
 
     async fn depth(&self) -> Result<QueueDepth, QueueError> {
         self.queue.depth().await
+    }
+
+    async fn submit_at(&self, entry: EntryBytes, height: Height) -> Result<SubmitOutcome, QueueError> {
+        let queue = Intercepted { queue: Arc::clone(&self.queue), by: AtHeight(height) };
+        self.by.submit(&queue, entry).await
+    }
+
+    async fn take_with_heights(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.queue.take_with_heights(consumer, max, wait).await
+    }
+
+    async fn reclaim_with_heights(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.queue.reclaim_with_heights(consumer, max, idle).await
+    }
+}
+
+/// Gives an entry its height back, so that no hook has to pass it on.
+struct AtHeight(Height);
+
+#[async_trait]
+impl OnSubmit for AtHeight {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        queue.submit_at(entry, self.0).await
     }
 }
 

@@ -29,8 +29,14 @@ pub(crate) struct Lag {
 }
 
 impl Lag {
-    /// Gives the backend a separate replica that follows its original one.
+    /// Like [`Lag::noticed`], but no authority tells the gateway its height. So it acts on its old state.
     pub(crate) fn of(backend: &mut Backend) -> Arc<Self> {
+        backend.network = backend.network.clone().unanswered();
+        Self::noticed(backend)
+    }
+
+    /// Gives the backend a separate replica that follows its original one.
+    pub(crate) fn noticed(backend: &mut Backend) -> Arc<Self> {
         let ahead = Arc::clone(&backend.replica);
         let mut blocks = ahead.subscribe();
         let behind = Arc::new(Replica::new(ahead.state(), ahead.head(), Boards::new(ahead.state().chain())));
@@ -55,6 +61,11 @@ impl Lag {
         self.behind.reached(self.ahead.state().height()).await;
         self.round.fetch_add(1, Ordering::SeqCst);
         self.is_behind.send_replace(true);
+    }
+
+    /// Lets the blocks through.
+    pub(crate) fn release(&self) {
+        self.is_behind.send_replace(false);
     }
 
     pub(crate) fn is_behind(&self) -> bool {

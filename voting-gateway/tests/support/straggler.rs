@@ -16,7 +16,8 @@ use voting_core::entry::{Act, Entry, EntryBytes};
 use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{EntryHash, Height, PartitionId};
 use voting_core::seams::{
-    BallotQueue, Delivery, Envelope, MessageKind, NodeName, QueueDepth, QueueError, SubmitOutcome, Transport, TransportError,
+    BallotQueue, Delivery, DeliveryAt, Envelope, MessageKind, NodeName, QueueDepth, QueueError, SubmitOutcome, Transport,
+    TransportError,
 };
 
 const INDEX: usize = 3;
@@ -26,7 +27,9 @@ const NAME: &str = "authority-3";
 #[derive(Default)]
 pub(crate) struct Straggler {
     is_behind: AtomicBool,
-    /// Whether the entries that it shares are lost. Otherwise they leave right after its refusal.
+    /// Whether openings come without heights, as from gateways up to 0.1.2. The authority then refuses what it should leave to the others.
+    pub(crate) gets_no_heights: AtomicBool,
+    /// Whether the entries that it then shares are lost. Otherwise they leave right after its refusal.
     pub(crate) loses_entries: AtomicBool,
     /// How often it has told the gateways of refusals.
     pub(crate) refusals: AtomicUsize,
@@ -36,11 +39,11 @@ impl Straggler {
     /// Starts a network whose authorities talk over `links`.
     pub(crate) async fn start(links: &MemoryNetwork) -> (Embedded, Arc<Self>) {
         let straggler = Arc::new(Self::default());
-        let (links, control) = (links.clone(), Arc::clone(&straggler));
+        let (links, control, of_queue) = (links.clone(), Arc::clone(&straggler), Arc::clone(&straggler));
         let mut seams = EmbeddedSeams::default();
-        seams.queue = Some(Arc::new(|_: PartitionId| -> Arc<dyn BallotQueue> {
+        seams.queue = Some(Arc::new(move |_: PartitionId| -> Arc<dyn BallotQueue> {
             let queue = || MemoryQueue::new(100, Arc::new(SystemClock::new()));
-            Arc::new(Split { others: queue(), own: queue(), openings: Mutex::default() })
+            Arc::new(Split { others: queue(), own: queue(), openings: Mutex::default(), control: Arc::clone(&of_queue) })
         }));
         seams.transport = Some(Arc::new(move |_: PartitionId, name: NodeName| -> Arc<dyn Transport> {
             if name.0 != NAME {
@@ -79,7 +82,7 @@ impl Transport for Link {
 
     async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
         match kind {
-            MessageKind::Entries => {
+            MessageKind::Entries if self.control.gets_no_heights.load(Ordering::SeqCst) => {
                 *self.unsent.lock().unwrap() = Some(bytes);
                 Ok(())
             }
@@ -122,6 +125,7 @@ struct Split {
     others: MemoryQueue,
     own: MemoryQueue,
     openings: Mutex<HashSet<EntryHash>>,
+    control: Arc<Straggler>,
 }
 
 impl Split {
@@ -133,15 +137,21 @@ impl Split {
 #[async_trait]
 impl BallotQueue for Split {
     async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        self.submit_at(entry, Height(0)).await
+    }
+
+    async fn submit_at(&self, entry: EntryBytes, height: Height) -> Result<SubmitOutcome, QueueError> {
         let opens = matches!(
             Entry::from_canonical(entry.as_slice()),
             Ok(Entry::Act(signed)) if matches!(signed.content.act, Act::OpenVote { .. })
         );
+        let height = if opens && self.control.gets_no_heights.load(Ordering::SeqCst) { Height(0) } else { height };
         let is_first = opens && self.openings.lock().unwrap().insert(entry.hash());
         // Like any queue, this one takes an entry again only after it has been acknowledged.
         let own = self.own.depth().await?;
         let is_listed = opens && own.waiting + own.taken > 0;
-        if is_first || is_listed { self.own.submit(entry).await } else { self.others.submit(entry).await }
+        let queue = if is_first || is_listed { &self.own } else { &self.others };
+        queue.submit_at(entry, height).await
     }
 
     async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
@@ -155,6 +165,14 @@ impl BallotQueue for Split {
 
     async fn reclaim(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
         self.of(consumer).reclaim(consumer, max, idle).await
+    }
+
+    async fn take_with_heights(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.of(consumer).take_with_heights(consumer, max, wait).await
+    }
+
+    async fn reclaim_with_heights(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<DeliveryAt>, QueueError> {
+        self.of(consumer).reclaim_with_heights(consumer, max, idle).await
     }
 
     async fn depth(&self) -> Result<QueueDepth, QueueError> {
