@@ -1,6 +1,7 @@
 //! Words what a secret vote may reveal, what its result does reveal, and a verdict that is announced without figures.
 
-use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, DisclosureModel, ElectionNotes, ParsedElection, SecrecyWarning};
+use voting_client::api::full::DisclosureModel;
+use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, ParsedElection, SecrecyWarning};
 
 use crate::output::pluralize;
 
@@ -48,11 +49,12 @@ fn describe_outcome(verdict: &AnnouncedVerdict) -> String {
 }
 
 /// Returns a warning if the result would reveal how individuals voted.
-pub(crate) fn revealed(election: &ParsedElection, notes: &ElectionNotes) -> String {
-    let Some(DisclosureModel { few, alike }) = &election.model.discloses else { return String::new() };
+pub(crate) fn revealed(election: &ParsedElection) -> String {
+    let Some(DisclosureModel { few, few_in, alike, weights, weights_undecided, .. }) = &election.full.discloses else {
+        return String::new();
+    };
     let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
-    let few_in = notes.discloses.as_ref().map_or(&[][..], |found| &found.few_in);
-    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, notes.paper.is_some()));
+    let few = few.iter().copied().filter(|_| few_in.is_empty()).map(|people| too_few(people, election.full.paper.is_some()));
     let few = few.chain(
         few_in
             .iter()
@@ -61,10 +63,7 @@ pub(crate) fn revealed(election: &ParsedElection, notes: &ElectionNotes) -> Stri
     let alike = alike
         .iter()
         .map(|place| format!(" All ballots answer `{}` the same way, so the result shows how everyone voted.", title(place)));
-    let weights = notes.discloses.iter().flat_map(|found| {
-        let shown = found.weights.iter().map(move |place| (place, "show"));
-        shown.chain(found.weights_undecided.iter().map(|place| (place, "may show")))
-    });
+    let weights = weights.iter().map(|place| (place, "show")).chain(weights_undecided.iter().map(|place| (place, "may show")));
     let weights = weights
         .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
     few.chain(alike).chain(weights).collect()

@@ -1,12 +1,8 @@
-//! Fetches an election, and explains whether and how the caller can vote in it.
+//! Explains how secret an election is, and whether and how the caller can vote in it.
 
-pub(crate) use voting_client::ShownElection as Noted;
 use voting_client::api::CannotVoteReason;
-use voting_core::ElectionId;
 use voting_core::election::{BallotForm, Secrecy, SecrecyLevel};
 
-use crate::client::Client;
-use crate::exit::Result;
 use crate::output::sanitize;
 
 /// The warning for the organiser of a sealed election whose weights may reveal votes.
@@ -17,11 +13,6 @@ that reveals a vote will wait for you to publish it. To avoid this, use a few we
 /// What a [weak threshold](Secrecy::has_weak_threshold) means.
 pub(crate) const WEAK_THRESHOLD: &str =
     "so few trustees are needed that whoever operates the server could obtain two results, and work out votes by comparing them";
-
-/// Fetches an election, with its restores and warnings.
-pub(crate) async fn fetch_noted(client: &Client, id: ElectionId) -> Result<Noted> {
-    Ok(client.election(id).await?)
-}
 
 /// Names the level of secrecy, and says who could read the ballots.
 pub(crate) fn describe_secrecy(secrecy: &Secrecy) -> String {

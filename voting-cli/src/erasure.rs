@@ -2,14 +2,15 @@
 
 use voting_client::office::Election;
 use voting_core::Timestamp;
-use voting_gateway::api::{ErasureNotes, ErasureStatus, Remainder};
+use voting_gateway::api::Remainder;
+use voting_gateway::api::full::ErasureStatus;
 
 use crate::local_time::format_relative;
 use crate::output::sanitize;
 
 /// Returns a line about an election's erasure or hold, or nothing. An older gateway has neither.
 pub(crate) async fn note(election: &Election) -> String {
-    election.erasure().await.ok().as_ref().and_then(describe).map(|line| format!("{line}\n")).unwrap_or_default()
+    election.erasure_full().await.ok().as_ref().and_then(describe).map(|line| format!("{line}\n")).unwrap_or_default()
 }
 
 /// Says when the personal data was erased or will be, or why it is kept.
@@ -24,7 +25,7 @@ pub(crate) fn describe(status: &ErasureStatus) -> Option<String> {
 }
 
 /// Lists what the server could not erase, one item a line.
-pub(crate) fn list(remains: &[Remainder], notes: &ErasureNotes) -> String {
+pub(crate) fn list(remains: &[Remainder], former_copies: &[String], buckets: &[String]) -> String {
     let explain = |remainder: &Remainder| match remainder {
         Remainder::Pseudonyms => {
             "This election is from an older version. The server's lasting secret still links a known address to its pseudonym."
@@ -51,6 +52,6 @@ pub(crate) fn list(remains: &[Remainder], notes: &ErasureNotes) -> String {
             sanitize(bucket)
         )
     };
-    let places = notes.former_copies.iter().map(name).chain(notes.buckets.iter().map(versions));
+    let places = former_copies.iter().map(name).chain(buckets.iter().map(versions));
     remains.iter().map(|remainder| format!("  - {}\n", explain(remainder))).chain(places).collect()
 }

@@ -1,6 +1,7 @@
 //! Finds the meeting or the vote that a user names, and words attendance and quorum.
 
-use voting_client::api::{HeadcountModel, Meeting, MeetingVote, QuorumStatus, Scale};
+use voting_client::api::full::{Meeting, MeetingVote};
+use voting_client::api::{HeadcountModel, QuorumStatus, Scale};
 use voting_core::ElectionId;
 
 use crate::client::Client;
@@ -15,7 +16,7 @@ pub(crate) async fn resolve_meeting(client: &Client, typed: &str) -> Result<Elec
     if let Ok(id) = typed.trim().parse() {
         return Ok(id);
     }
-    let listed: Vec<_> = client.meetings().await?.iter().filter_map(Listed::of_meeting).collect();
+    let listed: Vec<_> = client.meetings_full().await?.iter().filter_map(Listed::of_meeting).collect();
     pick_a("meeting", &listed, typed, "`voting meetings list` shows them; drafts are shown to those who run them, signed in")
 }
 

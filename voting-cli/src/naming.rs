@@ -7,7 +7,8 @@ use voting_client::{Link, ViewingLink};
 use voting_core::count::Lot;
 use voting_core::election::{Contest, Order};
 use voting_core::{Digest, ElectionId};
-use voting_gateway::api::{Meeting, MeetingVote, ParsedListItem};
+use voting_gateway::api::ParsedListItem;
+use voting_gateway::api::full::{Meeting, MeetingVote};
 
 use crate::client::Client;
 use crate::context::Context;
@@ -26,7 +27,7 @@ pub(crate) struct Listed {
 
 impl Listed {
     fn of_election(election: &ParsedListItem) -> Self {
-        Self { id: election.id, title: election.model.title.clone(), phase: election.phase.to_string() }
+        Self { id: election.id, title: election.full.title.clone(), phase: election.phase.to_string() }
     }
 
     pub(crate) fn of_meeting(meeting: &Meeting) -> Option<Self> {
@@ -55,7 +56,7 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
     }
     let mut listed: Vec<_> = client.elections().await?.iter().map(Listed::of_election).collect();
     // An older gateway has no meetings, and a token may be unable to list them.
-    let meetings = match client.meetings().await {
+    let meetings = match client.meetings_full().await {
         Err(voting_client::Error::Refused(problem)) if problem.status < 500 => Vec::new(),
         meetings => meetings?,
     };

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use voting_core::count::{QuorumOf, Thresholds, Ties};
 use voting_core::election::{Contest, CountMethodId, Majority, Order};
-use voting_gateway::api::{NewCharter, NewContest, NewElection, NewElectionNotes, NewQuestion};
+use voting_gateway::api::full::{NewContest, NewElection};
 
 use self::local_files::LocalFiles;
 use self::statutes::StatuteArgs;
@@ -79,20 +79,20 @@ impl QuestionArgs {
     }
 
     /// Uploads the files that the questions name, and returns the request. Without --file, it has only texts, questions and paper.
-    pub(crate) async fn into_charter(self, client: &Client) -> Result<NewCharter> {
+    pub(crate) async fn into_request(self, client: &Client) -> Result<NewElection> {
         let (mut new, files) = match &self.file {
             Some(path) => from_file(path)?,
             None => from_options(self)?,
         };
-        for (files, question) in files.into_iter().zip(&mut new.notes.contests) {
-            files.add_to(question, client).await?;
+        for (files, contest) in files.into_iter().zip(new.contests.iter_mut().flatten()) {
+            files.add_to(contest, client).await?;
         }
         Ok(new)
     }
 }
 
 /// Returns the request in a file, and the files of each of its contests.
-fn from_file(path: &Path) -> Result<(NewCharter, Vec<LocalFiles>)> {
+fn from_file(path: &Path) -> Result<(NewElection, Vec<LocalFiles>)> {
     let wrong = |reason: String| {
         let what = format!("{} is no election: {reason}", path.display());
         CliError::usage(what, "`voting elections create --help` shows the form of the file")
@@ -106,7 +106,7 @@ fn from_file(path: &Path) -> Result<(NewCharter, Vec<LocalFiles>)> {
 }
 
 /// Like [`from_file`], for the one question that the options define.
-fn from_options(args: QuestionArgs) -> Result<(NewCharter, Vec<LocalFiles>)> {
+fn from_options(args: QuestionArgs) -> Result<(NewElection, Vec<LocalFiles>)> {
     let names = args.statutes.options(args.candidate);
     let title = args.title.unwrap_or_default();
     let method = args.settings.method(args.method).unwrap_or(CountMethodId::Plurality);
@@ -114,36 +114,30 @@ fn from_options(args: QuestionArgs) -> Result<(NewCharter, Vec<LocalFiles>)> {
     let (settings, tie_order) = (rules.checked_settings()?, rules.resolve_tie_order("the election", &names, &[])?);
     let usual = Contest::new(title.as_str(), method, &names);
     let (paper, required) = (args.statutes.paper(), args.majority.required()?);
-    let (question, files) = args.statutes.into_question(&usual)?;
+    let mut contest = NewContest::new(args.question.unwrap_or_else(|| title.clone()), method, &usual.options);
+    let files = args.statutes.add_to(&mut contest, &usual)?;
     // Older gateways know a majority only by its name.
     let majority = required.map_or(Majority::MostVotes, |required| Thresholds::default().with_required(required).majority());
-    let question =
-        NewQuestion { required_majority: required.filter(|_| majority == Majority::MostVotes).map(Into::into), ..question };
-    let contest = NewContest {
-        seats: Some(args.seats),
-        min: Some(1),
-        max: Some(args.max.unwrap_or(usual.max)),
-        allow_blank: Some(!args.no_blank),
-        max_score: args.max_score,
-        majority: (majority != Majority::MostVotes).then(|| majority.into()),
-        quorum_percent: (args.quorum > 0).then_some(args.quorum),
-        quorum_of: args.quorum_of.map(|choice| QuorumOf::from(choice).into()),
-        ties: args.ties.map(|choice| Ties::from(choice).into()),
-        order: (args.order != OrderChoice::Listed).then(|| Order::from(args.order).into()),
-        unranked: settings.unranked.map(Into::into),
-        earlier_stages: settings.earlier_stages.map(Into::into),
-        tie_order: (!tie_order.is_empty())
-            .then(|| tie_order.iter().filter_map(|place| names.get(usize::from(*place)).cloned()).collect()),
-        ..NewContest::new(args.question.unwrap_or_else(|| title.clone()), method, &usual.options)
-    };
-    let election = NewElection {
-        title,
-        description: args.description.unwrap_or_default(),
-        contests: Some(vec![contest]),
-        ..NewElection::default()
-    };
-    Ok((
-        NewCharter { election, notes: NewElectionNotes { contests: vec![question], paper, ..NewElectionNotes::default() } },
-        vec![files],
-    ))
+    contest.required_majority = required.filter(|_| majority == Majority::MostVotes).map(Into::into);
+    contest.seats = Some(args.seats);
+    contest.min = Some(1);
+    contest.max = Some(args.max.unwrap_or(usual.max));
+    contest.allow_blank = Some(!args.no_blank);
+    contest.max_score = args.max_score;
+    contest.majority = (majority != Majority::MostVotes).then(|| majority.into());
+    contest.quorum_percent = (args.quorum > 0).then_some(args.quorum);
+    contest.quorum_of = args.quorum_of.map(|choice| QuorumOf::from(choice).into());
+    contest.ties = args.ties.map(|choice| Ties::from(choice).into());
+    contest.order = (args.order != OrderChoice::Listed).then(|| Order::from(args.order).into());
+    contest.unranked = settings.unranked.map(Into::into);
+    contest.earlier_stages = settings.earlier_stages.map(Into::into);
+    contest.tie_order =
+        (!tie_order.is_empty()).then(|| tie_order.iter().filter_map(|place| names.get(usize::from(*place)).cloned()).collect());
+
+    let mut election = NewElection::default();
+    election.title = title;
+    election.description = args.description.unwrap_or_default();
+    election.contests = Some(vec![contest]);
+    election.paper = paper;
+    Ok((election, vec![files]))
 }

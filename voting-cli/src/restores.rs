@@ -1,6 +1,7 @@
 //! What to tell people about restores of the server from a backup.
 
-use voting_client::api::{Meeting, RestoreModel};
+use voting_client::api::RestoreModel;
+use voting_client::api::full::Meeting;
 use voting_core::Timestamp;
 use voting_core::election::Phase;
 

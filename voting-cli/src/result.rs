@@ -1,29 +1,28 @@
 //! Formats a result as a gateway reports it.
 
-use voting_client::{AccountedResult, ShownResult};
 use voting_core::election::{BallotForm, CountMethodId, Phase};
-use voting_gateway::api::{ContestResult, OptionAccount, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel};
+use voting_gateway::api::full::{ContestResult, ElectionResult};
+use voting_gateway::api::{OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel};
 
 use crate::client::Client;
 use crate::decision::Wording;
 use crate::disclosure::revealed;
-use crate::election::Noted;
 use crate::exit::Result;
 use crate::output::{sanitize, table};
 use crate::{restores, units};
 
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
-pub(crate) async fn fetch(client: &Client, shown: &Noted) -> Result<(AccountedResult, String)> {
-    let result = client.accounted_result(shown).await?;
-    let reasons = revealed(&shown.election, &shown.notes);
-    let text = result_text(&result, result.accounts(), &reasons)
-        + units::doubt(result.units())
-        + &restores::describe(&shown.notes.restores);
+pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
+    let result = client.accounted_result(election).await?;
+    let reasons = revealed(election);
+    let text = result_text(&result, &result.accounts, &reasons)
+        + units::doubt(result.units)
+        + &restores::describe(&election.full.restores);
     Ok((result, text))
 }
 
 /// Formats a result as text. `reasons` are the sentences on what it would reveal, if anything.
-fn result_text(result: &ShownResult, accounts: &[ResultAccount], reasons: &str) -> String {
+fn result_text(result: &ElectionResult, accounts: &[ResultAccount], reasons: &str) -> String {
     if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
@@ -112,24 +111,24 @@ mod tests {
     use serde_json::json;
     use voting_core::ElectionId;
     use voting_core::testing::definition;
-    use voting_gateway::api::{Decision, ElectionNotes, UnopenedNotes};
+    use voting_gateway::api::Decision;
+    use voting_gateway::api::full::Election;
 
     use super::*;
 
     /// Formats the result of a gateway that sends no accounts.
-    fn text_of(shown: &ShownResult) -> String {
+    fn text_of(shown: &ElectionResult) -> String {
         text_revealing(shown, "")
     }
 
-    fn text_revealing(shown: &ShownResult, reasons: &str) -> String {
-        let (rules, notes) = (definition(1, &["Ada", "Bob"]).contests, ElectionNotes::default());
-        let (election, result) = ((rules.as_slice(), &notes), (&shown.result, &shown.notes));
-        result_text(shown, &ResultAccount::of_reported(election, result, &UnopenedNotes::default(), &[], Scale::WHOLE), reasons)
+    fn text_revealing(shown: &ElectionResult, reasons: &str) -> String {
+        let rules = definition(1, &["Ada", "Bob"]).contests;
+        result_text(shown, &ResultAccount::of_reported(&rules, &Election::default(), shown, &[]), reasons)
     }
 
     #[test]
     fn a_result_is_shown_as_the_rule_has_it_and_says_whether_it_is_final() {
-        let mut result: ShownResult = serde_json::from_value(json!({
+        let mut result: ElectionResult = serde_json::from_value(json!({
             "election_id": ElectionId([1; 16]), "phase": "open", "final": false, "total_votes": 3,
             "contests": [{
                 "title": "Who?", "method": "plurality", "seats": 1,
@@ -146,25 +145,25 @@ mod tests {
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         assert!(!text.contains("by lot"), "no seat depends on it: {text}");
-        result.result.is_final = true;
-        result.result.contests[0].options[1].votes = 2;
+        result.is_final = true;
+        result.contests[0].options[1].votes = 2;
         let text = text_of(&result);
         assert!(text.contains("elected") && text.contains("by lot between Bob and Ada."), "{text}");
-        result.result.contests[0].ties[0].by = "more-votes".to_owned();
+        result.contests[0].ties[0].by = "more-votes".to_owned();
         assert!(
             text_of(&result)
                 .contains("Ada and Bob were tied for the last seat. The higher number of votes decided in favour of Bob.")
         );
-        result.result.contests[0].decision = Some(Decision::NoQuorum);
+        result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = text_of(&result);
         assert!(missed.contains("nobody is elected") && !missed.contains("tied"), "{missed}");
-        result.result.contests[0].decision = Some(Decision::Tied);
+        result.contests[0].decision = Some(Decision::Tied);
         assert!(text_of(&result).contains("A tie between Bob and Ada: nobody is elected."));
-        result.result.phase = Phase::Tallied.to_string();
+        result.phase = Phase::Tallied.to_string();
         assert!(text_of(&result).contains("This is the final result."));
         let held = text_revealing(&result, " Only two voted.");
         assert!(held.ends_with("before you pass it on. Only two voted.\n") && !held.contains("final result"), "{held}");
-        result.result.phase = Phase::Cancelled.to_string();
+        result.phase = Phase::Cancelled.to_string();
         assert_eq!(text_of(&result), "The election was cancelled: there is no result.\n");
     }
 }

@@ -1,7 +1,7 @@
 //! The two numbers of a meeting's vote. Commands count the votes in the order in which they were set up. The minutes count those that
 //! were called, in the order of their calls.
 
-use voting_client::api::{Meeting, MeetingVote};
+use voting_client::api::full::{Meeting, MeetingVote};
 use voting_core::Timestamp;
 
 use crate::output::sanitize;

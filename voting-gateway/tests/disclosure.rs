@@ -62,7 +62,7 @@ impl Hall {
     }
 
     async fn warning(&self, vote: &MeetingVote) -> SecrecyWarning {
-        self.stranger().disclosure(self.meeting.id(), vote.id()).await.unwrap().warning.unwrap_or_default()
+        self.stranger().meeting_vote(self.meeting.id(), vote.id()).await.unwrap().warning.unwrap_or_default()
     }
 
     fn stranger(&self) -> Client {
@@ -90,7 +90,7 @@ async fn a_single_ballot_is_held_from_everybody_but_the_chair_until_one_press_pu
     assert!(hall.warning(&vote).await.is_empty());
     assert_eq!(hall.hold(&vote, &["For"]).await, "tallied");
     assert_eq!(vote.close().await.unwrap().phase, "tallied", "closing again is no consent");
-    assert_eq!((vote.disclosure().await.unwrap().held, &hall.discloses(&vote).await["few"]), (Some(true), &json!(1)));
+    assert_eq!((vote.show_full().await.unwrap().held, &hall.discloses(&vote).await["few"]), (Some(true), &json!(1)));
 
     let revealing = [
         format!("/elections/{id}/results"),
@@ -131,7 +131,7 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
     let seen = phone.meeting(meeting).await.unwrap();
     let (woken, announced) = tokio::join!(phone.meeting_after(&seen, MeetingChanges::Votes), vote.announce_verdict());
     assert!(woken.unwrap().height > seen.height);
-    let verdicts = phone.disclosure(meeting, vote.id()).await.unwrap().verdicts.unwrap();
+    let verdicts = phone.meeting_vote(meeting, vote.id()).await.unwrap().verdicts.unwrap();
     assert_eq!((verdicts[0].outcome, Some(&verdicts)), (AnnouncedOutcome::Carried, announced.unwrap().verdicts.as_ref()));
     assert_eq!(hall.status(&format!("/elections/{}/results", vote.id()), None).await, 403);
     let minutes = hall.minutes().await;
@@ -150,7 +150,7 @@ async fn a_verdict_reaches_phones_and_minutes_without_figures_and_the_meeting_ca
 
     assert_eq!(hall.meeting.close().await.unwrap().phase, "closed");
     assert!(hall.meeting.roll().erase().await.unwrap().erased_at.is_some());
-    assert_eq!(phone.disclosure(meeting, vote.id()).await.unwrap().verdicts, Some(verdicts));
+    assert_eq!(phone.meeting_vote(meeting, vote.id()).await.unwrap().verdicts, Some(verdicts));
     hall.gateway.stop().await;
 }
 

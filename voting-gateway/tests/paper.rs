@@ -6,8 +6,8 @@ use futures_util::future::try_join_all;
 use reqwest::Method;
 use serde_json::json;
 use voting_api::{
-    AwaitedPaper, FiguresModel, NewMeeting, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedEffectModel,
-    UnopenedNotes,
+    AwaitedPaper, FiguresModel, NewMeeting, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedBallots,
+    UnopenedEffectModel,
 };
 use voting_client::office::{Election, Invitation, VoteDraft, WaitsFor};
 use voting_client::trustee::{Awaited, Step};
@@ -368,8 +368,8 @@ async fn two_online_ballots_stay_sealed_and_the_result_says_what_they_could_have
     try_join_all((0..2).map(|voter| desk.vote(voter, vec![Choice::one("No"), Choice::one("No")]))).await.unwrap();
     desk.mark(2..9).await;
     desk.ann.close().await.unwrap();
-    let effects = |notes: UnopenedNotes| notes.unopened.iter().map(|found| (found.ballots, found.effect)).collect::<Vec<_>>();
-    assert_eq!(effects(desk.ann.unopened_ballots().await.unwrap()), [(2, None); 2]);
+    let effects = |unopened: Vec<UnopenedBallots>| unopened.iter().map(|found| (found.ballots, found.effect)).collect::<Vec<_>>();
+    assert_eq!(effects(desk.ann.paper_full().await.unwrap().unopened), [(2, None); 2]);
 
     desk.ann.settle_paper(None).await.unwrap();
     desk.agree(0, &figures(5, 2)).await;
@@ -379,7 +379,7 @@ async fn two_online_ballots_stay_sealed_and_the_result_says_what_they_could_have
     client.trustee(id, key_of(1)).attend().await.unwrap();
     assert_eq!(desk.ann.close().await.unwrap().shown.election.phase, Phase::Published);
     let expected = [UnopenedEffectModel::Harmless, UnopenedEffectModel::Decisive].map(|effect| (2, Some(effect)));
-    assert_eq!(effects(client.reported_unopened(id).await.unwrap()), expected);
+    assert_eq!(effects(client.reported_result_full(id).await.unwrap().unopened), expected);
     let result = client.reported_result(id).await.unwrap();
     let winners = result.contests.iter().map(|contest| contest.options.iter().filter(|option| option.elected).count());
     assert_eq!((winners.collect::<Vec<_>>(), result.notes.contests[1].withheld), (vec![1, 0], Some(true)));

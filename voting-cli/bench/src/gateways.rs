@@ -62,7 +62,7 @@ pub(crate) async fn wait_for_gateways(gateways: &[String], id: ElectionId, voter
 
 /// Like [`wait_for_gateways`], for the gateway of one client.
 pub(crate) async fn wait_until_open(client: &Client, id: ElectionId, certified: usize) -> Result<()> {
-    let is_ready = |election: &ParsedElection| election.phase == Phase::Open && election.model.certified == certified as u64;
+    let is_ready = |election: &ParsedElection| election.phase == Phase::Open && election.full.certified == certified as u64;
     let started = Instant::now();
     loop {
         match client.election(id).await {

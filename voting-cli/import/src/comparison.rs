@@ -96,7 +96,7 @@ impl Summary {
         let thresholds = election.contests.first().map_or(ballots.contest.thresholds, |contest| contest.thresholds);
         let (rules, count) = (&Contest { thresholds, ..ballots.contest.clone() }, &ballots.count);
         let lot = Lot { seed: result.lot_seed().map_err(voting_client::Error::from)?.unwrap_or(Digest::ZERO), contest: 0 };
-        let roll = Roll { voters: election.model.roll_size, weight: election.model.roll_weight };
+        let roll = Roll { voters: election.full.roll_size, weight: election.full.roll_weight };
         let (outcome, verdict) = count_method(rules.method).count_for(roll, rules, count, lot);
         let expected = ContestReport::of(rules, count, &outcome, verdict);
         let mut options = Vec::new();
@@ -120,7 +120,7 @@ impl Summary {
         let seconds = casting.time.as_secs_f64();
         Ok(Self {
             election: election.id,
-            title: election.model.title.clone(),
+            title: election.full.title.clone(),
             ballots: ballots.selections.len() as u64,
             left_out: ballots.overvotes,
             cast: casting.ballots,

@@ -123,7 +123,7 @@ impl<'a> Import<'a> {
                 Phase::Closed => "close",
                 Phase::Tallied => "publish-result",
                 Phase::Published => return Ok((election, casting)),
-                Phase::Cancelled => return Err(ImportError::Cancelled(election.model.cancel_reason.unwrap_or_default())),
+                Phase::Cancelled => return Err(ImportError::Cancelled(election.full.cancel_reason.unwrap_or_default())),
             };
             self.step(id, step).await?;
         }
@@ -179,7 +179,7 @@ impl<'a> Import<'a> {
         let deadline = Instant::now() + self.timeout;
         let id = loop {
             let listed: Vec<ParsedListItem> = self.get("/elections").await?;
-            if let Some(found) = listed.iter().find(|election| election.model.description.contains(&mark)) {
+            if let Some(found) = listed.iter().find(|election| election.full.description.contains(&mark)) {
                 break found.id;
             }
             match create.send().await {
@@ -254,7 +254,7 @@ impl<'a> Import<'a> {
 
 /// Whether nobody but the trustees can take the next step.
 fn waits_for_trustees(election: &ParsedElection) -> bool {
-    let Some(sealing) = &election.model.sealing else { return false };
+    let Some(sealing) = &election.full.sealing else { return false };
     match election.phase {
         Phase::Ready => election.ceremony != Some(CeremonyPhase::Done),
         Phase::Closed => !sealing.decrypted,

@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use voting_client::office::Election;
 use voting_core::formats::table::text_of;
+use voting_gateway::api::full::PaperStatus;
 use voting_gateway::api::{PaperMarks, PaperRule, PaperStage, PaperVoters};
 
 use crate::consent::Consent;
@@ -110,28 +111,27 @@ fn describe(marks: &PaperMarks, done: &str) -> String {
 }
 
 async fn settle(election: &Election, consent: Consent, context: &Context) -> Result<()> {
-    let before = election.paper().await?;
+    let before = election.paper_full().await?;
     if before.stage == PaperStage::Settling {
-        warn_of_unopened(election, before.precedence, context).await?;
+        warn_of_unopened(election, &before, context).await?;
         let marked = pluralize(before.marked, "voter is", "voters are");
         let question = format!("{marked} marked. Once that is settled, no mark can be added or taken back.\nSettle it?");
         consent.confirm(&context.out, &question, "the marks can still be changed")?;
     }
-    status::print(election, &election.settle_paper(Some(before.marked)).await?, context).await
+    status::print(election, &election.settle_paper_full(Some(before.marked)).await?, context).await
 }
 
 /// Says which online ballots the settlement will leave sealed, while their voters can still vote on paper instead.
-async fn warn_of_unopened(election: &Election, precedence: PaperRule, context: &Context) -> Result<()> {
-    let unopened = election.unopened_ballots().await?.unopened;
-    if unopened.is_empty() {
+async fn warn_of_unopened(election: &Election, status: &PaperStatus, context: &Context) -> Result<()> {
+    if status.unopened.is_empty() {
         return Ok(());
     }
     let contests = election.show().await?.election.contests;
-    for ballots in unopened {
+    for ballots in &status.unopened {
         let title = contests.get(usize::from(ballots.contest)).map_or("?", |contest| contest.title.as_str());
         context.out.warn(format!("{}: {ballots}", sanitize(title)));
     }
-    if precedence == PaperRule::PaperWins {
+    if status.precedence == PaperRule::PaperWins {
         context
             .out
             .note("to have their votes counted, give those who voted online a ballot paper, and mark them before you settle");

@@ -279,7 +279,7 @@ async fn check(who: &TrusteeArgs, context: &Context) -> Result<()> {
 
 async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let ((mut trustee, client, mut id), out) = (args.who.connect(context).await?, &context.out);
-    if args.bundle.is_none() && client.meeting(id).await.is_ok() {
+    if args.bundle.is_none() && client.meeting_full(id).await.is_ok() {
         let Some(vote) = trustee.due_vote().await? else {
             return conclude(&client, id, "No vote is waiting for you.\n", out).await;
         };
@@ -296,7 +296,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
                 return out.result(&answer, || next.to_owned());
             }
             out.note(Awaited::Paper.to_string());
-            while client.election(id).await?.notes.awaits_paper.is_some() {
+            while client.election(id).await?.election.full.awaits_paper.is_some() {
                 tokio::time::sleep(POLL_INTERVAL).await;
             }
             continue;

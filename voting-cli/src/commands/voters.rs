@@ -108,7 +108,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 async fn freeze(args: &FreezeArgs, context: &Context) -> Result<()> {
     let election = managed(&context.client()?, &args.election).await?;
     if args.consent.needs_prompt(&context.out) {
-        let voting_gateway::api::Election { title, certified, .. } = election.show().await?.election.model;
+        let voting_gateway::api::full::Election { title, certified, .. } = election.show().await?.election.full;
         let certified = pluralize(certified, "voter has a certified key", "voters have a certified key");
         let question = format!(
             "In `{title}`, {certified}. Once the roll is frozen, nobody else can ever vote in it.\nFreeze it at {}?",
@@ -128,7 +128,7 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
     })?;
     let election = managed(&context.client()?, &args.election).await?;
     let keys = list.into_keys();
-    let earlier = election.show().await?.election.model.certified;
+    let earlier = election.show().await?.election.full.certified;
     let bar = context.out.progress(keys.len() as u64, "registering keys {bar:40} {pos} of {len}");
     let registered = election.register_keys(&keys, |sent| bar.set_position(sent as u64)).await?;
     bar.finish_and_clear();
@@ -167,7 +167,7 @@ async fn print_notes(election: &Election, list: &VoterList, context: &Context) -
 
 /// Warns if the roll's weights may reveal sealed votes. A failure is ignored, because publishing warns again.
 async fn warn_of_weights(election: &Election, context: &Context) {
-    if election.show().await.is_ok_and(|shown| shown.notes.weights_may_reveal == Some(true)) {
+    if election.show().await.is_ok_and(|shown| shown.election.full.weights_may_reveal == Some(true)) {
         context.out.warn(REVEALING_ROLL);
     }
 }

@@ -8,7 +8,8 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use voting_ballot_files::table::text_of;
 use voting_count::text::tidied;
-use voting_gateway::api::{AttachmentModel, FileKind, NewQuestion, PresentationModel, StoredFile};
+use voting_gateway::api::full::NewContest;
+use voting_gateway::api::{AttachmentModel, FileKind, PresentationModel, StoredFile};
 
 use crate::client::Client;
 use crate::exit::{CliError, Result};
@@ -44,7 +45,7 @@ impl LocalFiles {
     }
 
     /// Uploads the files, and names them in the question.
-    pub(super) async fn add_to(self, question: &mut NewQuestion, client: &Client) -> Result<()> {
+    pub(super) async fn add_to(self, question: &mut NewContest, client: &Client) -> Result<()> {
         if let Some(path) = &self.text {
             question.text = Some(read_text(path)?);
         }

@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use voting_core::election::{Contest, Precedence};
-use voting_gateway::api::{MemberGroup, NewAudience, NewQuestion, PaperRule};
+use voting_gateway::api::full::NewContest;
+use voting_gateway::api::{MemberGroup, NewAudience, PaperRule};
 
 use super::local_files::LocalFiles;
 use crate::exit::Result;
@@ -73,22 +74,19 @@ impl StatuteArgs {
         self.paper.map(|choice| Precedence::from(choice).into())
     }
 
-    /// Returns the further fields of a contest with [these options](Self::options), and the files that are still to be uploaded.
-    pub(super) fn into_question(self, contest: &Contest) -> Result<(NewQuestion, LocalFiles)> {
+    /// Adds these rules to the request for a contest with [these options](Self::options). Returns the files that are still to be uploaded.
+    pub(super) fn add_to(self, new: &mut NewContest, contest: &Contest) -> Result<LocalFiles> {
         let by_option = |files: Vec<(String, PathBuf)>| -> Result<Vec<(u16, PathBuf)>> {
             files.into_iter().map(|(name, file)| Ok((find_listed_option(contest, &name)?, file))).collect()
         };
         let audience = NewAudience { name: self.group_name, groups: self.groups, except: self.except };
-        let question = NewQuestion {
-            motion: self.motion.then_some(true),
-            text: self.text,
-            reopen: self.reopen.map(|name| find_listed_option(contest, &name)).transpose()?,
-            by_head: self.by_head.then_some(true),
-            audience: Some(audience).filter(|audience| *audience != NewAudience::default()),
-            ..NewQuestion::default()
-        };
+        new.motion = self.motion.then_some(true);
+        new.text = self.text;
+        new.reopen = self.reopen.map(|name| find_listed_option(contest, &name)).transpose()?;
+        new.by_head = self.by_head.then_some(true);
+        new.audience = Some(audience).filter(|audience| *audience != NewAudience::default());
         let (photos, statements) = (by_option(self.photo)?, by_option(self.statement)?);
-        Ok((question, LocalFiles { text: self.text_file, attachments: self.attach, photos, statements }))
+        Ok(LocalFiles { text: self.text_file, attachments: self.attach, photos, statements })
     }
 }
 

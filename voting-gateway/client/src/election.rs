@@ -3,27 +3,27 @@
 use std::ops::Deref;
 
 use http::Method;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use voting_api::{
-    ElectionNotes, ElectionResult, InvalidField, ParsedElection, ParsedListItem, ResultNotes, RollUnits, SecrecyModel, merged,
-};
+use voting_api::full::{self, SecrecyModel};
+use voting_api::{ElectionNotes, ElectionResult, InvalidField, ParsedElection, ParsedListItem, ResultNotes, RollUnits, merged};
 use voting_core::ElectionId;
 use voting_core::election::{Charter, Contest};
 
 use crate::client::Client;
 use crate::error::Result;
 
-/// An election and its notes, which share one JSON object.
+/// An election as a gateway shows it. `election.full` has every field.
 #[derive(Debug, Clone)]
 pub struct ShownElection {
     /// The election.
     pub election: ParsedElection,
-    /// Its restores and warnings, its rule for paper, and the further fields of its contests.
+    /// Deprecated: use [`ParsedElection::full`], of which this is a view.
     pub notes: ElectionNotes,
 }
 
-/// A result and its notes, which share one JSON object. It dereferences to the result.
+/// The views of a result. It dereferences to the result.
+///
+/// Deprecated: use [`full::ElectionResult`], which has every field.
 #[derive(Debug, Clone)]
 pub struct ShownResult {
     /// The result.
@@ -33,8 +33,7 @@ pub struct ShownResult {
 }
 
 impl ShownElection {
-    /// Returns the contests as they are counted: their thresholds have the required majority, the motion and the option that
-    /// re-opens nominations, and the options that were withdrawn after publication are marked.
+    /// Like [`ParsedElection::rules`], from the view.
     pub fn rules(&self) -> Result<Vec<Contest>, InvalidField> {
         let contests = self.election.current_contests();
         let Some(mut definition) = self.election.definition.clone() else { return Ok(contests) };
@@ -51,7 +50,7 @@ impl Serialize for ShownElection {
 
 impl<'de> Deserialize<'de> for ShownElection {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        read_both(deserializer).map(|(election, notes)| Self { election, notes })
+        ParsedElection::deserialize(deserializer).map(Self::from)
     }
 }
 
@@ -72,14 +71,8 @@ impl Serialize for ShownResult {
 
 impl<'de> Deserialize<'de> for ShownResult {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        read_both(deserializer).map(|(result, notes)| Self { result, notes })
+        full::ElectionResult::deserialize(deserializer).map(Self::from)
     }
-}
-
-/// Reads a model and its notes. Some fields belong to both, which `flatten` would give only to the first.
-fn read_both<'de, M: DeserializeOwned, N: DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<(M, N), D::Error> {
-    let json = serde_json::Value::deserialize(deserializer)?;
-    M::deserialize(&json).and_then(|model| Ok((model, N::deserialize(&json)?))).map_err(serde::de::Error::custom)
 }
 
 /// Writes a model and its notes. Merging sorts the fields, so it is done only if they `share_fields`.
@@ -125,17 +118,12 @@ impl Client {
     }
 
     /// Fetches an election's level of secrecy, its terms, and whose turn it is.
-    pub async fn secrecy(&self, id: ElectionId) -> Result<SecrecyModel> {
+    pub async fn secrecy_full(&self, id: ElectionId) -> Result<SecrecyModel> {
         self.get(&format!("/elections/{id}/secrecy")).await
     }
 
     /// Fetches the result, or the votes so far, on the gateway's word. [`Self::audit`] recounts it.
-    pub async fn reported_result(&self, id: ElectionId) -> Result<ShownResult> {
-        self.get(&format!("/elections/{id}/results")).await
-    }
-
-    /// Fetches which online ballots that result leaves sealed, because they were too few beside the paper ones.
-    pub async fn reported_unopened(&self, id: ElectionId) -> Result<voting_api::UnopenedNotes> {
+    pub async fn reported_result_full(&self, id: ElectionId) -> Result<full::ElectionResult> {
         self.get(&format!("/elections/{id}/results")).await
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use http::Method;
 use tokio::time::{Instant, sleep};
-use voting_api::{Meeting, MeetingDisclosure, MeetingList, MeetingVote, VoteDisclosure};
+use voting_api::full::{Meeting, MeetingList, MeetingVote};
 use voting_core::ElectionId;
 use voting_core::election::Phase;
 
@@ -29,32 +29,30 @@ pub enum MeetingChanges {
 
 impl Client {
     /// Lists the meetings that the caller may see.
-    pub async fn meetings(&self) -> Result<Vec<Meeting>> {
+    pub async fn meetings_full(&self) -> Result<Vec<Meeting>> {
         Ok(self.get::<MeetingList>("/meetings").await?.meetings)
     }
 
     /// Fetches a meeting with its attendance and its votes.
-    pub async fn meeting(&self, id: ElectionId) -> Result<Meeting> {
+    pub async fn meeting_full(&self, id: ElectionId) -> Result<Meeting> {
         self.get(&format!("/meetings/{id}")).await
     }
 
-    /// Fetches what each vote of a meeting may reveal, and whether its figures are held. Show a vote's `warning` to members before
-    /// they cast.
-    pub async fn disclosures(&self, meeting: ElectionId) -> Result<Vec<VoteDisclosure>> {
-        Ok(self.get::<MeetingDisclosure>(&format!("/meetings/{meeting}")).await?.votes)
-    }
-
-    /// Like [`Self::disclosures`], for one vote.
-    pub async fn disclosure(&self, meeting: ElectionId, vote: ElectionId) -> Result<VoteDisclosure> {
-        let id = vote.to_string();
-        Ok(self.disclosures(meeting).await?.into_iter().find(|vote| vote.id == id).unwrap_or_default())
+    /// Fetches one vote of a meeting. Show its `warning` to members before they cast.
+    pub async fn meeting_vote(&self, meeting: ElectionId, vote: ElectionId) -> Result<MeetingVote> {
+        let (meeting, id) = (self.meeting_full(meeting).await?, vote.to_string());
+        meeting.votes.into_iter().find(|vote| vote.id == id).ok_or_else(|| self.malformed("the meeting lacks this vote"))
     }
 
     /// Returns a meeting as soon as it has changed since `seen`, or unchanged after about 25 seconds. It outlasts a restart of
     /// the gateway.
-    pub async fn meeting_after(&self, seen: &Meeting, changes: MeetingChanges) -> Result<Meeting> {
+    pub async fn meeting_after_full(&self, seen: &Meeting, changes: MeetingChanges) -> Result<Meeting> {
+        self.meeting_above(&seen.id, seen.height, changes).await
+    }
+
+    pub(crate) async fn meeting_above(&self, id: &str, height: u64, changes: MeetingChanges) -> Result<Meeting> {
         let turnout = if changes == MeetingChanges::Turnout { "&turnout=true" } else { "" };
-        let path = format!("/meetings/{}?after={}{turnout}", self.parse_id(&seen.id)?, seen.height);
+        let path = format!("/meetings/{}?after={height}{turnout}", self.parse_id(id)?);
         let mut failed_at = None;
         loop {
             match self.request(Method::GET, path.as_str()).fetch().await {
@@ -81,9 +79,9 @@ pub(crate) fn is_over(meeting: &Meeting) -> bool {
     matches!(meeting.phase(), Ok(Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled))
 }
 
-/// Returns the votes that take ballots. The one that the chair has called comes first.
+/// Like [`Meeting::open_votes`], for the deprecated view.
 #[must_use]
-pub fn open_votes(meeting: &Meeting) -> Vec<&MeetingVote> {
+pub fn open_votes(meeting: &voting_api::Meeting) -> Vec<&voting_api::MeetingVote> {
     let mut open: Vec<_> = meeting.votes.iter().filter(|vote| matches!(vote.phase(), Ok(Phase::Open))).collect();
     open.sort_by_key(|vote| vote.ahead);
     open

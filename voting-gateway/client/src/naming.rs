@@ -21,7 +21,7 @@ impl Named for ParsedListItem {
     }
 
     fn title(&self) -> &str {
-        &self.model.title
+        &self.full.title
     }
 }
 

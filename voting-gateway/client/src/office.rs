@@ -33,19 +33,18 @@ mod run_off;
 mod trustee_mail;
 mod visibility;
 mod waiting;
-mod warned;
 
 use std::fmt;
 use std::sync::Arc;
 
 use http::Method;
-use voting_api::{NewCharter, NewTerms};
+use serde::Serialize;
+use voting_api::{NewCharter, NewTerms, full};
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 
 pub use self::draft::Draft;
 pub use self::election::{DEFAULT_PATIENCE, Election, Progress};
-pub use self::erasure::Erased;
 pub use self::list::VoterList;
 pub use self::meeting::Meeting;
 pub use self::meeting_vote::{MeetingVote, VoteDraft};
@@ -53,7 +52,6 @@ pub use self::members::{MemberImport, Members};
 pub use self::question::{Audience, Question};
 pub use self::roll::{Invitation, Member, Registered};
 pub use self::waiting::WaitsFor;
-pub use self::warned::WarnedMember;
 use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::Result;
@@ -101,25 +99,35 @@ impl Office {
         Ok(election)
     }
 
-    /// Like [`Self::create`], from a [`NewElection`](voting_api::NewElection) or a [`NewCharter`]. Returns the draft as the gateway
-    /// shows it.
+    /// Like [`Self::create`], from the API's own model. `terms` ask for a short ceremony or the key of an earlier election. Returns
+    /// the draft as the gateway shows it.
+    pub async fn create_full(&self, new: &full::NewElection, terms: Option<&NewTerms>) -> Result<ShownElection> {
+        match terms {
+            Some(terms) => self.send_with_terms(new, terms, None).await,
+            None => self.send_new(new, None).await,
+        }
+    }
+
+    /// Like [`Self::create_full`], from a deprecated view: a [`NewElection`](voting_api::NewElection) or a [`NewCharter`].
     pub async fn create_from(&self, new: &(impl Clone + Into<NewCharter>)) -> Result<ShownElection> {
-        self.send_new(&new.clone().into(), None).await
+        let new: NewCharter = new.clone().into();
+        self.send_new(&new, None).await
     }
 
     /// Like [`Self::create_from`], with a short ceremony or the key of an earlier election.
     pub async fn create_with_terms(&self, new: &(impl Clone + Into<NewCharter>), terms: &NewTerms) -> Result<ShownElection> {
-        self.send_with_terms(&new.clone().into(), terms, None).await
+        let new: NewCharter = new.clone().into();
+        self.send_with_terms(&new, terms, None).await
     }
 
-    async fn send_with_terms(&self, new: &NewCharter, terms: &NewTerms, key: Option<String>) -> Result<ShownElection> {
+    async fn send_with_terms(&self, new: &(impl Serialize + Sync), terms: &NewTerms, key: Option<String>) -> Result<ShownElection> {
         let can_resume = key.is_some();
         let created = self.send_new(new, key).await?;
         if created.election.phase != Phase::Draft {
             return Ok(created);
         }
         let election = self.election(created.election.id);
-        if let Err(error) = election.set_terms(terms).await {
+        if let Err(error) = election.set_terms_full(terms).await {
             // Without its terms, the draft may be less secret than was asked for.
             if !can_resume {
                 drop(election.delete().await);
@@ -129,7 +137,7 @@ impl Office {
         election.show().await
     }
 
-    async fn send_new(&self, new: &NewCharter, key: Option<String>) -> Result<ShownElection> {
+    async fn send_new(&self, new: &(impl Serialize + Sync), key: Option<String>) -> Result<ShownElection> {
         self.client.request(Method::POST, "/elections").with_key(key).json(new).fetch().await
     }
 

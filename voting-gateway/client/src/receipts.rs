@@ -9,7 +9,7 @@ mod proof;
 use std::collections::HashMap;
 use std::time::Duration;
 
-use voting_api::ReceiptModel;
+use voting_api::full::ReceiptModel;
 use voting_core::epoch::Genesis;
 use voting_core::receipt::Receipt;
 use voting_core::{BallotHash, Canonical as _, ElectionId, PartitionId, Timestamp};
@@ -74,7 +74,7 @@ impl HeldBallots {
     pub fn read(server: &ServerWallet) -> Result<Self> {
         let mut held = Vec::new();
         for wallet in server.voters()? {
-            let title = wallet.election()?.map(|election| election.model.title);
+            let title = wallet.election()?.map(|election| election.full.title);
             held.extend(wallet.ballots()?.into_iter().map(|stored| HeldBallot {
                 wallet: wallet.clone(),
                 title: title.clone(),

@@ -116,8 +116,8 @@ impl Trustee {
         // The gateway's word only saves a download: the decryption checks the phase in the bundle.
         let phase = match self.client.election(self.election).await {
             Err(error) if error.has_code("unknown_election") => Phase::Ready, // not announced yet
-            Ok(shown) if shown.notes.quorum_rule.is_some() => return self.step_in_meeting(&ceremony).await,
-            Ok(shown) if shown.notes.awaits_paper.is_some() => return Ok(Step::Waiting(Awaited::Paper)),
+            Ok(shown) if shown.election.full.quorum_rule.is_some() => return self.step_in_meeting(&ceremony).await,
+            Ok(shown) if shown.election.full.awaits_paper.is_some() => return Ok(Step::Waiting(Awaited::Paper)),
             shown => shown?.election.phase,
         };
         match phase {
@@ -134,7 +134,7 @@ impl Trustee {
         if !ceremony.definition().is_mixed() {
             return Ok(false);
         }
-        let (number, due) = (self.number_in(ceremony)?, self.client.secrecy(self.election).await?.due);
+        let (number, due) = (self.number_in(ceremony)?, self.client.secrecy_full(self.election).await?.due);
         Ok(!due.is_empty() && due.iter().all(|due| due.duty == TrusteeDuty::Mix && due.trustee != number))
     }
 

@@ -6,16 +6,14 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::full::{MeetingVote, NewElection, NewVote};
 use voting_core::election::{Charter, Phase, Question, Secrecy};
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
 
 use super::elections::ElectionsApi;
 use super::meetings::as_meeting;
-use super::models::{
-    Cancel, NewCharter, NewElection, NewVote, NewVoteCharter, Noted, NotedNewVote, NotedVote, OpenVote, RepeatVote, SecrecyRule,
-    SecrecyWarning, VoteNames, VoteTime,
-};
+use super::models::{Cancel, OpenVote, RepeatVote, SecrecyRule, SecrecyWarning, VoteNames, VoteTime};
 use super::run_off::next_title;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
@@ -36,7 +34,7 @@ pub(crate) struct AgendaApi(pub(super) GatewayState);
 enum CreateResponse {
     /// Set up.
     #[oai(status = 201)]
-    Created(Json<NotedVote>),
+    Created(Json<MeetingVote>),
 }
 
 #[OpenApi]
@@ -49,11 +47,10 @@ impl AgendaApi {
     /// A question's `audience` is one of the meeting's, given by its name or by its groups and exceptions. While the meeting is a
     /// draft, a new one is added to it.
     #[oai(path = "/meetings/:id/votes", method = "post", operation_id = "createVote")]
-    async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NotedNewVote>) -> Result<CreateResponse, Problem> {
+    async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewVote>) -> Result<CreateResponse, Problem> {
         let (caller, meeting) = self.chair(headers, &id).await?;
-        let Noted(vote, notes) = body.0;
-        let (when, chain) = (vote.when.unwrap_or_default(), PartitionId::of_election(meeting.id()));
-        let new = NewVoteCharter { vote, notes };
+        let new = body.0;
+        let (when, chain) = (new.when.unwrap_or_default(), PartitionId::of_election(meeting.id()));
         if when != VoteTime::Later {
             check_confirmed(&caller, &meeting)?;
         }
@@ -61,7 +58,8 @@ impl AgendaApi {
         let id = match Key::of(headers)? {
             Some(key) => {
                 let check = |id| self.charter(id, &meeting, new.clone(), &known).map(drop);
-                self.0.access.id_for_key(&caller, &key, &(meeting.id(), &new), chain, check).await?
+                // Stored keys have the digest of the fields in alphabetical order.
+                self.0.access.id_for_key(&caller, &key, &(meeting.id(), serde_json::json!(new)), chain, check).await?
             }
             None => ElectionId::on_chain(chain, random_bytes().map_err(Problem::internal)?),
         };
@@ -83,15 +81,15 @@ impl AgendaApi {
         headers: &HeaderMap,
         id: Path<String>,
         vote: Path<String>,
-        body: Json<NotedNewVote>,
-    ) -> Result<Json<NotedVote>, Problem> {
+        body: Json<NewVote>,
+    ) -> Result<Json<MeetingVote>, Problem> {
         let (_, meeting) = self.chair(headers, &id).await?;
-        let (before, Noted(vote, notes)) = (self.vote_of(&meeting, &vote)?, body.0);
+        let (before, new) = (self.vote_of(&meeting, &vote)?, body.0);
         check_on_agenda(&before)?;
-        if vote.when.is_some_and(|when| when != VoteTime::Later) {
+        if new.when.is_some_and(|when| when != VoteTime::Later) {
             return Err(Problem::invalid_field("when", "a vote that is replaced stays on the agenda: open it afterwards"));
         }
-        let (id, new) = (before.id(), NewVoteCharter { vote, notes });
+        let id = before.id();
         let known = self.audiences_beside(&meeting, &new, Some(id)).await?;
         let (charter, audiences) = self.charter(id, &meeting, new, &known)?;
         let meeting = self.sharing(meeting, &audiences).await?;
@@ -111,7 +109,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<OpenVote>,
-    ) -> Result<Json<NotedVote>, Problem> {
+    ) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.open_vote(&meeting, &vote, body.ahead.unwrap_or(false)).await?;
         self.show(vote.id())
@@ -124,7 +122,7 @@ impl AgendaApi {
     /// to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
     /// nobody voted is cancelled. The result is at `/elections/{vote}/results`.
     #[oai(path = "/meetings/:id/votes/:vote/close", method = "post", operation_id = "closeVote")]
-    async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+    async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.close_vote(vote.id()).await?;
         self.show(vote.id())
@@ -135,7 +133,7 @@ impl AgendaApi {
     /// For those who run the meeting. The meeting's `verdicts` and its minutes then say what was decided, without any figure. The
     /// vote stays `tallied`, and can still be published.
     #[oai(path = "/meetings/:id/votes/:vote/announce", method = "post", operation_id = "announceVerdict")]
-    async fn announce(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+    async fn announce(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.announce_verdict(&vote).await?;
         self.show(vote.id())
@@ -145,7 +143,7 @@ impl AgendaApi {
     ///
     /// For those who run the meeting. `discloses` in `GET /elections/{vote}` tells them what the figures reveal.
     #[oai(path = "/meetings/:id/votes/:vote/publish", method = "post", operation_id = "publishVote")]
-    async fn publish(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+    async fn publish(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.publish_vote(&vote).await?;
         self.show(vote.id())
@@ -181,7 +179,7 @@ impl AgendaApi {
     /// For those who run the meeting. Gives every member one vote, whatever their weight. A vote on the agenda is changed. One that
     /// has been called is cancelled unread and called again, so members vote again; the response is the new vote.
     #[oai(path = "/meetings/:id/votes/:vote/by-head", method = "post", operation_id = "countVoteByHead")]
-    async fn by_head(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<NotedVote>, Problem> {
+    async fn by_head(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
         let id = self.0.meetings.count_by_head(&meeting, &vote).await?;
         note_about(&format!("vote {id}"));
@@ -198,7 +196,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<Cancel>,
-    ) -> Result<Json<NotedVote>, Problem> {
+    ) -> Result<Json<MeetingVote>, Problem> {
         let (_, vote) = self.chaired(headers, &id, &vote).await?;
         self.0.meetings.cancel_vote(vote.id(), body.0.reason).await?;
         self.show(vote.id())
@@ -216,7 +214,7 @@ impl AgendaApi {
         id: Path<String>,
         vote: Path<String>,
         body: Json<RepeatVote>,
-    ) -> Result<Json<NotedVote>, Problem> {
+    ) -> Result<Json<MeetingVote>, Problem> {
         let (meeting, earlier) = self.chaired(headers, &id, &vote).await?;
         let language = self.0.mail.current().await?.language();
         let title = |subject: &str| next_title(&earlier.definition().title, subject, language);
@@ -264,18 +262,17 @@ impl AgendaApi {
         if vote.meeting_id() == Some(meeting.id()) { Ok(vote) } else { Err(unknown_election(id)) }
     }
 
-    fn show(&self, id: ElectionId) -> Result<Json<NotedVote>, Problem> {
-        let (vote, disclosure) = self.0.meetings.vote(id)?;
-        Ok(Json(Noted(vote, disclosure)))
+    fn show(&self, id: ElectionId) -> Result<Json<MeetingVote>, Problem> {
+        self.0.meetings.vote(id).map(Json)
     }
 
     async fn audiences_beside(
         &self,
         meeting: &ElectionState,
-        new: &NewVoteCharter,
+        new: &NewVote,
         replaced: Option<ElectionId>,
     ) -> Result<Vec<Audience>, Problem> {
-        let requested: Vec<_> = new.notes.contests.iter().filter_map(|question| question.audience.clone()).collect();
+        let requested: Vec<_> = new.contests.iter().filter_map(|contest| contest.audience.clone()).collect();
         // A vote for everyone must not depend on the store's record of audiences, which a restore may have lost.
         if requested.is_empty() && why_fixed(meeting).is_some() {
             return Ok(Vec::new());
@@ -297,20 +294,22 @@ impl AgendaApi {
         &self,
         id: ElectionId,
         meeting: &ElectionState,
-        new: NewVoteCharter,
+        new: NewVote,
         known: &[Audience],
     ) -> Result<(Charter, Vec<Audience>), Problem> {
-        let NewVoteCharter { vote: NewVote { title, contests, secret, paper, revote, .. }, notes } = new;
+        let NewVote { title, contests, secret, paper, revote, .. } = new;
         let secrecy = &meeting.definition().secrecy;
         if secret == Some(true) && *secrecy == Secrecy::Open {
             return Err(Problem::invalid_field("secret", "this meeting has no key, so its votes are by name"));
         }
         let first = contests.first().ok_or_else(|| Problem::invalid_field("contests", "a vote needs a question"))?;
         let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| first.title.clone());
-        let election =
-            NewElection { title, contests: Some(contests), revote, secrecy: Some(SecrecyRule::Open), ..NewElection::default() };
-        let mut new = NewCharter::from(election);
-        (new.notes.contests, new.notes.paper) = (notes.contests, paper);
+        let mut new = NewElection::default();
+        new.title = title;
+        new.contests = Some(contests);
+        new.revote = revote;
+        new.secrecy = Some(SecrecyRule::Open);
+        new.paper = paper;
         let builder = AudienceBuilder::shared(known.to_vec());
         let (mut charter, audiences) = ElectionsApi(self.0.clone()).requested_charter(id, new, None, builder)?;
         let is_new = |question: &Question| question.audience.is_some_and(|index| usize::from(index) >= known.len());

@@ -7,14 +7,13 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Json, PlainText};
 use poem_openapi::{ApiResponse, Enum, OpenApi, ResponseContent};
+use voting_api::full::{MeetingMember, MeetingMembers, Standing};
 use voting_core::crypto::Signature;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
-use super::models::{
-    DoorRequest, Holders, MeetingMember, MeetingMembers, NewProxy, Noted, SignedStep, Standing, StepChange, Warned,
-};
+use super::models::{DoorRequest, Holders, NewProxy, SignedStep, StepChange};
 use super::voters::parse_key;
 use crate::attendance::{sheet, without_times};
 use crate::auth::caller::Caller;
@@ -81,7 +80,7 @@ impl AttendanceApi {
         Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
             MembersContent::Csv(PlainText(sheet(members, self.0.rolls.units(&meeting).await.scale())))
         } else {
-            MembersContent::Json(Json(MeetingMembers { members }))
+            MembersContent::Json(Json(listed(members)))
         }))
     }
 
@@ -94,7 +93,7 @@ impl AttendanceApi {
         headers: &HeaderMap,
         id: Path<String>,
         body: Json<DoorRequest>,
-    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
+    ) -> Result<Json<MeetingMember>, Problem> {
         let (_, meeting) = self.managed_meeting(headers, &id).await?;
         self.warned(meeting.id(), self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?).await
     }
@@ -109,7 +108,7 @@ impl AttendanceApi {
         headers: &HeaderMap,
         id: Path<String>,
         body: Json<DoorRequest>,
-    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
+    ) -> Result<Json<MeetingMember>, Problem> {
         let (_, meeting) = self.managed_meeting(headers, &id).await?;
         self.warned(meeting.id(), self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?).await
     }
@@ -119,14 +118,16 @@ impl AttendanceApi {
     /// For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name, and warns of
     /// proxies under which nobody will vote.
     #[oai(path = "/elections/:id/proxies", method = "get", operation_id = "listProxies")]
-    async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Warned<MeetingMembers>>, Problem> {
+    async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MeetingMembers>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let election = self.0.ledgers.meeting_of(&election);
         let members = self.0.door.grantors(&election).await?;
         if members.len() > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
-        Ok(Json(Noted(MeetingMembers { members }, self.0.door.all_warnings(&election).await?)))
+        let mut list = listed(members);
+        list.warnings = self.0.door.all_warnings(&election).await?;
+        Ok(Json(list))
     }
 
     /// Record a written proxy
@@ -135,12 +136,7 @@ impl AttendanceApi {
     /// one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. While a holder has yet to
     /// cast the member's ballot in a called vote, a new holder is refused with 409 `proxy_in_use`. It is safe to repeat.
     #[oai(path = "/elections/:id/proxies", method = "post", operation_id = "setProxy")]
-    async fn set_proxy(
-        &self,
-        headers: &HeaderMap,
-        id: Path<String>,
-        body: Json<NewProxy>,
-    ) -> Result<Json<Warned<MeetingMember>>, Problem> {
+    async fn set_proxy(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewProxy>) -> Result<Json<MeetingMember>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         let election = self.0.ledgers.meeting_of(&election);
         election.terms().proxies().ok_or(Code::NoProxies)?;
@@ -152,7 +148,7 @@ impl AttendanceApi {
     /// For those on the roll of a meeting, or of an election with proxies. Says whether they are checked in, whose proxies they
     /// hold, and which ballots they may cast now.
     #[oai(path = "/elections/:id/me", method = "get", operation_id = "getStanding")]
-    async fn standing(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Warned<Standing>>, Problem> {
+    async fn standing(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Standing>, Problem> {
         let (election, member) = self.member(headers, &id).await?;
         self.warned_standing(election.id(), member).await
     }
@@ -178,7 +174,7 @@ impl AttendanceApi {
     /// For those on the roll of a meeting, or of an election with proxies. The step is signed with the member's certified key.
     /// It is safe to repeat. After 409 `step_sequence`, get the standing and sign the step again.
     #[oai(path = "/elections/:id/attendance", method = "post", operation_id = "takeAttendanceStep")]
-    async fn step(&self, headers: &HeaderMap, id: Path<String>, body: Json<SignedStep>) -> Result<Json<Warned<Standing>>, Problem> {
+    async fn step(&self, headers: &HeaderMap, id: Path<String>, body: Json<SignedStep>) -> Result<Json<Standing>, Problem> {
         let (election, member) = self.member(headers, &id).await?;
         let step = parse_step(self.0.rolls.pseudonym(election.id(), &member.label)?, &body)?;
         self.0.door.take_signed(&election, step).await?;
@@ -187,14 +183,16 @@ impl AttendanceApi {
 }
 
 impl AttendanceApi {
-    async fn warned(&self, id: ElectionId, member: MeetingMember) -> Result<Json<Warned<MeetingMember>>, Problem> {
-        let warnings = self.0.door.warnings_for(id, &member.label).await?;
-        Ok(Json(Noted(member, warnings)))
+    async fn warned(&self, id: ElectionId, mut member: MeetingMember) -> Result<Json<MeetingMember>, Problem> {
+        member.warnings = self.0.door.warnings_for(id, &member.label).await?;
+        Ok(Json(member))
     }
 
-    async fn warned_standing(&self, id: ElectionId, member: Voter) -> Result<Json<Warned<Standing>>, Problem> {
+    async fn warned_standing(&self, id: ElectionId, member: Voter) -> Result<Json<Standing>, Problem> {
         let warnings = self.0.door.warnings_for(id, &member.label).await?;
-        Ok(Json(Noted(self.0.door.standing(id, member).await?, warnings)))
+        let mut standing = self.0.door.standing(id, member).await?;
+        standing.warnings = warnings;
+        Ok(Json(standing))
     }
 
     async fn managed_meeting(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
@@ -214,6 +212,12 @@ impl AttendanceApi {
         let member = self.0.door.member(election.id(), &pseudonym, account.label_in(election.id())).await?;
         Ok((election, member))
     }
+}
+
+fn listed(members: Vec<MeetingMember>) -> MeetingMembers {
+    let mut list = MeetingMembers::default();
+    list.members = members;
+    list
 }
 
 fn parse_step(member: Pseudonym, step: &SignedStep) -> Result<AttendanceStep, Problem> {

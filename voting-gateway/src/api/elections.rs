@@ -8,6 +8,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, NewContest, NewElection};
 use voting_core::codec::Canonical as _;
 use voting_core::count::{QuorumOf, Settings, Ties};
 use voting_core::crypto::PublicKey;
@@ -20,12 +21,10 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::models::{
-    AwaitedPaper, Cancel, Candidate, CannotVoteReason, Close, ContestModel, DisclosureModel, Election, ElectionListItem,
-    ElectionNotes, ElectionProofModel, ListItemNotes, NO_END, NO_START, NewCharter, NewContest, NewElection, Noted, NotedElection,
-    NotedListItem, NotedNewElection, OptionModel, Prolong, RestoreModel, RollExtensionModel, ThresholdsModel, TimingRule,
-    WeightDisclosure, WithdrawalModel, word,
+    AwaitedPaper, Cancel, Candidate, CannotVoteReason, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel,
+    RollExtensionModel, TimingRule, WithdrawalModel, word,
 };
-use super::questions::{question_models, requested_question};
+use super::questions::requested_question;
 use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
@@ -52,7 +51,7 @@ pub(crate) struct ElectionsApi(pub(super) GatewayState);
 enum CreateResponse {
     /// Set up, as a draft.
     #[oai(status = 201)]
-    Created(Json<NotedElection>),
+    Created(Json<Election>),
 }
 
 /// A caller's status in one election, from the roll and the ledger.
@@ -78,14 +77,14 @@ impl ElectionsApi {
     ///
     /// Lists every published election that the caller may see, without meetings and their votes. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/elections", method = "get", operation_id = "listElections")]
-    async fn list(&self, headers: &HeaderMap) -> Result<Json<Vec<NotedListItem>>, Problem> {
+    async fn list(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         self.items(caller.as_ref(), |_| true).await
     }
 
     /// List the elections that the caller has voted in
     #[oai(path = "/user/voted-elections", method = "get", operation_id = "listVotedElections")]
-    async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<NotedListItem>>, Problem> {
+    async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.access.signed_in(headers).await?;
         self.items(Some(&caller), |status| status.has_voted).await
     }
@@ -94,13 +93,13 @@ impl ElectionsApi {
     ///
     /// For organisers and administrators. It starts as a draft, visible only to those who run it.
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
-    async fn create(&self, headers: &HeaderMap, body: Json<NotedNewElection>) -> Result<CreateResponse, Problem> {
+    async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
-        let (new, chain) = (NewCharter::from(body.0), self.0.monitor.least_busy_chain());
+        let (new, chain) = (body.0, self.0.monitor.least_busy_chain());
         let id = match Key::of(headers)? {
             Some(key) => {
                 let check = |id| self.charter(id, new.clone(), None, &[]).map(drop);
-                self.0.access.id_for_key(&caller, &key, &new, chain, check).await?
+                self.0.access.id_for_key(&caller, &key, &new.in_stable_order(), chain, check).await?
             }
             None => self.0.rolls.keyring().new_id(chain)?,
         };
@@ -116,7 +115,7 @@ impl ElectionsApi {
 
     /// Get an election
     #[oai(path = "/elections/:id", method = "get", operation_id = "getElection")]
-    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
+    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         self.show(election.id(), caller.as_ref()).await
@@ -144,8 +143,8 @@ impl ElectionsApi {
         headers: &HeaderMap,
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
-        body: Json<NotedNewElection>,
-    ) -> Result<Json<NotedElection>, Problem> {
+        body: Json<NewElection>,
+    ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         refuse_in_meetings(
             &election,
@@ -154,7 +153,7 @@ impl ElectionsApi {
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let earlier = self.0.rolls.drafted_audiences(&election).await?;
-        let (charter, audiences) = self.charter(id, body.0.into(), Some(&election), &earlier)?;
+        let (charter, audiences) = self.charter(id, body.0, Some(&election), &earlier)?;
         self.0.elections.replace_draft(&election, charter, &audiences, expected).await?;
         self.show(id, Some(&caller)).await
     }
@@ -191,7 +190,7 @@ impl ElectionsApi {
         headers: &HeaderMap,
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
-    ) -> Result<Json<NotedElection>, Problem> {
+    ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
         self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await?;
@@ -219,7 +218,7 @@ impl ElectionsApi {
     /// For those who run the election, from its publication to its end. The new end is public, and must be later than the current
     /// one. An election without an end stays as it is: it is open until it is closed.
     #[oai(path = "/elections/:id/prolong", method = "post", operation_id = "prolongElection")]
-    async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<NotedElection>, Problem> {
+    async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_in_meetings(&election, "nothing has a fixed end: the chair closes it")?;
         let id = election.id();
@@ -236,7 +235,7 @@ impl ElectionsApi {
     ///
     /// For those who run the election. An election with fixed times opens automatically, and cannot be opened early.
     #[oai(path = "/elections/:id/open", method = "post", operation_id = "openElection")]
-    async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
+    async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
         self.0.door.carry_proxies_over(election.id()).await?;
@@ -261,7 +260,7 @@ impl ElectionsApi {
         /// Never publish a result that reveals how people voted, even if the call is repeated. A meeting's vote never is.
         hold_revealing: Query<Option<bool>>,
         body: Json<Close>,
-    ) -> Result<Json<NotedElection>, Problem> {
+    ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let publish = match (body.publish, hold_revealing.0) {
@@ -287,7 +286,7 @@ impl ElectionsApi {
     /// For those who run the election, if closing it did not publish the result. This releases a held result, whatever it
     /// reveals: look at the election's `discloses` first.
     #[oai(path = "/elections/:id/publish-result", method = "post", operation_id = "publishResult")]
-    async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
+    async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_meeting(&election)?;
         self.0.elections.publish_result(&election).await?;
@@ -298,7 +297,7 @@ impl ElectionsApi {
     ///
     /// For those who run the election. The reason is public.
     #[oai(path = "/elections/:id/cancel", method = "post", operation_id = "cancelElection")]
-    async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<NotedElection>, Problem> {
+    async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         if election.is_meeting() {
@@ -384,7 +383,7 @@ impl ElectionsApi {
         &self,
         caller: Option<&Caller>,
         wanted: impl Fn(&VoterStatus) -> bool,
-    ) -> Result<Json<Vec<NotedListItem>>, Problem> {
+    ) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let state = self.0.ledgers.chains().snapshot();
         let run = self.0.access.run_by(caller).await?;
         let mut visible: Vec<_> =
@@ -398,28 +397,28 @@ impl ElectionsApi {
             let status = self.status(caller, election).await?;
             if wanted(&status) {
                 let definition = election.definition();
-                let item = ElectionListItem {
-                    id: election.id().to_string(),
-                    title: definition.title.clone(),
-                    description: definition.description.clone(),
-                    start_date: definition.opens_at.to_string(),
-                    end_date: election.closes_at().to_string(),
-                    has_voted: status.has_voted,
-                    phase: election.phase().to_string(),
-                    eligible: status.is_eligible(),
-                    managed: run.has(election.id()),
-                    roll_size: election.roll_size(),
-                    voted: Turnout::of(election).voted,
-                    secrecy: secrecy_word(&definition.secrecy).to_owned(),
-                };
-                let titles = election.terms().languages().map(translations::titles);
-                items.push(Noted(item, ListItemNotes { timing: Some(word(definition.timing)), titles }));
+                let mut item = ElectionListItem::default();
+                item.id = election.id().to_string();
+                item.title = definition.title.clone();
+                item.description = definition.description.clone();
+                item.start_date = definition.opens_at.to_string();
+                item.end_date = election.closes_at().to_string();
+                item.has_voted = status.has_voted;
+                item.phase = election.phase().to_string();
+                item.eligible = status.is_eligible();
+                item.managed = run.has(election.id());
+                item.roll_size = election.roll_size();
+                item.voted = Turnout::of(election).voted;
+                item.secrecy = secrecy_word(&definition.secrecy).to_owned();
+                item.timing = Some(word(definition.timing));
+                item.titles = election.terms().languages().map(translations::titles);
+                items.push(item);
             }
         }
         Ok(Json(items))
     }
 
-    pub(super) async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<NotedElection>, Problem> {
+    pub(super) async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<Election>, Problem> {
         let state = self.0.ledgers.chains().of(id).replica.state();
         let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
         let status = self.status(caller, election).await?;
@@ -435,84 +434,34 @@ impl ElectionsApi {
         } else {
             Vec::new()
         };
-        let turnout = Turnout::of(election);
         let hands_out_links = managed
             && election.phase() == Phase::Draft
             && election.meeting_id().is_none()
             && !caller.is_some_and(Caller::is_program);
         let link = |name: &str| hands_out_links.then(|| self.0.elections.trustee_link(id, name));
-        let disclosure = managed.then(|| Disclosure::of(election)).flatten();
-        let notes = self.notes(election, disclosure.clone()).await;
-        let shown = Election {
-            id: id.to_string(),
-            title: definition.title.clone(),
-            description: definition.description.clone(),
-            start_date: definition.opens_at.to_string(),
-            end_date: definition.closes_at.to_string(),
-            closes_at: election.closes_at().to_string(),
-            opened_at: entered_at(election, Phase::Open).map(|at| at.to_string()),
-            closed_at: entered_at(election, Phase::Closed).map(|at| at.to_string()),
-            created_by: definition.created_by.clone(),
-            eligible_voters,
-            contests: definition.contests.iter().map(contest_model).collect(),
-            phase: election.phase().to_string(),
-            timing: word(definition.timing),
-            revote: word(definition.revote),
-            results: word(definition.results),
-            secrecy: secrecy_word(&definition.secrecy).to_owned(),
-            sealing: definition
-                .secrecy
-                .trustees()
-                .map(|trustees| sealing_model(trustees, election, self.0.elections.invitations(id), link)),
-            discloses: disclosure.map(|Disclosure { few, alike, .. }| DisclosureModel { few, alike }),
-            roll_size: election.roll_size(),
-            roll_weight: election.roll_weight(),
-            frozen_roll: election.frozen_roll().map(|root| root.to_string()),
-            roll_extensions: election.roll_extensions().iter().map(RollExtensionModel::from).collect(),
-            withdrawals: WithdrawalModel::all(election),
-            certified: election.certified(),
-            voted: turnout.voted,
-            ballots: turnout.ballots,
-            cancel_reason: election.cancel_reason().map(str::to_owned),
-            registrar: definition.registrar.to_string(),
-            context: election.context().to_string(),
-            ballot_context: election.ballot_context().to_string(),
-            chain: state.chain().to_string(),
-            has_voted: status.has_voted,
-            eligible: status.is_eligible(),
-            managed,
-            my_weight: status.weight,
-            my_key: status.key.map(|key| key.to_string()),
-            my_sequence: status.sequence,
-            reason: reason(caller, &status, election).map(word),
-        };
-        Ok(Json(Noted(Noted(shown, notes), self.0.rolls.units(election).await)))
+        let mut shown = public_model(election);
+        shown.eligible_voters = eligible_voters;
+        shown.sealing =
+            definition.secrecy.trustees().map(|trustees| sealing_model(trustees, election, self.0.elections.invitations(id), link));
+        shown.discloses = managed.then(|| Disclosure::of(election)).flatten().map(disclosure_model);
+        shown.chain = state.chain().to_string();
+        shown.has_voted = status.has_voted;
+        shown.eligible = status.is_eligible();
+        shown.managed = managed;
+        shown.my_weight = status.weight;
+        shown.my_key = status.key.map(|key| key.to_string());
+        shown.my_sequence = status.sequence;
+        shown.reason = reason(caller, &status, election).map(word);
+        shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
+        shown.units = self.0.rolls.units(election).await;
+        Ok(Json(shown))
     }
 
-    async fn notes(&self, election: &ElectionState, disclosure: Option<Disclosure>) -> ElectionNotes {
-        let weights_may_reveal = if election.is_called() {
+    async fn weights_may_reveal(&self, election: &ElectionState) -> bool {
+        if election.is_called() {
             self.0.meetings.warning(election).is_some_and(|warning| warning.weights)
         } else {
             self.0.rolls.weights_may_reveal(election).await
-        };
-        ElectionNotes {
-            restores: election.restores().iter().map(RestoreModel::of_election).collect(),
-            least_sequence: restores::least_sequence(election),
-            weights_may_reveal: weights_may_reveal.then_some(true),
-            discloses: disclosure.map(|Disclosure { weights, weights_undecided, few_in, .. }| WeightDisclosure {
-                weights,
-                weights_undecided,
-                few_in,
-            }),
-            paper: election.terms().paper().map(Into::into),
-            awaits_paper: AwaitedPaper::of(election),
-            contests: question_models(election),
-            proxies: election.terms().proxies().map(Into::into),
-            meeting: election.meeting_id().or_else(|| election.is_meeting().then(|| election.id())).map(|id| id.to_string()),
-            meeting_audiences: if is_listed(election) { Vec::new() } else { election.terms().audiences().to_vec() },
-            quorum_rule: election.terms().quorum().map(Into::into),
-            languages: election.terms().languages().map(Into::into),
-            follows: election.terms().vote().and_then(|vote| vote.follows).map(|id| id.to_string()),
         }
     }
 
@@ -520,7 +469,7 @@ impl ElectionsApi {
     fn charter(
         &self,
         id: ElectionId,
-        new: NewCharter,
+        new: NewElection,
         before: Option<&ElectionState>,
         earlier: &[Audience],
     ) -> Result<(Charter, Vec<Audience>), Problem> {
@@ -533,21 +482,22 @@ impl ElectionsApi {
     pub(super) fn requested_charter(
         &self,
         id: ElectionId,
-        NewCharter { mut election, notes }: NewCharter,
+        mut election: NewElection,
         before: Option<&ElectionState>,
         mut audiences: AudienceBuilder<'_>,
     ) -> Result<(Charter, Vec<Audience>), Problem> {
-        let contests = election.contests.iter_mut().flatten().zip(notes.contests).enumerate();
-        let questions = contests.map(|(index, (contest, new))| requested_question(index, contest, new, &mut audiences));
+        let contests = election.contests.iter_mut().flatten().enumerate();
+        let questions = contests.map(|(index, contest)| requested_question(index, contest, &mut audiences));
         let questions: Vec<_> = questions.collect::<Result<_, _>>()?;
         let audiences = audiences.done();
         let names = audiences.iter().map(|audience| audience.name.clone()).collect();
         let options_of = |contest: &NewContest| contest.options.iter().map(|option| option.name.clone()).collect();
         let requested: Vec<_> = election.contests.iter().flatten().map(options_of).chain(election.candidates.clone()).collect();
+        let (languages, paper, proxies) = (election.languages.take(), election.paper, election.proxies);
         let Charter { definition, terms } = Charter::from(self.definition(id, election, before)?).with_questions(names, questions);
         let terms =
-            terms.with_languages(notes.languages.map(|given| translations::fitted(given.into(), &requested, &definition.contests)));
-        let terms = terms.with_paper(notes.paper.map(Into::into)).with_proxies(notes.proxies.map(Into::into));
+            terms.with_languages(languages.map(|given| translations::fitted(given.into(), &requested, &definition.contests)));
+        let terms = terms.with_paper(paper.map(Into::into)).with_proxies(proxies.map(Into::into));
         Ok((Charter { definition, terms }, audiences))
     }
 
@@ -667,28 +617,56 @@ fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16
     }
 }
 
-fn contest_model(contest: &Contest) -> ContestModel {
-    let Settings { unranked, earlier_stages, tie_order, .. } = contest.settings();
-    let option = |option: &ContestOption| OptionModel { name: option.name.clone(), description: option.description.clone() };
-    ContestModel {
-        title: contest.title.clone(),
-        method: contest.method.into(),
-        seats: contest.seats,
-        min: contest.min,
-        max: contest.max,
-        allow_blank: contest.allow_blank,
-        max_score: contest.max_score,
-        thresholds: ThresholdsModel {
-            majority: contest.thresholds.majority.into(),
-            quorum_percent: contest.thresholds.quorum_percent,
-            quorum_of: contest.thresholds.quorum_of().into(),
-            ties: contest.thresholds.ties().into(),
-        },
-        order: contest.order().into(),
-        unranked: unranked.map(Into::into),
-        earlier_stages: earlier_stages.map(Into::into),
-        tie_order: (!tie_order.is_empty()).then(|| contest.options.iter().map(|option| option.name.clone()).collect()),
-        withdrawn: contest.withdrawn.clone(),
-        options: contest.options.iter().map(option).collect(),
-    }
+/// Describes what an election's state says, the same for every caller.
+fn public_model(election: &ElectionState) -> Election {
+    let (id, definition, terms, turnout) = (election.id(), election.definition(), election.terms(), Turnout::of(election));
+    let mut shown = Election::default();
+    shown.id = id.to_string();
+    shown.title = definition.title.clone();
+    shown.description = definition.description.clone();
+    shown.start_date = definition.opens_at.to_string();
+    shown.end_date = definition.closes_at.to_string();
+    shown.closes_at = election.closes_at().to_string();
+    shown.opened_at = entered_at(election, Phase::Open).map(|at| at.to_string());
+    shown.closed_at = entered_at(election, Phase::Closed).map(|at| at.to_string());
+    shown.created_by = definition.created_by.clone();
+    shown.contests = ContestModel::all(election);
+    shown.phase = election.phase().to_string();
+    shown.timing = word(definition.timing);
+    shown.revote = word(definition.revote);
+    shown.results = word(definition.results);
+    shown.secrecy = secrecy_word(&definition.secrecy).to_owned();
+    shown.roll_size = election.roll_size();
+    shown.roll_weight = election.roll_weight();
+    shown.frozen_roll = election.frozen_roll().map(|root| root.to_string());
+    shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();
+    shown.withdrawals = WithdrawalModel::all(election);
+    shown.certified = election.certified();
+    shown.voted = turnout.voted;
+    shown.ballots = turnout.ballots;
+    shown.cancel_reason = election.cancel_reason().map(str::to_owned);
+    shown.registrar = definition.registrar.to_string();
+    shown.context = election.context().to_string();
+    shown.ballot_context = election.ballot_context().to_string();
+    shown.restores = election.restores().iter().map(RestoreModel::of_election).collect();
+    shown.least_sequence = restores::least_sequence(election);
+    shown.paper = terms.paper().map(Into::into);
+    shown.awaits_paper = AwaitedPaper::of(election);
+    shown.proxies = terms.proxies().map(Into::into);
+    shown.meeting = election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string());
+    shown.meeting_audiences = if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() };
+    shown.quorum_rule = terms.quorum().map(Into::into);
+    shown.languages = terms.languages().map(Into::into);
+    shown.follows = terms.vote().and_then(|vote| vote.follows).map(|id| id.to_string());
+    shown
+}
+
+fn disclosure_model(found: Disclosure) -> DisclosureModel {
+    let mut model = DisclosureModel::default();
+    model.few = found.few;
+    model.few_in = found.few_in;
+    model.alike = found.alike;
+    model.weights = found.weights;
+    model.weights_undecided = found.weights_undecided;
+    model
 }

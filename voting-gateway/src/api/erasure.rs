@@ -4,12 +4,10 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::full::{ErasureStatus, MemberErased};
 
 use super::mail::mailed_voter;
-use super::models::{
-    ErasureNotes, ErasureStatus, MailRecord, MailedVoter, MemberErased, MemberExport, MemberLookup, NewHold, Noted, NotedErasure,
-    Retention, RollEntry,
-};
+use super::models::{MailRecord, MailedVoter, MemberExport, MemberLookup, NewHold, Retention, RollEntry};
 use crate::accounts::Role;
 use crate::audit::note_about;
 use crate::codes::Code;
@@ -26,15 +24,17 @@ impl ErasureApi {
     ///
     /// Those who run the election also see its hold, when the retention period ends, and what was erased.
     #[oai(path = "/elections/:id/erasure", method = "get", operation_id = "getErasure")]
-    async fn status(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedErasure>, Problem> {
+    async fn status(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ErasureStatus>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         match caller {
             Some(caller) if self.0.access.runs(&caller, election.id()).await? => {
-                let notes = self.0.erasures.notes(Some(&self.0.ledgers.meeting_of(&election))).await?;
-                Ok(Json(Noted(self.0.erasures.status(&election).await?, notes)))
+                let mut status = self.0.erasures.status(&election).await?;
+                let owner = self.0.ledgers.meeting_of(&election);
+                (status.former_copies, status.buckets) = self.0.erasures.places(Some(&owner)).await?;
+                Ok(Json(status))
             }
-            _ => Ok(Json(Noted(self.0.erasures.public_status(election.id()), ErasureNotes::default()))),
+            _ => Ok(Json(self.0.erasures.public_status(election.id()))),
         }
     }
 
@@ -44,11 +44,13 @@ impl ErasureApi {
     /// and the server's decryption key, for good. The result and the bundle stay. It is safe to repeat. If the request times out,
     /// the server finishes the erasure by itself.
     #[oai(path = "/elections/:id/erasure", method = "post", operation_id = "eraseElection")]
-    async fn erase(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedErasure>, Problem> {
+    async fn erase(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ErasureStatus>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let report = self.0.erasures.erase(&election).await?;
-        let status = ErasureStatus { report: Some(report), ..self.0.erasures.public_status(election.id()) };
-        Ok(Json(Noted(status, self.0.erasures.notes(Some(&election)).await?)))
+        let mut status = self.0.erasures.public_status(election.id());
+        status.report = Some(report);
+        (status.former_copies, status.buckets) = self.0.erasures.places(Some(&election)).await?;
+        Ok(Json(status))
     }
 
     /// Put an election's personal data on hold
@@ -112,13 +114,11 @@ impl ErasureApi {
     ///
     /// For administrators. Rolls keep their copies until their elections are erased.
     #[oai(path = "/members/erase", method = "post", operation_id = "eraseMember")]
-    async fn erase_member(
-        &self,
-        headers: &HeaderMap,
-        body: Json<MemberLookup>,
-    ) -> Result<Json<Noted<MemberErased, ErasureNotes>>, Problem> {
+    async fn erase_member(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberErased>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
-        Ok(Json(Noted(self.0.erasures.erase_member(&body.member).await?, self.0.erasures.notes(None).await?)))
+        let mut erased = self.0.erasures.erase_member(&body.member).await?;
+        (erased.former_copies, erased.buckets) = self.0.erasures.places(None).await?;
+        Ok(Json(erased))
     }
 }
 

@@ -5,10 +5,9 @@ use std::sync::Arc;
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::payload::Json;
+use voting_api::full::{CopySetupState, NewCopySetup};
 
-use super::models::{
-    CopySetupNotes, CopySetupSource, CopySetupState, FirstAdministrator, NewCopySetup, NewFirstAdministrator, Noted, WithWait,
-};
+use super::models::{CopySetupSource, FirstAdministrator, NewFirstAdministrator};
 use crate::accounts::Role;
 use crate::audit;
 use crate::codes::Code;
@@ -36,17 +35,14 @@ impl FirstRunApi {
     ///
     /// For administrators. Returns the stored place without its secret key.
     #[oai(path = "/network/copy/setup", method = "get", operation_id = "getCopySetup")]
-    async fn copy(&self, headers: &HeaderMap) -> Result<Json<WithWait<CopySetupState>>, Problem> {
+    async fn copy(&self, headers: &HeaderMap) -> Result<Json<CopySetupState>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
         if let Some(control) = self.0.copy_control.get() {
-            return control.state().await.map(|(state, notes)| Json(Noted(state, notes)));
+            return control.state().await.map(Json);
         }
         let is_configured = self.0.ledgers.copy_report().is_some();
         let source = if is_configured { CopySetupSource::Configuration } else { CopySetupSource::Unavailable };
-        Ok(Json(Noted(
-            CopySetupState { source, place: None, is_on_same_disk: false, recovery_key: None },
-            CopySetupNotes::default(),
-        )))
+        Ok(Json(CopySetupState::new(source)))
     }
 
     /// Set up the continuous copy
@@ -54,11 +50,7 @@ impl FirstRunApi {
     /// For administrators of `voting serve`, unless its configuration has `backup.to`. The place is stored only if it can be
     /// written, read, listed and deleted from. Copying begins at once. Only the first response has the recovery key.
     #[oai(path = "/network/copy/setup", method = "put", operation_id = "setCopySetup")]
-    async fn set_copy(
-        &self,
-        headers: &HeaderMap,
-        body: Json<WithWait<NewCopySetup>>,
-    ) -> Result<Json<WithWait<CopySetupState>>, Problem> {
+    async fn set_copy(&self, headers: &HeaderMap, body: Json<NewCopySetup>) -> Result<Json<CopySetupState>, Problem> {
         self.change_copy(headers, Some(body.0)).await
     }
 
@@ -66,24 +58,20 @@ impl FirstRunApi {
     ///
     /// For administrators. Deletes the stored place and its secret key. What has been copied stays where it is.
     #[oai(path = "/network/copy/setup", method = "delete", operation_id = "removeCopySetup")]
-    async fn remove_copy(&self, headers: &HeaderMap) -> Result<Json<WithWait<CopySetupState>>, Problem> {
+    async fn remove_copy(&self, headers: &HeaderMap) -> Result<Json<CopySetupState>, Problem> {
         self.change_copy(headers, None).await
     }
 }
 
 impl FirstRunApi {
     /// Whoever chooses the place and has the recovery key has the whole server, so the caller must have confirmed who they are.
-    async fn change_copy(
-        &self,
-        headers: &HeaderMap,
-        setup: Option<WithWait<NewCopySetup>>,
-    ) -> Result<Json<WithWait<CopySetupState>>, Problem> {
+    async fn change_copy(&self, headers: &HeaderMap, setup: Option<NewCopySetup>) -> Result<Json<CopySetupState>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
         let control = Arc::clone(self.0.copy_control.get().ok_or(Code::CopySetupFixed)?);
-        let (state, notes) = control.change(setup.map(|Noted(setup, notes)| (setup, notes))).await?;
+        let state = control.change(setup).await?;
         if let Some(place) = &state.place {
             audit::note_about(&place.endpoint.as_ref().map_or_else(|| place.to.clone(), |url| format!("{} at {url}", place.to)));
         }
-        Ok(Json(Noted(state, notes)))
+        Ok(Json(state))
     }
 }

@@ -11,16 +11,14 @@ use poem_openapi::payload::{Json, Payload};
 use poem_openapi::registry::{MetaSchemaRef, Registry};
 use poem_openapi::types::Type as _;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::full::{Meeting, MeetingList, NewElection};
 use voting_core::election::Charter;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::elections::ElectionsApi;
-use super::models::{
-    Meeting, MeetingList, MeetingListNotes, NewCharter, NewElection, NewMeeting, Noted, NotedMeeting, SecrecyRule, TimingRule,
-    WithUnits,
-};
+use super::models::{NewMeeting, SecrecyRule, TimingRule};
 use crate::accounts::Role;
 use crate::codes::Code;
 use crate::idempotency::Key;
@@ -56,7 +54,7 @@ impl MeetingsApi {
     ///
     /// Lists every announced meeting that the caller may see. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/meetings", method = "get", operation_id = "listMeetings")]
-    async fn list(&self, headers: &HeaderMap) -> Result<Json<Noted<MeetingList, MeetingListNotes>>, Problem> {
+    async fn list(&self, headers: &HeaderMap) -> Result<Json<MeetingList>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let run = self.0.access.run_by(caller.as_ref()).await?;
         let (state, mut shown) = (self.0.ledgers.chains().snapshot(), BTreeSet::new());
@@ -71,12 +69,13 @@ impl MeetingsApi {
             let start = meeting.opened_at.as_ref().or(meeting.starts_at.as_ref()).and_then(|time| time.parse().ok());
             (start.unwrap_or(Timestamp::MAX), meeting.title.clone())
         });
-        let mut notes = MeetingListNotes { meetings: Vec::new() };
-        for Meeting { id, .. } in &meetings {
-            let meeting = self.0.meetings.current(id.parse().map_err(Problem::internal)?)?;
-            notes.meetings.push(self.0.rolls.units(&meeting).await);
+        for model in &mut meetings {
+            let meeting = self.0.meetings.current(model.id.parse().map_err(Problem::internal)?)?;
+            model.units = self.0.rolls.units(&meeting).await;
         }
-        Ok(Json(Noted(MeetingList { meetings }, notes)))
+        let mut list = MeetingList::default();
+        list.meetings = meetings;
+        Ok(Json(list))
     }
 
     /// Create a meeting
@@ -210,19 +209,17 @@ impl MeetingsApi {
             return Err(Problem::invalid_field("starts_at", error));
         }
         let quorum = quorum.unwrap_or_default().quorum().map_err(|error| Problem::invalid_at("quorum", error.to_string()))?;
-        let mut new = NewCharter::from(NewElection {
-            title,
-            description,
-            start_date: starts_at.unwrap_or_default(),
-            // An election needs a contest. `into_meeting` replaces it.
-            candidates: Some(vec!["Present".to_owned()]),
-            timing: Some(TimingRule::Officer),
-            // The office's trustees would have to be in the hall for every secret vote, so they are not the default here.
-            secrecy: secrecy.or_else(|| trustees.is_none().then_some(SecrecyRule::Secret)),
-            sealing: trustees,
-            ..NewElection::default()
-        });
-        new.notes.proxies = proxies;
+        let mut new = NewElection::default();
+        new.title = title;
+        new.description = description;
+        new.start_date = starts_at.unwrap_or_default();
+        // An election needs a contest. `into_meeting` replaces it.
+        new.candidates = Some(vec!["Present".to_owned()]);
+        new.timing = Some(TimingRule::Officer);
+        // The office's trustees would have to be in the hall for every secret vote, so they are not the default here.
+        new.secrecy = secrecy.or_else(|| trustees.is_none().then_some(SecrecyRule::Secret));
+        new.sealing = trustees;
+        new.proxies = proxies;
         let charter = ElectionsApi(self.0.clone()).requested_charter(id, new, before, AudienceBuilder::new(&[]))?.0;
         let charter = charter.into_meeting(quorum);
         charter.check()?;
@@ -246,7 +243,7 @@ impl Payload for MeetingJson {
     }
 
     fn register(registry: &mut Registry) {
-        WithUnits::<NotedMeeting>::register(registry);
+        Meeting::register(registry);
     }
 }
 

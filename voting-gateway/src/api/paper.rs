@@ -6,12 +6,13 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::full::PaperStatus;
 use voting_core::election::{Phase, Precedence};
 use voting_core::state::{ElectionState, PaperContest, PaperState};
 
 use super::models::{
-    AwaitedPaper, BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, Noted, NotedPaper, PaperCount, PaperCountState,
-    PaperFilter, PaperMarks, PaperStage, PaperStatus, PaperVersions, PaperVoterPage, PaperVoters, UnopenedNotes,
+    AwaitedPaper, BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, PaperCount, PaperCountState, PaperFilter,
+    PaperMarks, PaperStage, PaperVersions, PaperVoterPage, PaperVoters, UnopenedBallots,
 };
 use crate::auth::caller::Caller;
 use crate::codes::Code;
@@ -28,7 +29,7 @@ impl PaperApi {
     ///
     /// For those who run the election. It shows the caller's own figures, and those of other tellers only once two agree.
     #[oai(path = "/elections/:id/paper", method = "get", operation_id = "getPaper")]
-    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedPaper>, Problem> {
+    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<PaperStatus>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         self.status(&caller, &election)
     }
@@ -89,7 +90,7 @@ impl PaperApi {
     /// For those who run the election, once it is closed. The marks become final, and so does the vote that counts for anyone who
     /// has voted both ways. Where too few have voted online for a decryption, the paper is counted alone. It is safe to repeat.
     #[oai(path = "/elections/:id/paper/settle", method = "post", operation_id = "settlePaper")]
-    async fn settle(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewSettlement>) -> Result<Json<NotedPaper>, Problem> {
+    async fn settle(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewSettlement>) -> Result<Json<PaperStatus>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         self.0.paper.settle(election.id(), body.marked).await?;
         self.status(&caller, self.0.paper.election(election.id())?.as_ref())
@@ -108,7 +109,7 @@ impl PaperApi {
         /// Index of the contest, from 0.
         contest: Path<u16>,
         body: Json<FiguresModel>,
-    ) -> Result<Json<NotedPaper>, Problem> {
+    ) -> Result<Json<PaperStatus>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let teller = self.teller(&caller, &election, paper_of(&election)?).ok_or(Code::NotATeller)?;
         self.0.paper.count(election.id(), contest.0, &teller, body.0).await?;
@@ -146,21 +147,20 @@ impl PaperApi {
         caller.session().map(|_| self.0.paper.teller(election.id(), paper, &caller.account))
     }
 
-    fn status(&self, caller: &Caller, election: &ElectionState) -> Result<Json<NotedPaper>, Problem> {
+    fn status(&self, caller: &Caller, election: &ElectionState) -> Result<Json<PaperStatus>, Problem> {
         let paper = paper_of(election)?;
         let teller = self.teller(caller, election, paper);
         let both_ways = both_ways(election, paper);
         let will_replace = !paper.is_settled() && paper.precedence() == Precedence::PaperWins;
-        let status = PaperStatus {
-            precedence: paper.precedence().into(),
-            stage: stage(election),
-            marked: paper.marked(),
-            both_ways,
-            online: election.voted().saturating_sub(if will_replace { both_ways } else { 0 }),
-            contests: (0..).zip(paper.contests()).map(|(contest, count)| count_model(contest, count, teller.as_ref())).collect(),
-            teller: teller.map(|teller| teller.name().to_owned()),
-        };
-        Ok(Json(Noted(status, UnopenedNotes::of(election))))
+        let mut status = PaperStatus::new(paper.precedence().into(), stage(election));
+        status.marked = paper.marked();
+        status.both_ways = both_ways;
+        status.online = election.voted().saturating_sub(if will_replace { both_ways } else { 0 });
+        status.contests =
+            (0..).zip(paper.contests()).map(|(contest, count)| count_model(contest, count, teller.as_ref())).collect();
+        status.teller = teller.map(|teller| teller.name().to_owned());
+        status.unopened = UnopenedBallots::all(election);
+        Ok(Json(status))
     }
 }
 

@@ -1,12 +1,10 @@
-//! Converts the questions of an election from and to API models.
+//! Reads the questions of an election from a request.
 
+use voting_api::full::NewContest;
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Majority, Question, Thresholds};
-use voting_core::state::ElectionState;
 
-use super::models::{
-    AttachmentModel, AudienceModel, MajorityRule, NewContest, NewQuestion, OptionModel, PresentationModel, QuestionModel, TieRule,
-};
+use super::models::{AttachmentModel, MajorityRule, OptionModel, PresentationModel, TieRule};
 use crate::problem::Problem;
 use crate::roll::AudienceBuilder;
 
@@ -17,11 +15,10 @@ const MOTION_OPTIONS: [&str; 2] = ["For", "Against"];
 pub(super) fn requested_question(
     index: usize,
     contest: &mut NewContest,
-    new: NewQuestion,
     audiences: &mut AudienceBuilder<'_>,
 ) -> Result<Question, Problem> {
     let wrong = |field: &str, reason: String| Problem::invalid_field(format!("contests[{index}].{field}"), reason);
-    let is_motion = new.motion.unwrap_or_default();
+    let is_motion = contest.motion.unwrap_or_default();
     if is_motion {
         if contest.tie_order.as_ref().is_some_and(|order| !order.is_empty()) {
             return Err(wrong("tie_order", "a tied motion fails".to_owned()));
@@ -31,7 +28,7 @@ pub(super) fn requested_question(
         }
         contest.ties.get_or_insert(TieRule::Fail);
     }
-    let majority = new.required_majority.map(RequiredMajority::try_from).transpose();
+    let majority = contest.required_majority.map(RequiredMajority::try_from).transpose();
     let majority = majority.map_err(|error| wrong("required_majority", error.to_string()))?;
     if let Some(required) = majority
         && let Some(named) = contest.majority.take()
@@ -39,9 +36,9 @@ pub(super) fn requested_question(
     {
         return Err(wrong("required_majority", "it contradicts `majority`; give only one of them".to_owned()));
     }
-    let attachments = new.attachments.iter().flatten().map(AttachmentModel::attachment);
+    let attachments = contest.attachments.iter().flatten().map(AttachmentModel::attachment);
     let attachments = attachments.collect::<Result<_, _>>().map_err(|error| wrong("attachments", error.to_string()))?;
-    let presentations = new.presentations.iter().flatten().map(PresentationModel::presentation);
+    let presentations = contest.presentations.iter().flatten().map(PresentationModel::presentation);
     let mut presentations =
         presentations.collect::<Result<Vec<_>, _>>().map_err(|error| wrong("presentations", error.to_string()))?;
     presentations.retain(|presentation| presentation.photo.is_some() || presentation.statement.is_some());
@@ -49,15 +46,15 @@ pub(super) fn requested_question(
         presentation.option = listed_at(contest, presentation.option);
     }
     presentations.sort_by_key(|presentation| presentation.option);
-    let audience = new.audience.map(|audience| audiences.add(audience)).transpose();
+    let audience = contest.audience.take().map(|audience| audiences.add(audience)).transpose();
     Ok(Question {
         is_motion,
-        text: new.text.unwrap_or_default(),
+        text: contest.text.take().unwrap_or_default(),
         attachments,
         majority,
-        reopen: new.reopen.map(|option| listed_at(contest, option)),
+        reopen: contest.reopen.map(|option| listed_at(contest, option)),
         audience: audience.map_err(|reason| wrong("audience", format!("it {reason}")))?.flatten(),
-        is_by_head: new.by_head.unwrap_or_default(),
+        is_by_head: contest.by_head.unwrap_or_default(),
         presentations,
     })
 }
@@ -75,16 +72,6 @@ fn listed_at(contest: &NewContest, option: u16) -> u16 {
     order.find(|(_, listed)| Some(*listed) == name).map_or(option, |(place, _)| place)
 }
 
-/// Describes an election's questions. There is one for each contest, or none.
-pub(super) fn question_models(election: &ElectionState) -> Vec<QuestionModel> {
-    let terms = election.terms();
-    let audience = |index: u8| {
-        let size = election.audience_sizes().get(usize::from(index)).copied().unwrap_or_default();
-        Some(AudienceModel { name: terms.audiences().get(usize::from(index))?.clone(), voters: size.voters, weight: size.weight })
-    };
-    terms.questions().iter().map(|question| QuestionModel::new(question, question.audience.and_then(audience))).collect()
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -96,15 +83,15 @@ mod tests {
     #[test]
     fn photos_stay_with_their_candidates_under_a_tie_order() {
         let Contest { title, method, options, .. } = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob", "Cyd"]);
-        let tie_order = Some(["Cyd", "Ada", "Bob"].map(str::to_owned).into());
-        let mut contest = NewContest { tie_order, ..NewContest::new(title, method, &options) };
+        let mut contest = NewContest::new(title, method, &options);
+        contest.tie_order = Some(["Cyd", "Ada", "Bob"].map(str::to_owned).into());
         let photo = |option: u8| PresentationModel {
             option: option.into(),
             photo: Some(Digest([option; 32]).to_string()),
             statement: None,
         };
-        let new = NewQuestion { presentations: Some(vec![photo(0), photo(2)]), ..NewQuestion::default() };
-        let question = requested_question(0, &mut contest, new, &mut AudienceBuilder::new(&[])).unwrap();
+        contest.presentations = Some(vec![photo(0), photo(2)]);
+        let question = requested_question(0, &mut contest, &mut AudienceBuilder::new(&[])).unwrap();
         let photos: Vec<_> = question.presentations.iter().map(|shown| (shown.option, shown.photo)).collect();
         assert_eq!(photos, [(0, Some(Digest([2; 32]))), (1, Some(Digest([0; 32])))]);
     }

@@ -9,6 +9,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
+use voting_api::full::{ContestResult, ElectionResult, Event, Events};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
 use voting_core::count::{Amount, Outcome, Pairs, Round, Step, Tie, TieBreak, TiePurpose, Verdict, share};
@@ -21,9 +22,8 @@ use voting_core::time::Timestamp;
 
 use super::elections::refuse_meeting;
 use super::models::{
-    AccountedResult, BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted,
-    NotedEvents, NotedResult, PairsModel, PaperShare, ResultAccount, ResultNotes, RollModel, RoundModel, TieModel, UnopenedNotes,
-    VerdictModel, VoteRecord, WithdrawalModel, is_counted, word,
+    CandidateResult, PairsModel, PaperShare, ResultAccount, RollModel, RoundModel, TieModel, UnopenedBallots, VerdictModel,
+    VoteRecord, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
 use crate::codes::Code;
@@ -53,7 +53,7 @@ impl ResultsApi {
         id: Path<String>,
         votes: Query<Option<usize>>,
         votes_after: Query<Option<String>>,
-    ) -> Result<Json<AccountedResult>, Problem> {
+    ) -> Result<Json<ElectionResult>, Problem> {
         refuse_meeting(&*self.0.ledgers.election(&id, false)?)?;
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
@@ -66,11 +66,12 @@ impl ResultsApi {
                 .ledgers
                 .scan(&election, after, limit, |position, at, entry| vote_records(&election, &meeting, position, at, entry))
                 .await?;
-            result.0.0.votes = scan.found.into_iter().flatten().collect();
-            result.0.0.votes_next = Some(cursor::format(scan.until));
+            result.votes = scan.found.into_iter().flatten().collect();
+            result.votes_next = Some(cursor::format(scan.until));
         }
-        let units = self.0.rolls.units(&election).await;
-        Ok(Json(Noted(Noted(result, ResultAccount::of_election(&election, units.scale()).into()), units)))
+        result.units = self.0.rolls.units(&election).await;
+        result.accounts = ResultAccount::of_election(&election, result.units.scale());
+        Ok(Json(result))
     }
 
     /// List an election's events
@@ -85,7 +86,7 @@ impl ResultsApi {
         after: Query<Option<String>>,
         limit: Query<Option<usize>>,
         wait_ms: Query<Option<u64>>,
-    ) -> Result<Json<NotedEvents>, Problem> {
+    ) -> Result<Json<Events>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
         let after = after.as_deref().map(cursor::parse).transpose()?;
@@ -93,12 +94,12 @@ impl ResultsApi {
         let until = tokio::time::Instant::now() + Duration::from_millis(wait_ms.unwrap_or(0)).min(MAX_EVENT_WAIT);
         let mut blocks = self.0.ledgers.chains().of(election.id()).replica.subscribe();
         loop {
-            let found = self.0.ledgers.events(&election, after, limit).await?;
+            let mut found = self.0.ledgers.events(&election, after, limit).await?;
             // A lagging subscription still tells that there is something new.
             let waited = tokio::time::timeout_at(until, blocks.recv());
             if !found.events.is_empty() || waited.await.is_err() {
-                let notes = self.event_notes(election.id(), &found.events).await?;
-                return Ok(Json(Noted(found, notes)));
+                self.mark_replaced(election.id(), &mut found.events).await?;
+                return Ok(Json(found));
             }
         }
     }
@@ -157,14 +158,20 @@ impl ResultsApi {
         Ok(meeting)
     }
 
-    async fn event_notes(&self, id: ElectionId, events: &[Event]) -> Result<EventNotes, Problem> {
-        let position = |event: &Event| if let Event::Ballot(ballot) = event { cursor::parse(&ballot.position).ok() } else { None };
-        let positions: Vec<_> = events.iter().map(position).collect();
-        let ballots: Vec<_> = positions.iter().flatten().copied().collect();
-        let replaced = self.0.ledgers.replaced_by_paper(id, &ballots).await?;
-        let notes =
-            |at: Option<Position>| BallotNotes { replaced_by_paper: at.is_some_and(|at| replaced.contains(&at)).then_some(true) };
-        Ok(EventNotes { events: positions.into_iter().map(notes).collect() })
+    /// Marks the ballots that have given way to paper ones.
+    async fn mark_replaced(&self, id: ElectionId, events: &mut [Event]) -> Result<(), Problem> {
+        let (mut positions, mut ballots) = (Vec::new(), Vec::new());
+        for event in events {
+            if let Event::Ballot(ballot) = event {
+                positions.push(cursor::parse(&ballot.position)?);
+                ballots.push(ballot);
+            }
+        }
+        let replaced = self.0.ledgers.replaced_by_paper(id, &positions).await?;
+        for (position, ballot) in positions.iter().zip(ballots) {
+            ballot.replaced_by_paper = replaced.contains(position).then_some(true);
+        }
+        Ok(())
     }
 
     /// Returns the election if the caller has the permission that `sees` tests.
@@ -230,7 +237,7 @@ fn vote_records(
 }
 
 /// Describes an election's certified result, or else its running tally.
-pub(crate) fn result_model(election: &ElectionState) -> NotedResult {
+pub(crate) fn result_model(election: &ElectionState) -> ElectionResult {
     let certified = election.report().filter(|_| is_counted(election.phase()));
     let contests: Vec<ContestResult> = match certified {
         Some(report) => {
@@ -254,34 +261,18 @@ pub(crate) fn result_model(election: &ElectionState) -> NotedResult {
         seats: option.seats,
         share: option.share.clone(),
     });
-    let notes = ResultNotes { contests: (0..contests.len()).map(|place| contest_notes(election, place)).collect() };
-    let result = ElectionResult {
-        election_id: election.id().to_string(),
-        candidates: candidates.collect(),
-        votes: Vec::new(),
-        votes_next: None,
-        total_votes: counted_voters(election),
-        phase: election.phase().to_string(),
-        is_final: certified.is_some(),
-        report: certified.map(|report| report.digest().to_string()),
-        lot_seed: certified.map(|report| report.seed.to_string()),
-        contests,
-        withdrawals: WithdrawalModel::all(election),
-    };
-    Noted(Noted(result, notes), UnopenedNotes::of(election))
-}
-
-fn contest_notes(election: &ElectionState, place: usize) -> ContestResultNotes {
-    let (terms, question) = (election.terms(), election.terms().question(place));
-    ContestResultNotes {
-        required_majority: election.rules().contests.get(place).and_then(|rules| rules.thresholds.required()).map(Into::into),
-        motion: question.is_motion.then_some(true),
-        reopen: question.reopen,
-        by_head: question.is_by_head.then_some(true),
-        audience: question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned()),
-        withheld: election.is_withheld(place).then_some(true),
-        paper: PaperShare::of(election, place),
-    }
+    let mut result = ElectionResult::default();
+    result.election_id = election.id().to_string();
+    result.candidates = candidates.collect();
+    result.total_votes = counted_voters(election);
+    result.phase = election.phase().to_string();
+    result.is_final = certified.is_some();
+    result.report = certified.map(|report| report.digest().to_string());
+    result.lot_seed = certified.map(|report| report.seed.to_string());
+    result.contests = contests;
+    result.withdrawals = WithdrawalModel::all(election);
+    result.unopened = UnopenedBallots::all(election);
+    result
 }
 
 fn contest(election: &ElectionState, place: usize, report: &ContestReport, outcome: Option<&Outcome>) -> ContestResult {
@@ -298,24 +289,30 @@ fn contest(election: &ElectionState, place: usize, report: &ContestReport, outco
         seats: option.seats,
         share: share_of.filter(|_| stands(option.option)).map(|base| share(option.votes.into(), base)),
     });
-    ContestResult {
-        title: report.title.clone(),
-        method: report.method.into(),
-        seats: report.seats,
-        options: options.collect(),
-        ballots: report.counts.ballots,
-        weight: report.counts.weight,
-        blank: report.counts.blank,
-        undervotes: report.counts.undervotes,
-        decided_by_lot: report.decided_by_lot.clone(),
-        rounds: outcome.iter().flat_map(|outcome| &outcome.rounds).map(round).collect(),
-        pairs: outcome.and_then(|outcome| Some(pairs_model(outcome.pairs.as_ref()?, outcome.seats.len()))),
-        ties: outcome.map(|outcome| ties(outcome, report)).unwrap_or_default(),
-        verdict: report.verdict.as_ref().and_then(verdict),
-        decision: outcome.map(|_| report.decision().into()),
-        share_of: share_of.and_then(|base| base.try_into().ok()),
-        roll: RollModel { voters: roll.voters, weight: roll.weight },
-    }
+    let mut result = ContestResult::new(report.title.clone(), report.method.into());
+    result.seats = report.seats;
+    result.options = options.collect();
+    result.ballots = report.counts.ballots;
+    result.weight = report.counts.weight;
+    result.blank = report.counts.blank;
+    result.undervotes = report.counts.undervotes;
+    result.decided_by_lot = report.decided_by_lot.clone();
+    result.rounds = outcome.iter().flat_map(|outcome| &outcome.rounds).map(round).collect();
+    result.pairs = outcome.and_then(|outcome| Some(pairs_model(outcome.pairs.as_ref()?, outcome.seats.len())));
+    result.ties = outcome.map(|outcome| ties(outcome, report)).unwrap_or_default();
+    result.verdict = report.verdict.as_ref().and_then(verdict);
+    result.decision = outcome.map(|_| report.decision().into());
+    result.share_of = share_of.and_then(|base| base.try_into().ok());
+    result.roll = RollModel { voters: roll.voters, weight: roll.weight };
+    let (terms, question) = (election.terms(), election.terms().question(place));
+    result.required_majority = rules.and_then(|rules| rules.thresholds.required()).map(Into::into);
+    result.motion = question.is_motion.then_some(true);
+    result.reopen = question.reopen;
+    result.by_head = question.is_by_head.then_some(true);
+    result.audience = question.audience.and_then(|index| terms.audiences().get(usize::from(index)).cloned());
+    result.withheld = election.is_withheld(place).then_some(true);
+    result.paper = PaperShare::of(election, place);
+    result
 }
 
 fn verdict(verdict: &Verdict) -> Option<Value> {

@@ -4,10 +4,11 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
+use voting_api::full::Election;
 use voting_core::election::MAX_TITLE_BYTES;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
-use super::models::{NewRunOff, NotedElection, RunOffChoice, RunOffOffer, RunOffOffers};
+use super::models::{NewRunOff, RunOffChoice, RunOffOffer, RunOffOffers};
 use crate::audit::note_about;
 use crate::elections::run_off::{Offer, offers};
 use crate::mail::template::Language;
@@ -44,7 +45,7 @@ impl RunOffApi {
     /// leaves nobody out. A contest has one run-off: repeating the request returns it, and another choice is refused, until it is
     /// deleted or cancelled.
     #[oai(path = "/elections/:id/run-off", method = "post", operation_id = "createRunOff")]
-    async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewRunOff>) -> Result<Json<NotedElection>, Problem> {
+    async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewRunOff>) -> Result<Json<Election>, Problem> {
         let (caller, earlier) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_in_meetings(&earlier, "a run-off is called with `POST /meetings/{id}/votes/{vote}/repeat`")?;
         self.0.ledgers.check_not_erased(earlier.id())?;

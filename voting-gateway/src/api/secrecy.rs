@@ -4,11 +4,12 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::payload::Json;
+use voting_api::full::SecrecyModel;
 use voting_core::election::{Phase, SERVER_TRUSTEE, SecrecyLevel};
 use voting_core::state::{ElectionState, SealedState};
 
 use super::elections::expected_context;
-use super::models::{DueModel, MixModel, NewTerms, Noted, NotedSecrecy, SecrecyModel, SecrecyNotes, TrusteeDuty};
+use super::models::{DueModel, MixModel, NewTerms, TrusteeDuty};
 use crate::elections::KeySource;
 use crate::ledger::visibility::unknown_election;
 use crate::problem::Problem;
@@ -26,13 +27,13 @@ impl SecrecyApi {
     /// Says who could read the ballots, and whose turn it is. Trustees have no accounts, so for an election that they
     /// guard, this needs only its id.
     #[oai(path = "/elections/:id/secrecy", method = "get", operation_id = "getSecrecy")]
-    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedSecrecy>, Problem> {
+    async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SecrecyModel>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.ledgers.election(&id, true)?;
         if election.sealed().is_none() && election.definition().secrecy.level() != SecrecyLevel::Guarded {
             self.0.access.election_for(caller.as_ref(), &id).await?;
         }
-        Ok(Json(noted_secrecy(&election)))
+        Ok(Json(secrecy_model(&election)))
     }
 
     /// Choose how a draft's trustees get their key
@@ -46,7 +47,7 @@ impl SecrecyApi {
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<NewTerms>,
-    ) -> Result<Json<NotedSecrecy>, Problem> {
+    ) -> Result<Json<SecrecyModel>, Problem> {
         let (caller, draft) = self.0.access.require_roll_manager(headers, &id).await?;
         if expected_context(if_match.0.as_deref())?.is_some_and(|expected| expected != draft.context()) {
             return Err(Problem::draft_changed(draft.context()));
@@ -68,41 +69,34 @@ impl SecrecyApi {
             }
         };
         self.0.elections.set_terms(&draft, source).await?;
-        Ok(Json(noted_secrecy(self.0.ledgers.election(&id, true)?.as_ref())))
+        Ok(Json(secrecy_model(self.0.ledgers.election(&id, true)?.as_ref())))
     }
-}
-
-fn noted_secrecy(election: &ElectionState) -> NotedSecrecy {
-    let mut notes = SecrecyNotes::default();
-    notes.weak_threshold = election.definition().secrecy.has_weak_threshold().then_some(true);
-    Noted(secrecy_model(election), notes)
 }
 
 fn secrecy_model(election: &ElectionState) -> SecrecyModel {
     let mixes = election.sealed().map_or(&[][..], SealedState::mixes);
     let published = election.tally().filter(|_| election.phase() == Phase::Published);
     let invalid = |contest: u16| Some(published?.0.get(usize::from(contest))?.overvotes);
-    SecrecyModel {
-        level: election.definition().secrecy.level().into(),
-        format: election.format(),
-        short_ceremony: election.terms().has_short_ceremony(),
-        shared_key: election.terms().key_record().is_some(),
-        visits: visits(election),
-        due: election
-            .duties()
-            .into_iter()
-            .filter_map(|(trustee, duty)| Some(DueModel { trustee, duty: TrusteeDuty::of(duty)? }))
-            .collect(),
-        mixes: mixes
-            .iter()
-            .map(|mix| MixModel {
-                contest: mix.contest(),
-                rows: mix.rows(),
-                mixers: mix.mixers().to_vec(),
-                invalid: invalid(mix.contest()),
-            })
-            .collect(),
-    }
+    let mut model = SecrecyModel::new(election.definition().secrecy.level().into(), election.format());
+    model.short_ceremony = election.terms().has_short_ceremony();
+    model.shared_key = election.terms().key_record().is_some();
+    model.visits = visits(election);
+    model.due = election
+        .duties()
+        .into_iter()
+        .filter_map(|(trustee, duty)| Some(DueModel { trustee, duty: TrusteeDuty::of(duty)? }))
+        .collect();
+    model.mixes = mixes
+        .iter()
+        .map(|mix| MixModel {
+            contest: mix.contest(),
+            rows: mix.rows(),
+            mixers: mix.mixers().to_vec(),
+            invalid: invalid(mix.contest()),
+        })
+        .collect();
+    model.weak_threshold = election.definition().secrecy.has_weak_threshold().then_some(true);
+    model
 }
 
 /// Returns the visits of a trustee who is always the first to come: one for their key, and one for each step.

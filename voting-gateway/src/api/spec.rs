@@ -113,6 +113,21 @@ const SESSION_OPTIONAL: &[&str] = &[
     "postChallenge",
 ];
 
+/// Responses with a field that has `oai(default)`, only because older gateways omit it.
+const WITH_LATER_FIELDS: &[&str] = &[
+    "ContestModel",
+    "DisclosureModel",
+    "Election",
+    "ElectionResult",
+    "ErasureStatus",
+    "MeetingMember",
+    "MeetingMembers",
+    "MemberErased",
+    "Network",
+    "PaperStatus",
+    "Standing",
+];
+
 /// Adds the `extra` schemas, security requirements, token scopes, and missing responses and their descriptions.
 ///
 /// An operation needs a session unless it is listed above.
@@ -126,6 +141,12 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
     for date in ["start_date", "end_date"] {
         if let Some(schema) = spec["components"]["schemas"]["NewElection"]["properties"][date].as_object_mut() {
             schema.remove("default");
+        }
+    }
+    for name in WITH_LATER_FIELDS {
+        let fields = spec.pointer_mut(&format!("/components/schemas/{name}/properties")).and_then(Value::as_object_mut);
+        for field in fields.into_iter().flat_map(|fields| fields.values_mut()).filter_map(Value::as_object_mut) {
+            field.remove("default");
         }
     }
     super::keys::describe(&mut spec);

@@ -8,6 +8,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
+use voting_api::full::{BallotStatus, ReceiptModel};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::codec::Canonical;
@@ -15,7 +16,7 @@ use voting_core::crypto::PublicKey;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Position};
 
-use super::models::{BallotNotes, BallotStatus, CastBallot, Noted, NotedReceipt, NotedStatus, PendingBallot, ReceiptModel};
+use super::models::{CastBallot, PendingBallot};
 use super::voters::{Enrolled, enrolled};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
@@ -31,10 +32,10 @@ pub(crate) struct VotesApi(pub(super) GatewayState);
 enum CastResponse {
     /// The same ballot was recorded before.
     #[oai(status = 200)]
-    AlreadyRecorded(Json<NotedReceipt>),
+    AlreadyRecorded(Json<ReceiptModel>),
     /// The ballot is recorded.
     #[oai(status = 201)]
-    Recorded(Json<NotedReceipt>),
+    Recorded(Json<ReceiptModel>),
     /// The ballot is pending. Poll the status URL, or send the same bytes again.
     #[oai(status = 202)]
     Pending(Json<PendingBallot>, #[oai(header = "Location")] String),
@@ -80,44 +81,35 @@ impl VotesApi {
     /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code. If `pending` turns into
     /// `unknown`, the ballot was lost in a crash: send it again.
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
-    async fn status(&self, hash: Path<String>) -> Result<Json<NotedStatus>, Problem> {
+    async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
         let hash = self.0.ledgers.resolve_ballot(&hash)?;
-        let unknown = BallotStatus {
-            ballot_hash: hash.to_string(),
-            code: hash.code(),
-            status: "unknown".to_owned(),
-            height: None,
-            index: None,
-            reason_code: None,
-            reason: None,
-            receipt_url: None,
-        };
-        let status = match self.0.ledgers.review_ballot(hash).await {
-            EntryStatus::Final(position) => BallotStatus {
-                status: "final".to_owned(),
-                height: Some(position.height.0),
-                index: Some(position.index),
-                receipt_url: Some(format!("{}/ballots/{hash}/receipt", self.0.path)),
-                ..unknown
-            },
-            EntryStatus::Refused { code, reason } => {
-                BallotStatus { status: "refused".to_owned(), reason_code: Some(code.into_owned()), reason: Some(reason), ..unknown }
+        let mut status = BallotStatus::default();
+        (status.ballot_hash, status.code) = (hash.to_string(), hash.code());
+        let stage = match self.0.ledgers.review_ballot(hash).await {
+            EntryStatus::Final(position) => {
+                (status.height, status.index) = (Some(position.height.0), Some(position.index));
+                status.receipt_url = Some(format!("{}/ballots/{hash}/receipt", self.0.path));
+                "final"
             }
-            EntryStatus::Pending => BallotStatus { status: "pending".to_owned(), ..unknown },
-            EntryStatus::Unknown => unknown,
+            EntryStatus::Refused { code, reason } => {
+                (status.reason_code, status.reason) = (Some(code.into_owned()), Some(reason));
+                "refused"
+            }
+            EntryStatus::Pending => "pending",
+            EntryStatus::Unknown => "unknown",
         };
-        let notes = match self.0.ledgers.chains().find_ballot(hash) {
-            Some((election, position)) => self.notes(election, position).await?,
-            None => BallotNotes::default(),
-        };
-        Ok(Json(Noted(status, notes)))
+        status.status = stage.to_owned();
+        if let Some((election, position)) = self.0.ledgers.chains().find_ballot(hash) {
+            status.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
+        }
+        Ok(Json(status))
     }
 
     /// Get a recorded ballot's receipt
     ///
     /// Identify the ballot by its hash or its code.
     #[oai(path = "/ballots/:hash/receipt", method = "get", operation_id = "getReceipt")]
-    async fn receipt(&self, hash: Path<String>) -> Result<Json<NotedReceipt>, Problem> {
+    async fn receipt(&self, hash: Path<String>) -> Result<Json<ReceiptModel>, Problem> {
         let hash = self.0.ledgers.resolve_ballot(&hash)?;
         let found = self.0.ledgers.chains().find_ballot(hash);
         let (election, position) =
@@ -166,23 +158,23 @@ impl VotesApi {
         CastResponse::Pending(Json(pending), status_url)
     }
 
-    async fn receipt_of(&self, election: ElectionId, hash: BallotHash, position: Position) -> Result<Json<NotedReceipt>, Problem> {
+    async fn receipt_of(&self, election: ElectionId, hash: BallotHash, position: Position) -> Result<Json<ReceiptModel>, Problem> {
         let (receipt, recorded_at) = self.0.ledgers.receipt(election, position).await?;
-        let model = ReceiptModel {
-            election_id: receipt.election.to_string(),
-            ballot_hash: hash.to_string(),
-            code: hash.code(),
-            height: position.height.0,
-            index: position.index,
-            recorded_at: recorded_at.to_string(),
-            proof: STANDARD.encode(receipt.to_canonical()),
-        };
-        Ok(Json(Noted(model, self.notes(election, position).await?)))
+        let mut model = ReceiptModel::default();
+        model.election_id = receipt.election.to_string();
+        model.ballot_hash = hash.to_string();
+        model.code = hash.code();
+        model.height = position.height.0;
+        model.index = position.index;
+        model.recorded_at = recorded_at.to_string();
+        model.proof = STANDARD.encode(receipt.to_canonical());
+        model.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
+        Ok(Json(model))
     }
 
-    async fn notes(&self, election: ElectionId, position: Position) -> Result<BallotNotes, Problem> {
+    async fn is_replaced(&self, election: ElectionId, position: Position) -> Result<bool, Problem> {
         let replaced = self.0.ledgers.replaced_by_paper(election, &[position]).await?;
-        Ok(BallotNotes { replaced_by_paper: replaced.contains(&position).then_some(true) })
+        Ok(replaced.contains(&position))
     }
 }
 

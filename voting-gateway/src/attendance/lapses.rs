@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use voting_api::{ProxyLapse, ProxyNotes, ProxyWarning};
+use voting_api::{ProxyLapse, ProxyWarning};
 use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange;
 use voting_core::ids::{ElectionId, Pseudonym};
@@ -17,28 +17,28 @@ use crate::problem::Problem;
 
 impl Door {
     /// Returns the warnings about a member's own proxy, and about those that they hold.
-    pub(crate) async fn warnings_for(&self, id: ElectionId, label: &str) -> Result<ProxyNotes, Problem> {
+    pub(crate) async fn warnings_for(&self, id: ElectionId, label: &str) -> Result<Vec<ProxyWarning>, Problem> {
         let election = self.election(id)?;
         if !takes_proxies(&election) {
-            return Ok(ProxyNotes::default());
+            return Ok(Vec::new());
         }
         let member = self.rolls.secret(id).await?.pseudonym(label);
         let held = election.attendance().member(&member).map(|attendee| attendee.holds.as_slice()).unwrap_or_default();
         let mut warnings = self.warnings_about(&election, [&[member][..], held].concat()).await?;
         warnings.extend(self.not_carried_over(&election, Some(label)).await?);
-        Ok(warnings.into())
+        Ok(warnings)
     }
 
     /// Returns the warnings about all proxies of a meeting or an election, sorted by the members' names.
-    pub(crate) async fn all_warnings(&self, election: &ElectionState) -> Result<ProxyNotes, Problem> {
+    pub(crate) async fn all_warnings(&self, election: &ElectionState) -> Result<Vec<ProxyWarning>, Problem> {
         if !takes_proxies(election) {
-            return Ok(ProxyNotes::default());
+            return Ok(Vec::new());
         }
         let members = election.attendance().members().map(|(member, _)| member).collect();
         let mut warnings = self.warnings_about(election, members).await?;
         warnings.extend(self.not_carried_over(election, None).await?);
         warnings.sort_by(|one, other| one.member.cmp(&other.member));
-        Ok(warnings.into())
+        Ok(warnings)
     }
 
     /// Refuses a new holder while the present one has yet to cast the member's ballot in a called vote. The grant would end that

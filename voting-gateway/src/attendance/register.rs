@@ -1,6 +1,7 @@
 //! Describes the members to the door and the office, and writes the attendance sheet.
 
-use voting_api::{MeetingMember, MemberName, MemberStep, Presence, Scale, StepChange};
+use voting_api::full::MeetingMember;
+use voting_api::{MemberName, MemberStep, Presence, Scale, StepChange};
 use voting_core::entry::AttendanceChange;
 use voting_core::state::{ElectionState, StepRecord};
 
@@ -37,19 +38,18 @@ impl Door {
             None => None,
         };
         let steps = attendee.into_iter().flat_map(|attendee| attendee.steps.iter());
-        Ok(MeetingMember {
-            label: voter.label,
-            name: voter.name,
-            weight: voter.weight,
-            status: match attendee {
-                Some(attendee) if attendee.is_present => Presence::Present,
-                _ if attendance.is_represented(&member) => Presence::Represented,
-                _ => Presence::Absent,
-            },
-            holder: holder.map(|Voter { label, name, .. }| MemberName { label, name }),
-            holds: attendee.map_or(0, |attendee| attendee.holds.len() as u32),
-            steps: steps.filter_map(step_model).collect(),
-        })
+        let status = match attendee {
+            Some(attendee) if attendee.is_present => Presence::Present,
+            _ if attendance.is_represented(&member) => Presence::Represented,
+            _ => Presence::Absent,
+        };
+        let mut model = MeetingMember::new(voter.label, status);
+        model.name = voter.name;
+        model.weight = voter.weight;
+        model.holder = holder.map(|Voter { label, name, .. }| MemberName { label, name });
+        model.holds = attendee.map_or(0, |attendee| attendee.holds.len() as u32);
+        model.steps = steps.filter_map(step_model).collect();
+        Ok(model)
     }
 
     async fn describe_all(&self, election: &ElectionState, voters: Vec<Voter>) -> Result<Vec<MeetingMember>, Problem> {

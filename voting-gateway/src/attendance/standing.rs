@@ -1,6 +1,7 @@
 //! Tells a member where they stand: whether they attend, whose proxies they hold, and which ballots they may cast.
 
-use voting_api::{HeldProxy, Holder, Standing, StandingBallot, StandingVote};
+use voting_api::full::Standing;
+use voting_api::{HeldProxy, Holder, StandingBallot, StandingVote};
 use voting_core::ballot::split_sequence;
 use voting_core::election::{Entitlement, Phase};
 use voting_core::ids::{ElectionId, Pseudonym};
@@ -55,16 +56,16 @@ impl Door {
             id: vote.id().to_string(),
             ballots: seats.iter().filter_map(|seat| self.ballot(vote, seat)).collect(),
         });
-        Ok(Standing {
-            votes: votes.collect(),
-            name: shown_name(voter),
-            pseudonym: member.to_string(),
-            key: own_key(election, &member).map(|key| key.to_string()),
-            next_sequence: attendance.next_sequence(&member),
-            present: attendee.is_some_and(|attendee| attendee.is_present),
-            holder,
-            holds: seats.into_iter().filter_map(|seat| seat.proxy).collect(),
-        })
+        let mut standing = Standing::default();
+        standing.votes = votes.collect();
+        standing.name = shown_name(voter);
+        standing.pseudonym = member.to_string();
+        standing.key = own_key(election, &member).map(|key| key.to_string());
+        standing.next_sequence = attendance.next_sequence(&member);
+        standing.present = attendee.is_some_and(|attendee| attendee.is_present);
+        standing.holder = holder;
+        standing.holds = seats.into_iter().filter_map(|seat| seat.proxy).collect();
+        Ok(standing)
     }
 
     /// Returns the other members whose name has all words of `search`, or whose whole label it is.

@@ -1,6 +1,7 @@
 //! Turns the requests of the door, the office and members into steps.
 
-use voting_api::{DoorRequest, MeetingMember, NewProxy};
+use voting_api::full::MeetingMember;
+use voting_api::{DoorRequest, NewProxy};
 use voting_core::election::Entitlement;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::ids::{ElectionId, Pseudonym};

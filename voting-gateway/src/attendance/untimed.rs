@@ -5,7 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use voting_api::{MeetingMember, Presence, StepChange};
+use voting_api::full::MeetingMember;
+use voting_api::{Presence, StepChange};
 
 /// Leaves out all steps. Whoever came at any time is present, and whoever's holder did is represented.
 pub(crate) fn without_times(mut members: Vec<MeetingMember>) -> Vec<MeetingMember> {

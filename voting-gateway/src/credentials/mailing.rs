@@ -161,8 +161,8 @@ impl<'a> Mailing<'a> {
         message: Message,
     ) -> Result<Self, CredentialError> {
         let (election, Message { is_reminder, text }) = (&shown.election, message);
-        let title = election.model.title.clone();
-        if shown.notes.meeting.is_some() && shown.notes.quorum_rule.is_none() {
+        let title = election.full.title.clone();
+        if shown.election.full.meeting.is_some() && shown.election.full.quorum_rule.is_none() {
             return Err(CredentialError::VoteOfMeeting(title));
         }
         if !matches!(election.phase, Phase::Scheduled | Phase::Open) {
@@ -179,19 +179,20 @@ impl<'a> Mailing<'a> {
             recipients.iter().filter_map(|to| to.address.clone()).filter(|address| !seen.insert(address.clone())).collect();
         let (had, rest): (Vec<_>, Vec<_>) = recipients.into_iter().partition(has_it);
         let (waiting, without_address) = rest.into_iter().partition(|to| to.address.is_some());
-        let explains_loss =
-            is_reminder && shown.notes.meeting.is_none() && shown.notes.restores.iter().any(|restore| restore.lost_from.is_some());
+        let explains_loss = is_reminder
+            && shown.election.full.meeting.is_none()
+            && shown.election.full.restores.iter().any(|restore| restore.lost_from.is_some());
         let is_by_hand = election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Officer);
         let occasion = Occasion {
             is_open: election.phase == Phase::Open,
-            is_meeting: shown.notes.quorum_rule.is_some(),
+            is_meeting: shown.election.full.quorum_rule.is_some(),
             shared,
-            languages: shown.notes.languages.clone().map(Into::into),
+            languages: shown.election.full.languages.clone().map(Into::into),
             ..Occasion::default()
         };
         let invitation = Invitation {
             title,
-            organiser: election.model.created_by.clone(),
+            organiser: election.full.created_by.clone(),
             opens_at: election.opens_at,
             closes_at: if is_by_hand { NO_END } else { election.closes_at },
             reminds: is_reminder,
@@ -384,7 +385,7 @@ impl<'a> Mailing<'a> {
             seen => seen?,
         };
         // This is only the gateway's word, so it must not keep a key from its voter.
-        if self.invitation.reminds && seen.election.model.has_voted {
+        if self.invitation.reminds && seen.election.full.has_voted {
             return Ok(Delivery::Voted);
         }
         let letter = self.invitation.compose(to, self.link(key), &self.post, &self.occasion);

@@ -53,11 +53,11 @@ impl Erasures {
         report.remains = remains.into_iter().collect();
         storage::advance(self.store.as_ref(), id, |_| Ok(Stage::Erased(report.clone()))).await?;
         // Nobody may read the report of an erasure by the retention period, and only the operator can delete these.
-        let notes = self.notes(Some(election)).await?;
-        for place in notes.former_copies {
+        let (former_copies, buckets) = self.places(Some(election)).await?;
+        for place in former_copies {
             tracing::warn!(election = %id, place, "an old copy of the server may still hold the erased data; delete it");
         }
-        for place in notes.buckets {
+        for place in buckets {
             tracing::warn!(election = %id, place, "the bucket's old versions may still hold the erased data; let them expire");
         }
         Ok(report)

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use voting_api::{MemberErased, MemberItem, Remainder};
+use voting_api::full::MemberErased;
+use voting_api::{MemberItem, Remainder};
 use voting_core::state::ElectionState;
 
 use super::service::Erasures;
@@ -50,8 +51,10 @@ impl Erasures {
         self.erase_deleted_drafts().await?;
         forget_responses(self.store.as_ref()).await?;
         let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);
-        let still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
-        Ok(MemberErased { still_on, remains: in_files.into_iter().chain([Remainder::Backups]).collect() })
+        let mut erased = MemberErased::default();
+        erased.still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
+        erased.remains = in_files.into_iter().chain([Remainder::Backups]).collect();
+        Ok(erased)
     }
 
     /// Returns the entries of the person whom a roll may know by any of these labels, oldest election first.

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_api::{ErasureHold, ErasureNotes, ErasureStatus};
+use voting_api::ErasureHold;
+use voting_api::full::ErasureStatus;
 use voting_core::election::Phase;
 use voting_core::entry::MAX_REASON_BYTES;
 use voting_core::ids::ElectionId;
@@ -62,7 +63,9 @@ impl Period {
 impl Erasures {
     /// Returns what everybody may know of an election's erasure.
     pub(crate) fn public_status(&self, election: ElectionId) -> ErasureStatus {
-        ErasureStatus { erased_at: self.ledgers.erased_at(election).map(|at| at.to_string()), ..ErasureStatus::default() }
+        let mut status = ErasureStatus::default();
+        status.erased_at = self.ledgers.erased_at(election).map(|at| at.to_string());
+        status
     }
 
     /// Returns what those who run an election may know.
@@ -79,13 +82,10 @@ impl Erasures {
         Ok(status)
     }
 
-    /// Names the places of the copy that may still hold an election's personal data, or anybody's.
-    pub(crate) async fn notes(&self, election: Option<&ElectionState>) -> Result<ErasureNotes, StoreError> {
+    /// Names the former places of the copy, and its buckets, that may still hold an election's personal data, or anybody's.
+    pub(crate) async fn places(&self, election: Option<&ElectionState>) -> Result<(Vec<String>, Vec<String>), StoreError> {
         let since = election.and_then(|election| election.acts().first()).map(|act| act.timestamp);
-        let mut notes = ErasureNotes::default();
-        notes.former_copies = copies::former(self.store.as_ref(), since).await?;
-        notes.buckets = copies::buckets(self.store.as_ref(), since).await?;
-        Ok(notes)
+        Ok((copies::former(self.store.as_ref(), since).await?, copies::buckets(self.store.as_ref(), since).await?))
     }
 
     /// Keeps an election's data from being erased, by request or by the retention period.

@@ -1,7 +1,8 @@
 //! The events of an election. They are read from final blocks, so every gateway gives the same ones.
 
-pub(crate) use voting_api::{BallotEvent, Events};
-use voting_api::{CertifiedEvent, Event, PhaseEvent};
+pub(crate) use voting_api::BallotEvent;
+use voting_api::full::{self, Event, Events};
+use voting_api::{CertifiedEvent, PhaseEvent};
 use voting_core::codec::Canonical;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
@@ -71,7 +72,10 @@ impl Ledgers {
     /// Returns at most `limit` events of an election after a position.
     pub(crate) async fn events(&self, election: &ElectionState, after: Option<Position>, limit: usize) -> Result<Events, Problem> {
         let Scan { found, until } = self.scan(election, after, limit, event).await?;
-        Ok(Events { events: found, next: cursor::format(until) })
+        let mut page = Events::default();
+        page.events = found;
+        page.next = cursor::format(until);
+        Ok(page)
     }
 }
 
@@ -91,7 +95,7 @@ pub(crate) const fn phase_after(act: &Act) -> Option<Phase> {
 
 fn event(position: Position, at: Timestamp, entry: &Entry) -> Option<Event> {
     Some(match entry {
-        Entry::Cast(ballot) => Event::Ballot(BallotEvent::new(position, at, ballot.hash())),
+        Entry::Cast(ballot) => Event::Ballot(full::BallotEvent::new(position, at, ballot.hash())),
         Entry::Certify(certification) => {
             let count = certification.content.voters.len() as u32;
             Event::Certified(CertifiedEvent { position: cursor::format(position), at: at.to_string(), count })

@@ -4,16 +4,15 @@ use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::Type as _;
 pub(super) use voting_api::live::*;
 
-use crate::api::models::{NotedEvents, NotedResult, WithUnits};
-
 /// Returns the schemas of all frames and payloads. No HTTP operation refers to them, so the framework does not find them.
 pub(crate) fn schemas() -> Registry {
     let mut registry = frame_schemas();
     LiveSnapshot::register(&mut registry);
     LiveEvent::register(&mut registry);
-    // These schemas replace those of the operations, so they need the notes too.
-    WithUnits::<NotedResult>::register(&mut registry);
-    NotedEvents::register(&mut registry);
+    // The released payloads name views, but the frames have the complete models, which the operations describe.
+    for view in ["BallotEvent", "ContestResult", "ElectionResult"] {
+        registry.schemas.remove(view);
+    }
     registry
 }
 

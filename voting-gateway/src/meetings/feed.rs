@@ -13,10 +13,11 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::watch;
-use voting_api::{Meeting, MeetingDisclosure, RollUnits, merge_notes};
+use voting_api::RollUnits;
+use voting_api::full::Meeting;
 use voting_core::ids::{ElectionId, Height};
 
-use super::view::{agenda_height, meeting_disclosure, meeting_model};
+use super::view::{agenda_height, disclosed_vote, meeting_model, vote_model};
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
 
@@ -36,8 +37,9 @@ pub(crate) enum Interest {
 
 /// A meeting as it has been since the height in its model.
 pub(crate) struct View {
+    /// Without what its votes disclose, so that it is quick to build and compare.
     model: Meeting,
-    disclosure: MeetingDisclosure,
+    disclosed: Meeting,
     /// Its JSON, and the units in it.
     json: OnceLock<(RollUnits, Bytes)>,
 }
@@ -45,10 +47,9 @@ pub(crate) struct View {
 impl View {
     pub(crate) fn json(&self, units: RollUnits) -> Bytes {
         let serialise = || {
-            let mut json = self.model.to_json().unwrap_or_default();
-            merge_notes(&mut json, self.disclosure.to_json().unwrap_or_default());
-            merge_notes(&mut json, units.to_json().unwrap_or_default());
-            Bytes::from(json.to_string())
+            let mut meeting = self.disclosed.clone();
+            meeting.units = units;
+            Bytes::from(meeting.to_json_string())
         };
         // A draft's voters, who have the units, are written after the act that changes the view.
         let (written_with, json) = self.json.get_or_init(|| (units, serialise()));
@@ -121,13 +122,18 @@ impl Feeds {
             return Ok(Arc::clone(view));
         }
         let meeting = state.election(id).ok_or_else(|| Problem::no_election(id))?;
-        let (model, agenda) = (meeting_model(&state, meeting), agenda_height(&state, meeting).0);
-        let still_holds =
-            |view: &Arc<View>| agenda <= view.model.height && view.model == Meeting { height: view.model.height, ..model.clone() };
+        let (model, agenda) = (meeting_model(&state, meeting, vote_model), agenda_height(&state, meeting).0);
+        let still_holds = |view: &Arc<View>| {
+            let mut then = model.clone();
+            then.height = view.model.height;
+            agenda <= view.model.height && view.model == then
+        };
         let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
         // What the votes disclose changes only together with the agenda.
-        let view = unchanged
-            .unwrap_or_else(|| Arc::new(View { model, disclosure: meeting_disclosure(&state, meeting), json: OnceLock::new() }));
+        let view = unchanged.unwrap_or_else(|| {
+            let disclosed = meeting_model(&state, meeting, |vote| disclosed_vote(&state, vote));
+            Arc::new(View { model, disclosed, json: OnceLock::new() })
+        });
         *latest = Some((Arc::clone(&view), state.height()));
         for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {
             sender.send_if_modified(|known| std::mem::replace(known, height) != height);

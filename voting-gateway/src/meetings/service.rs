@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use voting_api::{Meeting, MeetingVote, VoteDisclosure};
+use voting_api::full::{Meeting, MeetingVote};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::feed::Feeds;
-use super::view::{meeting_model, vote_disclosure, vote_model};
+use super::view::{disclosed_vote, meeting_model, vote_model};
 use crate::elections::Elections;
 use crate::ledger::Ledgers;
 use crate::problem::Problem;
@@ -31,16 +31,16 @@ impl Meetings {
         let (snapshot, mut meetings) = (self.ledgers.chains().snapshot(), Vec::new());
         for state in snapshot.states() {
             let shown = state.elections().filter(|election| election.is_meeting() && is_shown(election));
-            meetings.extend(shown.map(|meeting| meeting_model(state, meeting)));
+            meetings.extend(shown.map(|meeting| meeting_model(state, meeting, vote_model)));
         }
         meetings
     }
 
     /// Describes a vote as it is now.
-    pub(crate) fn vote(&self, id: ElectionId) -> Result<(MeetingVote, VoteDisclosure), Problem> {
+    pub(crate) fn vote(&self, id: ElectionId) -> Result<MeetingVote, Problem> {
         let state = self.ledgers.chains().of(id).replica.state();
         let vote = state.election(id).ok_or_else(|| Problem::no_election(id))?;
-        Ok((vote_model(vote), vote_disclosure(&state, vote)))
+        Ok(disclosed_vote(&state, vote))
     }
 
     /// Returns the current state of a meeting or a vote.

@@ -1,6 +1,7 @@
 //! What everybody may know about a meeting.
 
-use voting_api::{HeadcountModel, Meeting, MeetingDisclosure, MeetingVote, NO_START, QuorumStatus, VoteDisclosure, VoteObstacle};
+use voting_api::full::{Meeting, MeetingVote};
+use voting_api::{HeadcountModel, NO_START, QuorumStatus, VoteObstacle};
 use voting_core::election::{Phase, Secrecy, SecrecyLevel};
 use voting_core::ids::Height;
 use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, QuorumCount, VoteState};
@@ -9,71 +10,70 @@ use super::held::{announced_at, is_held, verdicts};
 use super::warnings::warning;
 use crate::ledger::visibility::{counted_voters, is_visible};
 
-/// Describes a meeting in this state of its chain.
-pub(super) fn meeting_model(state: &LedgerState, meeting: &ElectionState) -> Meeting {
+/// Describes a meeting in this state of its chain, and each of its votes with `describe`.
+pub(super) fn meeting_model(
+    state: &LedgerState,
+    meeting: &ElectionState,
+    describe: impl Fn(&ElectionState) -> MeetingVote,
+) -> Meeting {
     let (definition, attendance) = (meeting.definition(), meeting.attendance());
     let votes = || state.votes_of(meeting).filter(|vote| is_visible(vote, true));
     let current = votes().filter_map(|vote| Some((call_of(vote)?.position, vote.id()))).max();
-    Meeting {
-        id: meeting.id().to_string(),
-        title: definition.title.clone(),
-        description: definition.description.clone(),
-        starts_at: (definition.opens_at != NO_START).then(|| definition.opens_at.to_string()),
-        opened_at: entered_at(meeting, Phase::Open),
-        closed_at: entered_at(meeting, Phase::Closed),
-        phase: meeting.phase().to_string(),
-        can_be_secret: definition.secrecy != Secrecy::Open,
-        proxies: meeting.terms().proxies().map(Into::into),
-        quorum_rule: meeting.terms().quorum().unwrap_or_default().into(),
-        roll: roll_of(meeting),
-        present: attendance.present().into(),
-        represented: attendance.represented().into(),
-        quorum: meeting.quorum().map(quorum_status).unwrap_or_default(),
-        current: current.map(|(_, id)| id.to_string()),
-        votes: votes().map(|vote| vote_model(vote)).collect(),
-        height: state.height().0,
-    }
+    let mut model = Meeting::default();
+    model.id = meeting.id().to_string();
+    model.title = definition.title.clone();
+    model.description = definition.description.clone();
+    model.starts_at = (definition.opens_at != NO_START).then(|| definition.opens_at.to_string());
+    model.opened_at = entered_at(meeting, Phase::Open);
+    model.closed_at = entered_at(meeting, Phase::Closed);
+    model.phase = meeting.phase().to_string();
+    model.can_be_secret = definition.secrecy != Secrecy::Open;
+    model.proxies = meeting.terms().proxies().map(Into::into);
+    model.quorum_rule = meeting.terms().quorum().unwrap_or_default().into();
+    model.roll = roll_of(meeting);
+    model.present = attendance.present().into();
+    model.represented = attendance.represented().into();
+    model.quorum = meeting.quorum().map(quorum_status).unwrap_or_default();
+    model.current = current.map(|(_, id)| id.to_string());
+    model.votes = votes().map(|vote| describe(vote)).collect();
+    model.height = state.height().0;
+    model
 }
 
 /// Describes a vote, without its result.
 pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
     let call = call_of(vote);
-    MeetingVote {
-        id: vote.id().to_string(),
-        title: vote.definition().title.clone(),
-        phase: vote.phase().to_string(),
-        secret: vote.definition().secrecy != Secrecy::Open,
-        prepared: vote.vote().is_some_and(VoteState::is_prepared),
-        follows: vote.terms().vote().and_then(|term| term.follows).map(|id| id.to_string()),
-        ahead: vote.phase() == Phase::Open && call.is_none(),
-        called_at: call.map(|call| call.timestamp.to_string()),
-        closed_at: entered_at(vote, Phase::Closed),
-        present: call.map(|call| call.present.into()),
-        represented: call.map(|call| call.represented.into()),
-        voted_ahead: call.map(|call| call.ahead.into()),
-        audience: sole_audience(vote).cloned(),
-        entitled: call.map(|_| entitled(vote)),
-        quorum: call.map(|call| quorum_status(call.quorum)),
-        voted: if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) },
-        waiting_for: obstacle(vote),
-        cancel_reason: vote.cancel_reason().map(str::to_owned),
-    }
+    let mut model = MeetingVote::default();
+    model.id = vote.id().to_string();
+    model.title = vote.definition().title.clone();
+    model.phase = vote.phase().to_string();
+    model.secret = vote.definition().secrecy != Secrecy::Open;
+    model.prepared = vote.vote().is_some_and(VoteState::is_prepared);
+    model.follows = vote.terms().vote().and_then(|term| term.follows).map(|id| id.to_string());
+    model.ahead = vote.phase() == Phase::Open && call.is_none();
+    model.called_at = call.map(|call| call.timestamp.to_string());
+    model.closed_at = entered_at(vote, Phase::Closed);
+    model.present = call.map(|call| call.present.into());
+    model.represented = call.map(|call| call.represented.into());
+    model.voted_ahead = call.map(|call| call.ahead.into());
+    model.audience = sole_audience(vote).cloned();
+    model.entitled = call.map(|_| entitled(vote));
+    model.quorum = call.map(|call| quorum_status(call.quorum));
+    model.voted = if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) + marked_so_far(vote) };
+    model.waiting_for = obstacle(vote);
+    model.cancel_reason = vote.cancel_reason().map(str::to_owned);
+    model
 }
 
-/// Says what the votes in [`meeting_model`] may reveal, and which are held.
-pub(super) fn meeting_disclosure(state: &LedgerState, meeting: &ElectionState) -> MeetingDisclosure {
-    state.votes_of(meeting).filter(|vote| is_visible(vote, true)).map(|vote| vote_disclosure(state, vote)).collect()
-}
-
-pub(super) fn vote_disclosure(state: &LedgerState, vote: &ElectionState) -> VoteDisclosure {
-    let mut disclosure = VoteDisclosure::default();
-    disclosure.id = vote.id().to_string();
-    disclosure.warning = warning(state, vote);
+/// Like [`vote_model`], with what the vote may reveal and whether it is held. That takes longer to work out.
+pub(super) fn disclosed_vote(state: &LedgerState, vote: &ElectionState) -> MeetingVote {
+    let mut model = vote_model(vote);
+    model.warning = warning(state, vote);
     if is_held(vote) {
-        disclosure.held = Some(true);
-        disclosure.verdicts = announced_at(state, vote.id()).map(|_| verdicts(vote));
+        model.held = Some(true);
+        model.verdicts = announced_at(state, vote.id()).map(|_| verdicts(vote));
     }
-    disclosure
+    model
 }
 
 /// Returns the height of the last change that every phone must learn of: to a phase, to the agenda, a call, or a verdict.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use voting_client::api::Network;
+use voting_client::api::full::Network;
 use voting_cluster::deploy::CopySettings;
 use voting_core::Timestamp;
 use voting_gateway::backup::copy::{Download, RecoveryKey, open_place};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use voting_core::Timestamp;
 use voting_core::election::{ResultVisibility, RevoteRule, Timing};
-use voting_gateway::api::{NO_END, NO_START, NewElection, NewTerms, Scale, SecrecyRule};
+use voting_gateway::api::{NO_END, NO_START, NewTerms, Scale, SecrecyRule};
 
 use super::show::describe;
 use crate::client::Client;
@@ -116,34 +116,28 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
         (Timing::Officer, None, None) => (NO_START, NO_END),
         (_, opens, closes) => (opens.unwrap_or_else(now), closes.unwrap_or_else(|| now().saturating_add(DEFAULT_PERIOD))),
     };
-    let mut new = args.question.into_charter(client).await?;
+    let mut new = args.question.into_request(client).await?;
     if !is_from_file {
-        new.election = NewElection {
-            start_date: opens.to_string(),
-            end_date: closes.to_string(),
-            timing: Some(Timing::from(args.timing).into()),
-            revote: Some(RevoteRule::from(args.revote).into()),
-            results: Some(ResultVisibility::from(args.results).into()),
-            secrecy: args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret)),
-            sealing: args.sealing.to_model(),
-            ..new.election
-        };
-        new.notes.proxies = args.proxies.to_model();
+        new.start_date = opens.to_string();
+        new.end_date = closes.to_string();
+        new.timing = Some(Timing::from(args.timing).into());
+        new.revote = Some(RevoteRule::from(args.revote).into());
+        new.results = Some(ResultVisibility::from(args.results).into());
+        new.secrecy = args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret));
+        new.sealing = args.sealing.to_model();
+        new.proxies = args.proxies.to_model();
     }
-    let shown = match terms {
-        Some(terms) => client.office().create_with_terms(&new, &terms).await?,
-        None => client.office().create_from(&new).await?,
-    };
+    let election = client.office().create_full(&new, terms.as_ref()).await?.election;
     if args.members_only {
-        client.office().election(shown.election.id).set_members_only(true).await?;
+        client.office().election(election.id).set_members_only(true).await?;
     }
-    let (election, text) = (&shown.election, describe(&shown, Scale::WHOLE, &context.out)?);
+    let text = describe(&election, Scale::WHOLE, &context.out)?;
     if election.closes_at != NO_END && election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Officer) {
         context.out.note(
             "you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding",
         );
     }
-    context.out.result(&shown, || {
+    context.out.result(&election.full, || {
         let id = election.id;
         format!("{text}\nNext:\n  voting voters add {id} FILE\n  voting elections publish {id}\n  voting elections open {id}\n")
     })

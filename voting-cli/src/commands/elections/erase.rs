@@ -68,18 +68,18 @@ pub(super) struct RetentionArgs {
 pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) -> Result<()> {
     let (out, election) = (&context.out, managed(client, &args.which.election).await?);
     if args.consent.needs_prompt(out) {
-        let title = sanitize(&election.show().await?.election.model.title);
+        let title = sanitize(&election.show().await?.election.full.title);
         let question = format!("The roll and the mail records of `{title}` will be gone for good. The result stays.\nErase them?");
         args.consent.confirm(out, &question, "nothing was erased")?;
     }
-    let erased = election.erase_with_notes().await?;
+    let erased = election.erase_full().await?;
     out.result(&erased, || {
-        let report = erased.outcome.report.clone().unwrap_or_default();
+        let report = erased.report.clone().unwrap_or_default();
         let (voters, mails) =
             (pluralize(report.voters, "voter", "voters"), pluralize(report.mail_records, "mail record", "mail records"));
         format!(
             "Erased {voters} and {mails}. The result can still be verified.\nWhat remains:\n{}",
-            erasure::list(&report.remains, &erased.notes)
+            erasure::list(&report.remains, &erased.former_copies, &erased.buckets)
         )
     })
 }
@@ -87,8 +87,8 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
 pub(super) async fn hold(client: &Client, context: &Context, args: HoldArgs) -> Result<()> {
     let election = managed(client, &args.which.election).await?;
     let status = match args.reason {
-        Some(reason) => election.hold(reason).await?,
-        None => election.lift_hold().await?,
+        Some(reason) => election.hold_full(reason).await?,
+        None => election.lift_hold_full().await?,
     };
     context.out.result(&status, || {
         let lifted = args.lift.then(|| "The election is not on hold.".to_owned());

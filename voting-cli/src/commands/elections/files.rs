@@ -40,7 +40,7 @@ struct Saved {
 
 pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Result<()> {
     let shown = client.election(resolve(client, &args.which.election).await?).await?;
-    let terms = shown.notes.terms()?;
+    let terms = shown.election.full.terms()?;
     let questions = (1..).zip(shown.election.contests.iter().zip(terms.questions()));
     let all: Vec<_> = questions.flat_map(|(number, (contest, question))| files_of(number, contest, question, &args.out)).collect();
     for Saved { file, sha256 } in &all {

@@ -194,21 +194,21 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
         // A narrow terminal would wrap in the middle of full ids and times.
         let is_for_terminal = context.out.is_for_terminal();
         let rows = elections.iter().map(|election| {
-            let voting = match (election.model.has_voted, election.model.eligible) {
+            let voting = match (election.full.has_voted, election.full.eligible) {
                 (true, _) => "voted",
                 (false, true) => "may vote",
                 (false, false) => "",
             };
             let turnout = match election.phase {
                 Phase::Cancelled => String::new(),
-                _ => format!("{} of {}", election.model.voted, election.model.roll_size),
+                _ => format!("{} of {}", election.full.voted, election.full.roll_size),
             };
             let mut id = election.id.to_string();
             let closes = format_date(election.closes_at, if is_for_terminal { format_compact } else { format_rfc3339 });
             if is_for_terminal {
                 id.truncate(SHORT_ID_LEN);
             }
-            [id, election.model.title.clone(), election.phase.to_string(), closes, turnout, voting.to_owned()]
+            [id, election.full.title.clone(), election.phase.to_string(), closes, turnout, voting.to_owned()]
         });
         table(["id", "title", "phase", "closes", "turnout", "you"], rows)
     })

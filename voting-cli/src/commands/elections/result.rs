@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 use voting_core::election::Phase;
-use voting_gateway::api::{ContestResult, RestoreModel};
+use voting_gateway::api::RestoreModel;
+use voting_gateway::api::full::{ContestResult, ElectionResult};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
-use crate::election::fetch_noted;
 use crate::exit::Result;
 use crate::naming::readable;
 
@@ -14,7 +14,7 @@ use crate::naming::readable;
 #[derive(Serialize)]
 struct Shown<'a> {
     #[serde(flatten)]
-    result: &'a voting_client::AccountedResult,
+    result: &'a ElectionResult,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     restores: &'a [RestoreModel],
 }
@@ -22,13 +22,12 @@ struct Shown<'a> {
 pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
     let client = &client;
-    let shown = fetch_noted(client, id).await?;
-    let (election, notes) = (&shown.election, &shown.notes);
-    let (result, text) = crate::result::fetch(client, &shown).await?;
-    context.out.result(&Shown { result: &result, restores: &notes.restores }, || text)?;
+    let election = client.election(id).await?.election;
+    let (result, text) = crate::result::fetch(client, &election).await?;
+    context.out.result(&Shown { result: &result, restores: &election.full.restores }, || text)?;
     let has_unfilled = |contest: &ContestResult| contest.options.iter().map(|option| option.seats).sum::<u16>() < contest.seats;
-    if election.model.managed
-        && notes.meeting.is_none()
+    if election.full.managed
+        && election.full.meeting.is_none()
         && election.phase == Phase::Published
         && result.contests.iter().any(has_unfilled)
     {

@@ -2,13 +2,12 @@
 
 use voting_client::office::Election;
 use voting_core::election::{Contest, Phase};
-use voting_gateway::api::{NewRunOff, RunOffKeep, RunOffOffer};
+use voting_gateway::api::{NewRunOff, ParsedElection, RunOffKeep, RunOffOffer};
 
 use super::ElectionArg;
 use super::show::describe;
 use crate::client::Client;
 use crate::context::Context;
-use crate::election::Noted;
 use crate::exit::{CliError, Result};
 use crate::naming::{find_question, managed};
 use crate::output::pluralize;
@@ -68,15 +67,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
         }
         (Some(question), _) => find_question(&earlier.contests, Some(question))? as u16,
     };
-    let run_off = handle.run_off(&NewRunOff { contest, keep: keep.into(), title: args.title }).await?;
-    let scale = handle.client().units(run_off.election.id).await?.scale();
+    let run_off = handle.run_off(&NewRunOff { contest, keep: keep.into(), title: args.title }).await?.election;
+    let scale = run_off.full.units.scale();
     let text = describe(&run_off, scale, &context.out)?;
-    context.out.result(&run_off, || format!("{text}{}", next_steps(&run_off)))?;
-    if run_off.notes.proxies.is_some() && run_off.election.phase == Phase::Draft {
+    context.out.result(&run_off.full, || format!("{text}{}", next_steps(&run_off)))?;
+    if run_off.full.proxies.is_some() && run_off.phase == Phase::Draft {
         context.out.note("the proxies of the earlier round carry over when the run-off is announced");
     }
-    let missing = earlier.model.roll_size.saturating_sub(run_off.election.model.roll_size);
-    if missing > 0 && run_off.election.phase == Phase::Draft {
+    let missing = earlier.full.roll_size.saturating_sub(run_off.full.roll_size);
+    if missing > 0 && run_off.phase == Phase::Draft {
         let voters = pluralize(missing, "voter of the earlier round is", "voters of the earlier round are");
         context.out.warn(format!("{voters} not on this roll; pre-registered keys are not copied, so register new ones"));
     }
@@ -112,9 +111,9 @@ fn describe_offer(offer: &RunOffOffer, contests: &[Contest]) -> String {
     text + "\n"
 }
 
-fn next_steps(run_off: &Noted) -> String {
-    let id = run_off.election.id;
-    match run_off.election.phase {
+fn next_steps(run_off: &ParsedElection) -> String {
+    let id = run_off.id;
+    match run_off.phase {
         Phase::Draft => format!("\nNext:\n  voting elections publish {id}\n  voting elections open {id}\n"),
         _ => String::new(),
     }

@@ -7,48 +7,45 @@ use voting_gateway::api::{AudienceSize, ContestAudience, ParsedElection, RollExt
 use super::{ElectionArg, format_time};
 use crate::context::Context;
 use crate::decision::describe_audience;
-use crate::election::{Noted, describe_secrecy, explain_reason, fetch_noted, vote_option};
+use crate::election::{describe_secrecy, explain_reason, vote_option};
 use crate::exit::{CliError, Result};
 use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
-use crate::units::{self, WithUnits};
+use crate::units;
 
 pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
     let client = &client;
-    let noted = fetch_noted(client, id).await?;
-    let Noted { election, notes } = &noted;
-    if notes.quorum_rule.is_some() {
+    let election = &client.election(id).await?.election;
+    if election.full.quorum_rule.is_some() {
         return Err(CliError::usage(
-            format!("`{}` is a meeting", election.model.title),
+            format!("`{}` is a meeting", election.full.title),
             format!("voting meetings show {}", election.id),
         ));
     }
-    let units = client.units(id).await?;
-    let mut warnings = restores::describe(&notes.restores) + units::doubt(units);
-    if notes.weights_may_reveal == Some(true) {
+    let units = election.full.units;
+    let mut warnings = restores::describe(&election.full.restores) + units::doubt(units);
+    if election.full.weights_may_reveal == Some(true) {
         warnings.push_str("Votes have different weights, so the result may reveal how some people voted.\n");
     }
-    if notes.terms()?.questions().iter().any(has_files) {
+    if election.full.terms()?.questions().iter().any(has_files) {
         warnings.push_str(&format!("Save its files with: voting elections files {} -o DIR\n", election.id));
     }
     if election.phase.is_finished() {
         warnings.push_str(&crate::erasure::note(&client.office().election(election.id)).await);
     }
-    let text = describe(&noted, units.scale(), &context.out)?;
-    context.out.result(&WithUnits { shown: &noted, units }, || {
-        format!("{text}\n{warnings}{}\n", describe_eligibility(election, units.scale()))
-    })?;
-    warn_of_audiences(&client.office().election(election.id), &noted, &context.out).await;
+    let text = describe(election, units.scale(), &context.out)?;
+    context.out.result(&election.full, || format!("{text}\n{warnings}{}\n", describe_eligibility(election, units.scale())))?;
+    warn_of_audiences(&client.office().election(election.id), election, &context.out).await;
     Ok(())
 }
 
 /// Warns the organiser of a draft about groups that are so small that votes could be told apart.
-pub(super) async fn warn_of_audiences(handle: &Election, Noted { election, notes }: &Noted, out: &Output) {
-    let has_audiences = notes.contests.iter().any(|question| question.audience.is_some());
-    if !has_audiences || election.phase != Phase::Draft || election.model.roll_size == 0 {
+pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElection, out: &Output) {
+    let has_audiences = election.full.contests.iter().any(|question| question.audience.is_some());
+    if !has_audiences || election.phase != Phase::Draft || election.full.roll_size == 0 {
         return;
     }
     // A token may run an election without reading its roll. The gateway still refuses to publish what cannot work.
@@ -68,27 +65,27 @@ pub(super) async fn warn_of_audiences(handle: &Election, Noted { election, notes
 }
 
 /// Formats an election as text.
-pub(super) fn describe(shown: &Noted, scale: Scale, out: &Output) -> Result<String> {
-    let (election, terms) = (&shown.election, shown.notes.terms()?);
+pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) -> Result<String> {
+    let terms = election.full.terms()?;
     let mut rows = vec![
         ("id", election.id.to_string()),
-        ("title", election.model.title.clone()),
+        ("title", election.full.title.clone()),
         ("phase", election.phase.to_string()),
         ("opens", format_time(election.opens_at, out)),
         ("closes", format_time(election.closes_at, out)),
     ];
     if election.phase != Phase::Cancelled {
-        rows.push(("turnout", format!("{} of {} voters", election.model.voted, election.model.roll_size)));
+        rows.push(("turnout", format!("{} of {} voters", election.full.voted, election.full.roll_size)));
     }
     rows.extend(
         election
-            .model
+            .full
             .roll_weight
-            .filter(|weight| scale.is_weighted(election.model.roll_size, *weight))
+            .filter(|weight| scale.is_weighted(election.full.roll_size, *weight))
             .map(|weight| ("roll weighs", scale.format(weight))),
     );
-    let secrecy = election.secrecy().map_or_else(|| election.model.secrecy.clone(), describe_secrecy);
-    rows.extend([("set up by", election.model.created_by.clone()), ("ballots", secrecy)]);
+    let secrecy = election.secrecy().map_or_else(|| election.full.secrecy.clone(), describe_secrecy);
+    rows.extend([("set up by", election.full.created_by.clone()), ("ballots", secrecy)]);
     rows.extend(terms.paper().map(|precedence| ("paper", describe_paper(precedence).to_owned())));
     rows.extend(terms.proxies().map(|rules| ("proxies", describe_proxies(rules))));
     rows.extend(terms.languages().map(|all| {
@@ -97,7 +94,7 @@ pub(super) fn describe(shown: &Noted, scale: Scale, out: &Output) -> Result<Stri
     }));
     let mut text = fields(&rows);
     let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
-    for RollExtensionModel { voters, reason, at: added, .. } in &election.model.roll_extensions {
+    for RollExtensionModel { voters, reason, at: added, .. } in &election.full.roll_extensions {
         text.push_str(&format!(
             "{} added at {}: {}\n",
             pluralize(*voters, "voter was", "voters were"),
@@ -105,24 +102,24 @@ pub(super) fn describe(shown: &Noted, scale: Scale, out: &Output) -> Result<Stri
             sanitize(reason)
         ));
     }
-    for WithdrawalModel { name, reason, at: since, .. } in &election.model.withdrawals {
+    for WithdrawalModel { name, reason, at: since, .. } in &election.full.withdrawals {
         text.push_str(&format!("{} was left out of the count at {}: {}\n", sanitize(name), time(since), sanitize(reason)));
     }
     let awaited =
-        election.model.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));
+        election.full.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));
     for (name, link) in awaited.filter_map(|trustee| Some((&trustee.name, trustee.link.as_ref()?))) {
         text.push_str(&format!("link for {name} to make a key: {link}\n"));
     }
-    if let Some(reason) = &election.model.cancel_reason {
+    if let Some(reason) = &election.full.cancel_reason {
         text.push_str(&format!("cancelled: {reason}\n"));
     }
-    if !election.model.description.is_empty() {
-        text.push_str(&format!("\n{}\n", election.model.description));
+    if !election.full.description.is_empty() {
+        text.push_str(&format!("\n{}\n", election.full.description));
     }
-    for (at, contest) in shown.rules()?.iter().enumerate() {
+    for (at, contest) in election.rules()?.iter().enumerate() {
         text.push_str(&format!("\n{}", question::describe(at, contest, terms.question(at), 0..contest.options.len())));
         let drawn = (contest.order() == Order::Drawn).then(|| "each voter sees the names in random order".to_owned());
-        let audience = shown.notes.contests.get(at).and_then(|question| question.audience.as_ref());
+        let audience = election.full.contests.get(at).and_then(|question| question.audience.as_ref());
         text.push_str(&indented(drawn.into_iter().chain(audience.map(|group| describe_audience(&group.name, group.voters)))));
     }
     Ok(text)
@@ -130,7 +127,7 @@ pub(super) fn describe(shown: &Noted, scale: Scale, out: &Output) -> Result<Stri
 
 /// Describes whether and how the caller can vote.
 fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
-    match (election.model.has_voted, election.model.reason.as_deref()) {
+    match (election.full.has_voted, election.full.reason.as_deref()) {
         (true, _) => "You have voted.".to_owned(),
         (false, Some(reason)) => format!("You cannot vote: {}.", explain_reason(reason)),
         (false, None) => {
@@ -138,7 +135,7 @@ fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
                 [contest] => vote_option(contest.method.form()),
                 _ => "--contest 1:NAME --contest 2:NAME",
             };
-            let weight = election.model.my_weight.filter(|weight| *weight != scale.one());
+            let weight = election.full.my_weight.filter(|weight| *weight != scale.one());
             let weight = weight.map(|weight| format!("Your votes: {}.\n", scale.format(weight)));
             format!("{}Vote with: voting vote {} {how}", weight.unwrap_or_default(), election.id)
         }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use serde_json::json;
+use voting_client::ShownElection;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
@@ -13,7 +14,7 @@ use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::disclosure::revealed;
-use crate::election::{Noted, REVEALING_ROLL};
+use crate::election::REVEALING_ROLL;
 use crate::exit::Result;
 use crate::local_time::format_relative;
 use crate::naming::managed;
@@ -63,11 +64,11 @@ impl Step {
         self,
         context: &Context,
         election: Election,
-        before: Option<Noted>,
+        before: Option<ShownElection>,
         is_stale: bool,
     ) -> Result<(ParsedElection, Option<WaitsFor>)> {
         let was_ready = before.as_ref().is_some_and(|before| before.election.phase == Phase::Ready);
-        let was_warned = before.as_ref().is_some_and(|before| before.election.model.discloses.is_some());
+        let was_warned = before.as_ref().is_some_and(|before| before.election.full.discloses.is_some());
         let patient = |Patience { wait }| election.clone().with_patience(Duration::from_secs(wait));
         let current = async {
             match before {
@@ -132,20 +133,22 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     let may_reveal = matches!(step, Step::Publish(_) | Step::PublishResult | Step::Close { hold_result: false, .. });
     let asks = args.consent.needs_prompt(&context.out);
     let before = if asks || may_reveal { Some(handle.show().await?) } else { None };
-    if let Some(Noted { election, notes }) = before.as_ref().filter(|_| may_reveal) {
-        match revealed(election, notes) {
-            _ if matches!(step, Step::Publish(_)) && notes.weights_may_reveal == Some(true) => context.out.warn(REVEALING_ROLL),
+    if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| may_reveal) {
+        match revealed(election) {
+            _ if matches!(step, Step::Publish(_)) && election.full.weights_may_reveal == Some(true) => {
+                context.out.warn(REVEALING_ROLL)
+            }
             reasons if !asks && !reasons.is_empty() => context.out.warn(reasons.trim_start()),
             _ => {}
         }
     }
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Publish(_))) {
-        super::show::warn_of_audiences(&handle, draft, &context.out).await;
+        super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
     }
-    if let Some(Noted { election, notes }) = before.as_ref().filter(|_| asks) {
+    if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;
         if let Some(Prompt { warning, ask, ends_now }) = step.question(election.phase, voters) {
-            let facts = describe_turnout(election, voters, ends_now) + &revealed(election, notes);
+            let facts = describe_turnout(election, voters, ends_now) + &revealed(election);
             args.consent.confirm(
                 &context.out,
                 &format!("{facts} {warning}\n{ask} at {}?", client.address()),
@@ -153,13 +156,14 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             )?;
         }
     }
-    let announces_proxies = matches!(step, Step::Publish(_)) && before.as_ref().is_some_and(|draft| draft.notes.proxies.is_some());
+    let announces_proxies =
+        matches!(step, Step::Publish(_)) && before.as_ref().is_some_and(|draft| draft.election.full.proxies.is_some());
     let (election, waits_for) = step.take(context, handle.clone(), before, asks).await?;
     if announces_proxies {
-        handle.proxy_warnings().await?.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
+        handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
     }
-    context.out.result(&election, || format!("{} ({id}) is {}", election.model.title, election.phase))?;
-    if let Some(reason) = election.model.cancel_reason.as_ref().filter(|_| may_reveal) {
+    context.out.result(&election, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
+    if let Some(reason) = election.full.cancel_reason.as_ref().filter(|_| may_reveal) {
         context.out.note(sanitize(reason));
     }
     if let Some(awaited) = waits_for {
@@ -183,7 +187,7 @@ pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) 
     let handle = managed(client, &args.which.election).await?;
     let id = handle.id();
     if args.consent.needs_prompt(&context.out) {
-        let title = handle.show().await?.election.model.title;
+        let title = handle.show().await?.election.full.title;
         let question = format!("`{title}` will be deleted. This cannot be undone.\nDelete it at {}?", client.address());
         args.consent.confirm(&context.out, &question, "the draft stays as it is")?;
     }
@@ -200,7 +204,7 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
         if let Some(WaitsFor::Ceremony { trustees, .. }) = WaitsFor::of(&election) {
             let question = format!(
                 "The key ceremony of `{}` waits for {}. Anyone left out takes no further part in this election.\nContinue without them at {}?",
-                election.model.title,
+                election.full.title,
                 trustees.join(", "),
                 client.address()
             );
@@ -210,14 +214,14 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
     let election = handle.leave_out_missing_trustees().await?.election;
     context.out.result(&election, || {
         let step = election.ceremony.map(|step| step.to_string()).unwrap_or_default();
-        format!("the ceremony of {} ({id}) continues without them: its step is `{step}`", election.model.title)
+        format!("the ceremony of {} ({id}) continues without them: its step is `{step}`", election.full.title)
     })
 }
 
 /// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
 async fn roll_size(handle: &Election, election: &ParsedElection) -> Result<Option<u64>> {
     if !matches!(election.phase, Phase::Draft | Phase::Ready) {
-        return Ok(Some(election.model.roll_size));
+        return Ok(Some(election.full.roll_size));
     }
     match handle.roll_size().await {
         Err(error) if error.has_code("scope_required") => Ok(None), // a token may run an election without reading its roll
@@ -228,11 +232,11 @@ async fn roll_size(handle: &Election, election: &ParsedElection) -> Result<Optio
 /// Describes the election's title, turnout and closing time.
 fn describe_turnout(election: &ParsedElection, voters: Option<u64>, ends_now: bool) -> String {
     let voters = voters.map_or_else(|| "its".to_owned(), |voters| voters.to_string());
-    let (have, was) = (if election.model.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
+    let (have, was) = (if election.full.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
     let end = if election.closes_at == NO_END {
         String::new()
     } else {
         format!("; it {was} to end at {}", format_relative(election.closes_at))
     };
-    format!("In `{}`, {} of {voters} voters {have} voted{end}.", election.model.title, election.model.voted)
+    format!("In `{}`, {} of {voters} voters {have} voted{end}.", election.full.title, election.full.voted)
 }

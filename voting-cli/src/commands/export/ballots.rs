@@ -28,7 +28,7 @@ use crate::{files, state};
 
 pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: &Context) -> Result<()> {
     let id = match &args.vote {
-        Some(typed) => find_vote_or_warn(&client.meeting(id).await?, typed, &context.out)?,
+        Some(typed) => find_vote_or_warn(&client.meeting_full(id).await?, typed, &context.out)?,
         None => id,
     };
     let folder = tempfile::tempdir().map_err(|error| state::io_error("make a folder in", &std::env::temp_dir(), &error))?;

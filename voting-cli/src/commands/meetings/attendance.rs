@@ -23,7 +23,7 @@ pub(super) struct Args {
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let meeting = args.which.managed(&context.client()?).await?;
     // An older gateway erases nothing, and cannot say so.
-    if meeting.roll().erasure().await.is_ok_and(|status| status.erased_at.is_some()) {
+    if meeting.roll().erasure_full().await.is_ok_and(|status| status.erased_at.is_some()) {
         let what = "the attendance list was erased with the meeting's personal data";
         return Err(CliError::new(Exit::Refused, what, "the minutes still say how many members were entitled in each vote"));
     }

@@ -88,6 +88,6 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     if new.trustees.is_some() && created.roll().show().await?.election.secrecy().is_some_and(Secrecy::has_weak_threshold) {
         context.out.warn(WEAK_THRESHOLD);
     }
-    let meeting = created.show().await?;
+    let meeting = created.show_full().await?;
     context.out.result(&meeting, || describe(&meeting, Scale::WHOLE) + &next_steps(&meeting))
 }

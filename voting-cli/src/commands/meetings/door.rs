@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher as _, RandomState};
 
-use voting_client::api::{MeetingMember, Presence, ProxyWarning, Standing};
-use voting_client::office::WarnedMember;
+use voting_client::api::full::{MeetingMember, Standing};
+use voting_client::api::{Presence, ProxyWarning};
 use voting_client::{Link, Voter};
 
 use super::MeetingArg;
@@ -42,11 +42,11 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
             }
         };
         let standing = match way {
-            Way::In => member.check_in().await?,
-            Way::Out => member.check_out().await?,
+            Way::In => member.check_in_full().await?,
+            Way::Out => member.check_out_full().await?,
         };
         context.out.result(&standing, || describe_standing(&standing, true))?;
-        warn_of_proxies(&member.proxy_warnings().await?, context);
+        warn_of_proxies(&standing.warnings, context);
         return Ok(());
     }
     refuse_link(&args.meeting)?;
@@ -54,18 +54,18 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
     // The ledger shows the order of the steps, and that of a list would name the members.
     let (mut shuffled, lot): (Vec<_>, _) = (args.members.iter().enumerate().collect(), RandomState::new());
     // Unknown names go first, so that the server refuses a typo before anybody is recorded. Not everybody may list a long roll.
-    let roll = if args.members.len() > 1 { meeting.members(None).await.unwrap_or_default() } else { Vec::new() };
+    let roll = if args.members.len() > 1 { meeting.members_full(None).await.unwrap_or_default() } else { Vec::new() };
     let known: BTreeSet<&str> = roll.iter().map(|member| member.label.as_str()).collect();
     let is_known = |label: &str| known.contains(label.trim()) || known.contains(label.trim().to_lowercase().as_str());
     shuffled.sort_by_cached_key(|(at, label)| (is_known(label.as_str()), lot.hash_one(at)));
-    let mut recorded: BTreeMap<usize, WarnedMember> = BTreeMap::new();
+    let mut recorded: BTreeMap<usize, MeetingMember> = BTreeMap::new();
     for (at, label) in shuffled {
         let member = match way {
-            Way::In => meeting.check_in_warned(label).await,
-            Way::Out => meeting.check_out_warned(label).await,
+            Way::In => meeting.check_in_full(label).await,
+            Way::Out => meeting.check_out_full(label).await,
         };
         let member = member.map_err(CliError::from).map_err(|error| {
-            let labels: Vec<_> = recorded.values().map(|it| it.member.label.as_str()).collect();
+            let labels: Vec<_> = recorded.values().map(|it| it.label.as_str()).collect();
             let others = if labels.is_empty() { "nobody".to_owned() } else { labels.join(", ") };
             let left = args.members.iter().enumerate().filter(|(place, _)| *place != at && !recorded.contains_key(place));
             let left: Vec<_> = left.map(|(_, name)| name.as_str()).collect();
@@ -76,7 +76,7 @@ pub(super) async fn run(args: &Args, way: Way, context: &Context) -> Result<()> 
         recorded.insert(at, member);
     }
     let members: Vec<_> = recorded.into_values().collect();
-    context.out.result(&members, || members_table(&members.iter().map(|it| it.member.clone()).collect::<Vec<_>>()))?;
+    context.out.result(&members, || members_table(&members))?;
     members.iter().for_each(|member| warn_of_proxies(&member.warnings, context));
     Ok(())
 }

@@ -16,7 +16,6 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::meeting::resolve_meeting;
-use crate::units::WithUnits;
 
 /// Hold meetings: attendance, proxies and votes.
 ///
@@ -104,18 +103,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
         Command::Announce(args) => {
-            args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce().await?
+            args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_full().await?
         }
         Command::Open(args) => {
-            args.confirmed("Open", "Votes added later are recorded as coming from the floor.", context).await?.open().await?
+            args.confirmed("Open", "Votes added later are recorded as coming from the floor.", context).await?.open_full().await?
         }
-        Command::Close(args) => args.confirmed("Close", "No further vote can be held.", context).await?.close().await?,
+        Command::Close(args) => args.confirmed("Close", "No further vote can be held.", context).await?.close_full().await?,
     };
-    let client = context.client()?;
-    let units = client.units(resolve_meeting(&client, &meeting.id).await?).await?;
-    context
-        .out
-        .result(&WithUnits { shown: &meeting, units }, || show::describe(&meeting, units.scale()) + &show::next_steps(&meeting))
+    context.out.result(&meeting, || show::describe(&meeting, meeting.units.scale()) + &show::next_steps(&meeting))
 }
 
 impl MeetingArg {
@@ -131,7 +126,7 @@ impl StepArgs {
     async fn confirmed(&self, verb: &str, warning: &str, context: &Context) -> Result<Meeting> {
         let meeting = self.which.managed(&context.client()?).await?;
         if self.consent.needs_prompt(&context.out) {
-            let question = format!("{verb} `{}`? {warning}", meeting.show().await?.title);
+            let question = format!("{verb} `{}`? {warning}", meeting.show_full().await?.title);
             self.consent.confirm(&context.out, &question, "the meeting stays as it is")?;
         }
         Ok(meeting)

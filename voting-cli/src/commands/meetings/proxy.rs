@@ -1,7 +1,8 @@
 //! `voting meetings proxy`: grants, records, revokes and lists proxies.
 
 use voting_client::Voter;
-use voting_client::api::{Holder, MeetingMember};
+use voting_client::api::Holder;
+use voting_client::api::full::MeetingMember;
 use voting_core::election::Phase;
 
 use super::door::{by_link, describe_standing, holder_of, refuse_link, warn_of_proxies};
@@ -39,26 +40,25 @@ pub(super) struct Args {
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     if let Some(member) = &args.member {
         refuse_link(&args.meeting)?;
-        let warned = managed(&context.client()?, &args.meeting).await?.record_proxy_warned(member, args.holder.as_deref()).await?;
-        let member = &warned.member;
-        context.out.result(&warned, || match &member.holder {
-            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(member)),
+        let member = managed(&context.client()?, &args.meeting).await?.record_proxy_full(member, args.holder.as_deref()).await?;
+        context.out.result(&member, || match &member.holder {
+            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(&member)),
             None => format!(
                 "The proxy of {} is revoked. A ballot already cast for them still counts, unless they vote themselves.",
                 member.label
             ),
         })?;
-        warn_of_proxies(&warned.warnings, context);
+        warn_of_proxies(&member.warnings, context);
         return Ok(());
     }
     let member = match by_link(&args.meeting, context).await? {
         Some(member) => member,
         None if args.holder.is_none() && !args.revoke => {
             let election = managed(&context.client()?, &args.meeting).await?;
-            let members = election.proxies().await?;
+            let list = election.proxies_full().await?;
             let is_draft = election.show().await.is_ok_and(|shown| shown.election.phase == Phase::Draft);
-            context.out.result(&members, || proxies_table(&members, is_draft))?;
-            warn_of_proxies(&election.proxy_warnings().await?, context);
+            context.out.result(&list.members, || proxies_table(&list.members, is_draft))?;
+            warn_of_proxies(&list.warnings, context);
             return Ok(());
         }
         None => {
@@ -68,15 +68,15 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         }
     };
     let standing = match &args.holder {
-        Some(name) => member.grant_proxy(&find_holder(&member, name).await?).await?,
-        None if args.revoke => member.revoke_proxy().await?,
-        None => member.standing().await?,
+        Some(name) => member.grant_proxy_full(&find_holder(&member, name).await?).await?,
+        None if args.revoke => member.revoke_proxy_full().await?,
+        None => member.standing_full().await?,
     };
     context.out.result(&standing, || describe_standing(&standing, false))?;
     if args.revoke {
         context.out.note("your proxy is revoked; a ballot already cast for you still counts, unless you vote yourself");
     }
-    warn_of_proxies(&member.proxy_warnings().await?, context);
+    warn_of_proxies(&standing.warnings, context);
     Ok(())
 }
 

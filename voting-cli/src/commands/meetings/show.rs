@@ -1,17 +1,18 @@
 //! `voting meetings list` and `show`.
 
-use voting_client::api::{Meeting, MeetingDisclosure, MeetingVote, Scale, VoteDisclosure, VoteObstacle, merged};
+use voting_client::api::full::{Meeting, MeetingVote};
+use voting_client::api::{Scale, VoteObstacle};
 use voting_core::election::Phase;
 
 use super::{MeetingArg, door};
 use crate::context::Context;
 use crate::disclosure::{describe_verdicts, warnings};
-use crate::exit::{CliError, Result};
+use crate::exit::Result;
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_stage, resolve_meeting};
 use crate::output::{fields, table};
 use crate::question::describe_proxies;
 use crate::restores;
-use crate::units::{self, WithUnits};
+use crate::units;
 use crate::vote_numbers::describe_minutes;
 
 /// Show a meeting: its attendance, its quorum and its votes.
@@ -31,35 +32,29 @@ pub(super) struct Args {
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     if args.members {
-        let members = args.which.managed(&client).await?.members(None).await?;
+        let members = args.which.managed(&client).await?.members_full(None).await?;
         return context.out.result(&members, || door::members_table(&members));
     }
     let id = resolve_meeting(&client, &args.which.meeting).await?;
-    let (meeting, erasure) = (client.meeting(id).await?, crate::erasure::note(&client.office().election(id)).await);
-    let fetched = client.disclosures(id).await?;
-    let of_vote = |vote: &MeetingVote| fetched.iter().find(|found| found.id == vote.id).cloned().unwrap_or_default();
-    let disclosures: MeetingDisclosure = meeting.votes.iter().map(of_vote).collect();
-    let notes: String =
-        meeting.votes.iter().zip(&disclosures.votes).map(|(vote, of_vote)| describe_disclosure(vote, of_vote)).collect();
-    let json = merged(&meeting, &disclosures).map_err(|error| CliError::failure(error, "report this"))?;
-    let units = client.units(id).await?;
-    let restores = restores::describe_for_chair(&client.election(id).await?.notes.restores, &meeting);
+    let (meeting, erasure) = (client.meeting_full(id).await?, crate::erasure::note(&client.office().election(id)).await);
+    let (notes, units) = (meeting.votes.iter().map(describe_disclosure).collect::<String>(), meeting.units);
+    let restores = restores::describe_for_chair(&client.election(id).await?.election.full.restores, &meeting);
     let text = || format!("{}\n{}{notes}{restores}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
-    context.out.result(&WithUnits { shown: &json, units }, text)
+    context.out.result(&meeting, text)
 }
 
 /// Formats a vote's warnings, or what the public may know of it while its figures are held.
-fn describe_disclosure(vote: &MeetingVote, disclosure: &VoteDisclosure) -> String {
+fn describe_disclosure(vote: &MeetingVote) -> String {
     let title = &vote.title;
-    match (&disclosure.verdicts, disclosure.held) {
+    match (&vote.verdicts, vote.held) {
         (Some(verdicts), _) => format!("\n{}", describe_verdicts(verdicts)),
         (None, Some(_)) => format!("\n{title}: The result is held back, because the figures could show how members voted.\n"),
-        (None, None) => disclosure.warning.into_iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
+        (None, None) => vote.warning.into_iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
     }
 }
 
 pub(super) async fn list(context: &Context) -> Result<()> {
-    let meetings = context.client()?.meetings().await?;
+    let meetings = context.client()?.meetings_full().await?;
     context.out.result(&meetings, || {
         if meetings.is_empty() {
             return "no meetings that you may see".to_owned();

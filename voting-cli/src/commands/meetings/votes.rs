@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use serde::Serialize;
-use voting_client::api::{
-    self, NewCharter, NewElection, NewVote, NewVoteCharter, NewVoteNotes, SecrecyRule, TimingRule, VoteDisclosure, VoteObstacle,
-    VoteTime,
-};
+use voting_client::api::full::{self, NewElection, NewVote};
+use voting_client::api::{Scale, SecrecyRule, TimingRule, VoteObstacle, VoteTime};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
 use voting_core::election::{Phase, RevoteRule};
@@ -167,40 +165,36 @@ struct VoteArg {
 #[derive(Serialize)]
 struct Shown<'a> {
     #[serde(flatten)]
-    vote: &'a api::MeetingVote,
-    #[serde(flatten)]
-    disclosure: &'a VoteDisclosure,
+    vote: &'a full::MeetingVote,
     #[serde(skip_serializing_if = "Option::is_none")]
-    result: Option<&'a voting_client::AccountedResult>,
+    result: Option<&'a full::ElectionResult>,
 }
 
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
-    let NewCharter { election, notes } = args.question.into_charter(&client).await?;
-    if !election.description.is_empty() || election.sealing.is_some() || notes.proxies.is_some() {
+    let election = args.question.into_request(&client).await?;
+    if !election.description.is_empty() || election.sealing.is_some() || election.proxies.is_some() {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
         return Err(CliError::usage("a vote has no description, trustees or proxies of its own", next));
     }
-    if notes.languages.is_some() {
+    if election.languages.is_some() {
         let next = "take `languages` out of the file, and put the wording in each language into the question's `text`";
         return Err(CliError::usage("a meeting's vote cannot have translations", next));
     }
     for field in ignored_fields(&election) {
         context.out.warn(format!("`{field}` is ignored: it does not apply to a meeting's vote"));
     }
-    let vote = NewVote {
-        title: Some(election.title),
-        contests: election.contests.unwrap_or_default(),
-        secret: if args.by_name { Some(false) } else { election.secrecy.map(|secrecy| secrecy != SecrecyRule::Open) },
-        paper: notes.paper,
-        revote: args.revote.map(|choice| RevoteRule::from(choice).into()).or(election.revote),
-        when: args.later.then_some(VoteTime::Later).or(args.ahead.then_some(VoteTime::Ahead)),
-    };
-    let new = NewVoteCharter { vote, notes: NewVoteNotes { contests: notes.contests } };
+    let mut new = NewVote::default();
+    new.title = Some(election.title);
+    new.contests = election.contests.unwrap_or_default();
+    new.secret = if args.by_name { Some(false) } else { election.secrecy.map(|secrecy| secrecy != SecrecyRule::Open) };
+    new.paper = election.paper;
+    new.revote = args.revote.map(|choice| RevoteRule::from(choice).into()).or(election.revote);
+    new.when = args.later.then_some(VoteTime::Later).or(args.ahead.then_some(VoteTime::Ahead));
     let vote = match &args.replace {
-        Some(typed) => meeting.vote(find_vote_or_warn(&meeting.show().await?, typed, &context.out)?).replace(new).await?,
-        None => meeting.ask(new).await?.show().await?,
+        Some(typed) => meeting.vote(find_vote_or_warn(&meeting.show_full().await?, typed, &context.out)?).replace_full(new).await?,
+        None => meeting.ask(new).await?.show_full().await?,
     };
     print(&client, &meeting, &vote, context).await
 }
@@ -219,35 +213,35 @@ fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> 
 pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
-    let vote = meeting.vote(find_vote_or_warn(&meeting.show().await?, &args.vote, &context.out)?);
-    print(&client, &meeting, &if args.ahead { vote.open_ahead().await? } else { vote.open().await? }, context).await
+    let vote = meeting.vote(find_vote_or_warn(&meeting.show_full().await?, &args.vote, &context.out)?);
+    print(&client, &meeting, &if args.ahead { vote.open_ahead_full().await? } else { vote.open_full().await? }, context).await
 }
 
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    let mut vote = handle.close().await?;
+    let mut vote = handle.close_full().await?;
     if is_being_counted(&vote) {
         if let Ok(counted) = tokio::time::timeout(Duration::from_secs(args.wait), wait_for_count(&client, &meeting, &vote.id)).await
         {
             counted?;
         }
-        vote = handle.show().await?;
+        vote = handle.show_full().await?;
     }
     // The server publishes a moment after it has counted, unless it holds the figures back. Closing again never overrules that.
     if vote.phase()? == Phase::Tallied {
-        vote = handle.close().await?;
+        vote = handle.close_full().await?;
     }
     print(&client, &meeting, &vote, context).await
 }
 
 pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
     let (_, handle) = args.which.unambiguous(&context.client()?).await?;
-    let (disclosure, vote) = (handle.announce_verdict().await?, handle.show().await?);
+    let vote = handle.announce_verdict().await?;
     let units = handle.election().client().units(handle.id()).await?;
     let text =
-        || format!("{}\n{}", describe(&vote, units.scale()), describe_verdicts(disclosure.verdicts.as_deref().unwrap_or_default()));
-    context.out.result(&WithUnits { shown: &Shown { vote: &vote, disclosure: &disclosure, result: None }, units }, text)
+        || format!("{}\n{}", describe(&vote, units.scale()), describe_verdicts(vote.verdicts.as_deref().unwrap_or_default()));
+    context.out.result(&WithUnits { shown: &Shown { vote: &vote, result: None }, units }, text)
 }
 
 pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
@@ -259,19 +253,19 @@ pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()>
 pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.unambiguous(&client).await?;
-    print(&client, &meeting, &vote.count_by_head().await?.show().await?, context).await
+    print(&client, &meeting, &vote.count_by_head().await?.show_full().await?, context).await
 }
 
 pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    print(&client, &meeting, &vote.cancel(&args.reason).await?, context).await
+    print(&client, &meeting, &vote.cancel_full(&args.reason).await?, context).await
 }
 
 pub(super) async fn repeat(args: &RepeatArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    print(&client, &meeting, &vote.repeat(args.keep.into()).await?.show().await?, context).await
+    print(&client, &meeting, &vote.repeat(args.keep.into()).await?.show_full().await?, context).await
 }
 
 impl VoteArg {
@@ -295,32 +289,33 @@ impl VoteArg {
 
     async fn find(&self, client: &Client) -> Result<(Meeting, MeetingVote, Option<String>)> {
         let meeting = self.meeting.managed(client).await?;
-        let (shown, typed) = (meeting.show().await?, self.vote.as_deref());
+        let (shown, typed) = (meeting.show_full().await?, self.vote.as_deref());
         let vote = meeting.vote(find_vote_or_current(&shown, typed)?);
         Ok((meeting, vote, typed.and_then(|typed| ambiguity(&shown, typed))))
     }
 }
 
-fn is_being_counted(vote: &api::MeetingVote) -> bool {
+fn is_being_counted(vote: &full::MeetingVote) -> bool {
     vote.phase() == Ok(Phase::Closed) && matches!(vote.waiting_for, None | Some(VoteObstacle::Trustees))
 }
 
 async fn wait_for_count(client: &Client, meeting: &Meeting, id: &str) -> Result<()> {
-    let mut shown = meeting.show().await?;
+    let mut shown = meeting.show_full().await?;
     while shown.votes.iter().any(|vote| vote.id == id && is_being_counted(vote)) {
-        shown = client.meeting_after(&shown, MeetingChanges::Votes).await?;
+        shown = client.meeting_after_full(&shown, MeetingChanges::Votes).await?;
     }
     Ok(())
 }
 
-async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, context: &Context) -> Result<()> {
+async fn print(client: &Client, meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
     let handle = meeting.vote(client.parse_id(&vote.id)?);
-    let (mut disclosure, units) = (handle.disclosure().await?, client.units(meeting.id()).await?);
+    let (mut vote, units) = (vote.clone(), client.units(meeting.id()).await?);
     if vote.secret && vote.phase()? == Phase::Draft {
         // Only a hint, which an older server cannot give.
-        disclosure.warning = handle.warning_before_call().await.ok().filter(|warning| !warning.is_empty());
+        vote.warning = handle.warning_before_call().await.ok().filter(|warning| !warning.is_empty());
     }
-    if let Some(warning) = disclosure.warning {
+    let vote = &vote;
+    if let Some(warning) = vote.warning {
         warnings(warning).iter().for_each(|text| context.out.warn(text));
         if warning.by_head_helps {
             context.out.note(format!(
@@ -331,25 +326,25 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
         }
     }
     if !matches!(vote.phase()?, Phase::Tallied | Phase::Published) {
-        let shown = Shown { vote, disclosure: &disclosure, result: None };
+        let shown = Shown { vote, result: None };
         return context
             .out
             .result(&WithUnits { shown: &shown, units }, || describe(vote, units.scale()) + &next_steps(meeting, vote));
     }
-    let election = client.election(handle.id()).await?;
+    let election = client.election(handle.id()).await?.election;
     let (result, text) = result::fetch(client, &election).await?;
     // The chair should not learn how members voted without asking for it.
-    let is_held = disclosure.held.is_some() && vote.phase()? == Phase::Tallied;
+    let is_held = vote.held.is_some() && vote.phase()? == Phase::Tallied;
     let text = if is_held {
-        let why = revealed(&election.election, &election.notes);
+        let why = revealed(&election);
         format!("The result is held back.{why}\nTo look at the figures privately: voting elections results {}\n", vote.id)
     } else {
         text
     };
     if is_held && context.out.format() == Format::Json {
-        context.out.warn(format!("only organisers see these figures.{}", revealed(&election.election, &election.notes)));
+        context.out.warn(format!("only organisers see these figures.{}", revealed(&election)));
     }
-    let shown = Shown { vote, disclosure: &disclosure, result: Some(&result) };
+    let shown = Shown { vote, result: Some(&result) };
     context.out.result(&WithUnits { shown: &shown, units }, || {
         format!("{}\n{text}{}", describe(vote, units.scale()), next_steps(meeting, vote))
     })?;
@@ -360,7 +355,7 @@ async fn print(client: &Client, meeting: &Meeting, vote: &api::MeetingVote, cont
     Ok(())
 }
 
-fn next_steps(meeting: &Meeting, vote: &api::MeetingVote) -> String {
+fn next_steps(meeting: &Meeting, vote: &full::MeetingVote) -> String {
     let (meeting, id) = (meeting.id(), &vote.id);
     let next = match (vote.phase(), vote.waiting_for) {
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
@@ -379,7 +374,7 @@ fn next_steps(meeting: &Meeting, vote: &api::MeetingVote) -> String {
     if next.is_empty() { next } else { format!("\nNext:\n  {next}\n") }
 }
 
-fn describe(vote: &api::MeetingVote, scale: api::Scale) -> String {
+fn describe(vote: &full::MeetingVote, scale: Scale) -> String {
     let mut rows = vec![
         ("id", vote.id.clone()),
         ("vote", format!("{} ({})", vote.title, describe_kind(vote.secret, vote.prepared, vote.follows.is_some()))),

@@ -42,13 +42,13 @@ pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) ->
 pub(super) async fn erase(args: EraseArgs, members: &Members, out: &Output) -> Result<()> {
     let member = sanitize(&args.member);
     args.consent.confirm(out, &format!("Erase {member} from the member list? This cannot be undone."), "nothing was erased")?;
-    let erased = members.erase_with_notes(args.member).await?;
+    let erased = members.erase_full(args.member).await?;
     out.result(&erased, || {
         let roll = |title: &String| format!("  - They are on the roll of `{}` until that election is erased.\n", sanitize(title));
-        let rolls: String = erased.outcome.still_on.iter().map(roll).collect();
+        let rolls: String = erased.still_on.iter().map(roll).collect();
         format!(
             "Erased {member} from the member list.\nWhat remains:\n{rolls}{}",
-            erasure::list(&erased.outcome.remains, &erased.notes)
+            erasure::list(&erased.remains, &erased.former_copies, &erased.buckets)
         )
     })
 }

@@ -72,8 +72,8 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let (out, shown) = (&context.out, election.show().await?);
     let contests = &shown.election.contests;
     let at = find_question(contests, args.question.as_deref())?;
-    let units = election.client().units(election.id()).await?;
-    let scale = units.scale().in_question(shown.notes.terms()?.question(at).is_by_head);
+    let units = shown.election.full.units;
+    let scale = units.scale().in_question(shown.election.full.terms()?.question(at).is_by_head);
     let (contest, at) = (&contests[at], at as u16); // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,
@@ -82,7 +82,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let typed_or = |typed: Option<&str>, read| typed.map_or(Ok(read), |typed| figure(typed, scale));
     let (blank, invalid) = (typed_or(args.blank.as_deref(), read.blank)?, typed_or(args.invalid.as_deref(), read.invalid)?);
     let figures = FiguresModel { blank, invalid, ..read };
-    let before = election.paper().await?;
+    let before = election.paper_full().await?;
     let count = before.contests.get(usize::from(at));
     if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
@@ -90,7 +90,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let summary = describe(contest, count, &figures, scale);
     let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");
     args.consent.confirm(out, &question, "nothing was entered")?;
-    let status = election.count_paper(at, &figures).await?;
+    let status = election.count_paper_full(at, &figures).await?;
     out.result(&WithUnits { shown: &status, units }, || {
         let outcome =
             match status.contests.get(usize::from(at)).map(|count| (count.state, sanitize(&join_with_and(&count.tellers)))) {

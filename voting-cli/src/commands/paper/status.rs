@@ -4,9 +4,8 @@ use serde::Serialize;
 use voting_client::office::Election;
 use voting_core::ElectionId;
 use voting_core::election::{Contest, Terms};
-use voting_gateway::api::{
-    PaperCount, PaperCountState, PaperFilter, PaperRule, PaperStage, PaperStatus, PaperVoter, RollUnits, Scale,
-};
+use voting_gateway::api::full::PaperStatus;
+use voting_gateway::api::{PaperCount, PaperCountState, PaperFilter, PaperRule, PaperStage, PaperVoter, RollUnits, Scale};
 
 use crate::context::Context;
 use crate::exit::Result;
@@ -41,7 +40,7 @@ struct Shown<'a> {
 
 pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Context) -> Result<()> {
     if !args.marked && args.search.is_none() {
-        return print(election, &election.paper().await?, context).await;
+        return print(election, &election.paper_full().await?, context).await;
     }
     let filter = if args.marked { PaperFilter::Marked } else { PaperFilter::All };
     let voters = election.paper_voters(filter, args.search.as_deref()).await?;
@@ -50,8 +49,8 @@ pub(super) async fn run(election: &Election, args: &StatusArgs, context: &Contex
 
 /// Prints the state, the envelopes to set aside and the next step.
 pub(super) async fn print(election: &Election, status: &PaperStatus, context: &Context) -> Result<()> {
-    let (shown, units) = (election.show().await?, election.client().units(election.id()).await?);
-    let (contests, terms) = (shown.election.contests, shown.notes.terms()?);
+    let shown = election.show().await?.election;
+    let (units, terms, contests) = (shown.full.units, shown.full.terms()?, shown.contests);
     let sets_aside = status.both_ways > 0 && status.precedence != PaperRule::PaperWins;
     let set_aside = if sets_aside { election.paper_voters(PaperFilter::SetAside, None).await? } else { Vec::new() };
     context.out.result(&Shown { status, units, set_aside: &set_aside }, || {

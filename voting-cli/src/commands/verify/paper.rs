@@ -1,7 +1,7 @@
 //! The part of a verified election that nobody can verify: its paper ballots.
 
 use serde::Serialize;
-use voting_client::api::UnopenedNotes;
+use voting_client::api::UnopenedBallots;
 use voting_core::election::Precedence;
 use voting_core::state::{ElectionState, PaperContest, StrandedPaper};
 
@@ -22,8 +22,8 @@ pub(super) struct PaperPart<'a> {
     /// Everyone whose figures are in the result, each once.
     tellers: Vec<&'a str>,
     contests: Vec<CountedContest<'a>>,
-    #[serde(flatten)]
-    unopened: UnopenedNotes,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unopened: Vec<UnopenedBallots>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     uncounted: Vec<UncountedContest<'a>>,
 }
@@ -68,7 +68,7 @@ impl<'a> PaperPart<'a> {
             complete: paper.is_complete(),
             tellers,
             contests,
-            unopened: UnopenedNotes::of(election),
+            unopened: UnopenedBallots::all(election),
             uncounted: stranded.into_iter().filter_map(uncounted).collect(),
         })
     }

@@ -1,7 +1,6 @@
 //! Finds the ballots that `voting vote` is to cast: in which vote of a meeting, and for whom.
 
 use voting_client::Voter;
-use voting_client::meeting::open_votes;
 use voting_client::voter::OpenBallot;
 use voting_core::ElectionId;
 
@@ -18,8 +17,8 @@ pub(super) async fn in_vote(
     has_choice: bool,
     out: &Output,
 ) -> Result<Voter> {
-    let shown = member.client().meeting(meeting).await?;
-    let vote = match (typed, open_votes(&shown).as_slice()) {
+    let shown = member.client().meeting_full(meeting).await?;
+    let vote = match (typed, shown.open_votes().as_slice()) {
         (Some(typed), _) => find_vote_or_warn(&shown, typed, out)?,
         (None, [called, ..]) if !called.ahead => find_vote(&shown, &called.id)?,
         (None, [only]) => find_vote(&shown, &only.id)?,
@@ -40,7 +39,8 @@ pub(super) async fn in_vote(
 
 /// Tells a member if the result of their vote may show how they voted.
 pub(super) async fn warn(voter: &Voter, meeting: ElectionId, out: &Output) -> Result<()> {
-    let mut warning = voter.client().disclosure(meeting, voter.election_id()).await?.warning.unwrap_or_default();
+    let (votes, id) = (voter.client().meeting_full(meeting).await?.votes, voter.election_id().to_string());
+    let mut warning = votes.iter().find(|vote| vote.id == id).and_then(|vote| vote.warning).unwrap_or_default();
     // The ballot warns of weights, as in any election.
     warning.weights = false;
     warnings(warning).iter().for_each(|text| out.warn(text));

@@ -195,8 +195,8 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
 /// Casts one ballot. Returns `None` if it is only signed.
 async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSummary>> {
     let (election, order_seed) = (booth.election().clone(), booth.order_seed()?);
-    let weights_may_reveal = booth.notes().weights_may_reveal == Some(true);
-    let votes = own_votes(&booth).await;
+    let weights_may_reveal = booth.election().full.weights_may_reveal == Some(true);
+    let votes = own_votes(&booth);
     let (terms, is_on_paper) = (booth.terms().clone(), booth.is_on_paper());
     // Settling an earlier ballot needs no questions, so it goes on even if the gateway no longer tells them.
     let questions = booth.questions().map_err(CliError::from);
@@ -285,10 +285,10 @@ fn filled_in(new: &NewBallot, questions: &[OwnQuestion], terms: &Terms) -> Strin
     questions.iter().zip(read_back(questions, new.selections())).map(describe).collect()
 }
 
-/// Returns the voter's weight, unless it is one vote. A ballot does not fail for want of this note.
-async fn own_votes(booth: &Booth) -> Option<String> {
-    let weight = booth.election().model.my_weight.filter(|weight| *weight != 1)?;
-    let scale = booth.units().await.ok().filter(|units| units.is_known())?.scale();
+/// Returns the voter's weight, unless it is one vote.
+fn own_votes(booth: &Booth) -> Option<String> {
+    let weight = booth.election().full.my_weight.filter(|weight| *weight != 1)?;
+    let scale = Some(booth.election().full.units).filter(|units| units.is_known())?.scale();
     (weight != scale.one()).then(|| scale.format(weight))
 }
 
@@ -320,7 +320,7 @@ async fn confirm(
     args: &Args,
     out: &Output,
 ) -> Result<Marked> {
-    if election.model.sealing.is_none() {
+    if election.full.sealing.is_none() {
         if args.test_seal > 0 {
             return Err(VoteError::NoSeal.into());
         }
@@ -368,7 +368,7 @@ impl VoteSummary {
     fn of(election: &ParsedElection, vote: &Vote) -> Self {
         Self {
             election: election.id,
-            title: election.model.title.clone(),
+            title: election.full.title.clone(),
             for_member: None,
             ballot_hash: vote.hash(),
             code: vote.code(),

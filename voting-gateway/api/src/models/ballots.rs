@@ -34,6 +34,8 @@ impl From<&SignedBallot> for CastBallot {
 }
 
 /// Proof that a ballot is recorded.
+///
+/// Deprecated: use [`full::ReceiptModel`](crate::full::ReceiptModel), which has every field.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct ReceiptModel {
@@ -77,6 +79,8 @@ pub struct PendingBallot {
 }
 
 /// The status of a ballot.
+///
+/// Deprecated: use [`full::BallotStatus`](crate::full::BallotStatus), which has every field.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct BallotStatus {

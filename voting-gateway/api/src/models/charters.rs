@@ -12,6 +12,8 @@ use super::meetings::ProxyRulesModel;
 use super::questions::{NewQuestion, PaperRule, take_questions};
 
 /// A [`NewElection`] with the fields that it and its contests lack. In JSON they are one object.
+///
+/// Deprecated: use [`full::NewElection`](crate::full::NewElection), which has every field.
 #[derive(Debug, Clone, Default)]
 pub struct NewCharter {
     /// The election.
@@ -21,6 +23,8 @@ pub struct NewCharter {
 }
 
 /// The fields of a new election that [`NewElection`] lacks. Most elections have none of them.
+///
+/// Deprecated: use [`full::NewElection`](crate::full::NewElection), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[serde(default)]

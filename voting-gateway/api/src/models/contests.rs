@@ -26,6 +26,8 @@ impl From<&ContestOption> for OptionModel {
 }
 
 /// A contest of a new election.
+///
+/// Deprecated: use [`full::NewContest`](crate::full::NewContest), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 #[serde(deny_unknown_fields)]
@@ -112,6 +114,8 @@ pub struct ThresholdsModel {
 }
 
 /// A question on the ballot.
+///
+/// Deprecated: use [`full::ContestModel`](crate::full::ContestModel), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct ContestModel {
@@ -173,6 +177,6 @@ pub struct Candidate {
 }
 
 /// Reads the options of a response. Unlike those of a request, they may have unknown fields.
-fn lenient_options<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<OptionModel>, D::Error> {
+pub(super) fn lenient_options<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<OptionModel>, D::Error> {
     Ok(Vec::<ContestOption>::deserialize(deserializer)?.iter().map(OptionModel::from).collect())
 }

@@ -29,43 +29,6 @@ impl SecrecyWarning {
     }
 }
 
-/// The fields of a vote that [`MeetingVote`](crate::MeetingVote) lacks. They are in the same JSON object.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct VoteDisclosure {
-    /// The vote's id.
-    #[serde(skip_serializing)]
-    pub id: String,
-    /// Present from the call to the close if the result may show how members voted. Tell them before they cast.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub warning: Option<SecrecyWarning>,
-    /// Present if the vote is counted, but its figures would show how members voted. Only those who run the meeting see them,
-    /// until they publish them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub held: Option<bool>,
-    /// The outcome of each question. Present if the figures are held, and the chair has announced the outcome without them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub verdicts: Option<Vec<AnnouncedVerdict>>,
-}
-
-/// The further fields of all votes in the JSON of a [`Meeting`](crate::Meeting).
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct MeetingDisclosure {
-    /// One item for each vote, in the same order.
-    pub votes: Vec<VoteDisclosure>,
-}
-
-impl FromIterator<VoteDisclosure> for MeetingDisclosure {
-    fn from_iter<I: IntoIterator<Item = VoteDisclosure>>(votes: I) -> Self {
-        Self { votes: votes.into_iter().collect() }
-    }
-}
-
 /// The outcome of a question, without its figures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]

@@ -14,6 +14,8 @@ use super::sealing::{DisclosureModel, NewSealing, SealingModel};
 use super::withdrawals::WithdrawalModel;
 
 /// A new election, or the new contents of a draft.
+///
+/// Deprecated: use [`full::NewElection`](crate::full::NewElection), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 #[serde(deny_unknown_fields)]
@@ -53,6 +55,8 @@ pub struct NewElection {
 }
 
 /// An election with all its details.
+///
+/// Deprecated: use [`full::Election`](crate::full::Election), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct Election {
@@ -226,6 +230,8 @@ impl Election {
 }
 
 /// An election in a list.
+///
+/// Deprecated: use [`full::ElectionListItem`](crate::full::ElectionListItem), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct ElectionListItem {

@@ -6,6 +6,8 @@ use super::mail::MailKind;
 use super::members::MemberItem;
 
 /// Whether an election's personal data is erased. Only those who run the election see more than `erased_at`.
+///
+/// Deprecated: use [`full::ErasureStatus`](crate::full::ErasureStatus), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -151,6 +153,8 @@ pub struct MailRecord {
 }
 
 /// The outcome of erasing one member from the member list.
+///
+/// Deprecated: use [`full::MemberErased`](crate::full::MemberErased), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]

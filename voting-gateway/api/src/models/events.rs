@@ -31,6 +31,8 @@ pub struct CertifiedEvent {
 }
 
 /// A ballot was recorded.
+///
+/// Deprecated: use [`full::BallotEvent`](crate::full::BallotEvent), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct BallotEvent {
@@ -53,6 +55,8 @@ impl BallotEvent {
 }
 
 /// An event in an election.
+///
+/// Deprecated: use [`full::Event`](crate::full::Event), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Union), oai(one_of = true, discriminator_name = "type"))]
 #[serde(tag = "type", rename_all = "lowercase")]
@@ -69,6 +73,8 @@ pub enum Event {
 }
 
 /// A page of events, in ledger order.
+///
+/// Deprecated: use [`full::Events`](crate::full::Events), which has every field.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct Events {

@@ -37,6 +37,8 @@ pub struct CopyPlace {
 }
 
 /// A request to set up the continuous copy.
+///
+/// Deprecated: use [`full::NewCopySetup`](crate::full::NewCopySetup), which has every field.
 #[derive(Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct NewCopySetup {
@@ -44,25 +46,6 @@ pub struct NewCopySetup {
     pub place: CopyPlace,
     /// The bucket's secret key. No response contains it. It can be left out while the place stays the same.
     pub secret_key: Option<String>,
-}
-
-/// The fields that [`NewCopySetup`] and [`CopySetupState`] lack. In JSON, they are part of those objects.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct CopySetupNotes {
-    /// Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub wait: Option<bool>,
-}
-
-impl CopySetupNotes {
-    /// Creates the notes.
-    #[must_use]
-    pub const fn new(wait: Option<bool>) -> Self {
-        Self { wait }
-    }
 }
 
 /// Who has said where the continuous copy goes.
@@ -82,6 +65,8 @@ pub enum CopySetupSource {
 }
 
 /// How the continuous copy is set up.
+///
+/// Deprecated: use [`full::CopySetupState`](crate::full::CopySetupState), which has every field.
 #[derive(Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct CopySetupState {
@@ -105,5 +90,7 @@ macro_rules! debug_without_fields {
         }
     )+};
 }
+
+pub(super) use debug_without_fields;
 
 debug_without_fields!(NewFirstAdministrator, FirstAdministrator, NewCopySetup, CopySetupState);

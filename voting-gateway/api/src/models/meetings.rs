@@ -170,6 +170,8 @@ pub struct NewMeeting {
 }
 
 /// A meeting. It is the same for every caller, and shows nothing secret.
+///
+/// Deprecated: use [`full::Meeting`](crate::full::Meeting), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -224,6 +226,8 @@ impl Meeting {
 }
 
 /// A list of meetings.
+///
+/// Deprecated: use [`full::MeetingList`](crate::full::MeetingList), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -233,6 +237,8 @@ pub struct MeetingList {
 }
 
 /// A vote of a meeting.
+///
+/// Deprecated: use [`full::MeetingVote`](crate::full::MeetingVote), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -321,6 +327,8 @@ pub enum VoteTime {
 }
 
 /// A new vote of a meeting.
+///
+/// Deprecated: use [`full::NewVote`](crate::full::NewVote), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 #[serde(deny_unknown_fields)]
@@ -345,6 +353,8 @@ pub struct NewVote {
 }
 
 /// The fields of a new vote's contests that [`NewContest`] lacks.
+///
+/// Deprecated: use [`full::NewVote`](crate::full::NewVote), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct NewVoteNotes {
@@ -353,6 +363,8 @@ pub struct NewVoteNotes {
 }
 
 /// The whole request for a new vote. In JSON, its two parts are one object.
+///
+/// Deprecated: use [`full::NewVote`](crate::full::NewVote), which has every field.
 #[derive(Debug, Clone, Default)]
 pub struct NewVoteCharter {
     /// The vote.
@@ -434,6 +446,8 @@ pub struct NamedBallot {
 }
 
 /// Members, as the door and the office see them.
+///
+/// Deprecated: use [`full::MeetingMembers`](crate::full::MeetingMembers), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -443,6 +457,8 @@ pub struct MeetingMembers {
 }
 
 /// A member's attendance and proxies.
+///
+/// Deprecated: use [`full::MeetingMember`](crate::full::MeetingMember), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -539,6 +555,8 @@ pub struct NewProxy {
 }
 
 /// What a member needs to know in order to attend and vote.
+///
+/// Deprecated: use [`full::Standing`](crate::full::Standing), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]

@@ -11,7 +11,7 @@
 //! The serde side must work with gateways of other versions. Responses ignore unknown fields, and a field that an older gateway
 //! omits needs `#[serde(default)]` or an `Option`. `skip_serializing` marks the fields that `--output json` does not print.
 //!
-//! Responses that may gain fields are `non_exhaustive`, except with the feature `openapi`, because the gateway constructs them.
+//! Released models cannot gain fields. Those whose JSON has grown are views of the complete models in [`full`].
 //!
 //! Ids, keys and times are strings here. Their conversions to the types of `voting_core` return [`InvalidField`] on bad input.
 
@@ -34,6 +34,7 @@ mod events;
 mod fields;
 mod files;
 mod first_run;
+pub mod full;
 mod jobs;
 mod languages;
 mod lists;

@@ -127,6 +127,8 @@ pub struct DemoAccount {
 }
 
 /// The network.
+///
+/// Deprecated: use [`full::Network`](crate::full::Network), which has every field.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct Network {
@@ -173,25 +175,6 @@ impl Network {
     /// Parses the digest of the genesis.
     pub fn genesis(&self) -> Result<Digest, InvalidField> {
         parse("genesis", &self.genesis)
-    }
-}
-
-/// The fields of the network that [`Network`] lacks.
-#[derive(Debug, Clone, Default, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct NetworkNotes {
-    /// Whether all authorities run on the server that answers. Their signatures are then one operator's word. `false` does not prove
-    /// that they have different operators.
-    pub single_server: bool,
-}
-
-impl NetworkNotes {
-    /// Creates the notes of a network whose authorities do or do not all run on one server.
-    #[must_use]
-    pub const fn new(single_server: bool) -> Self {
-        Self { single_server }
     }
 }
 

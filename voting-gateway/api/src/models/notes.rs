@@ -1,16 +1,12 @@
-//! Further fields in the JSON of an election, its result and its ballots.
+//! The released views of the further fields in the JSON of an election, its result and its ballots.
 //!
-//! Programs construct [`Election`] field by field, so a new field in it would break them. [`ElectionNotes`] holds the new ones.
-//! The response and its schema merge both, and a client reads each from the same JSON.
-//!
-//! [`Election`]: crate::Election
+//! The models in [`full`](crate::full) have these fields beside the others.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use voting_core::election::{Question, Terms, VoteOf};
 
-use super::fields::{InvalidField, is_default, parse};
+use super::fields::is_default;
 use super::languages::LanguagesModel;
 use super::meetings::{ProxyRulesModel, QuorumRule};
 use super::paper::AwaitedPaper;
@@ -18,6 +14,8 @@ use super::questions::{MajorityModel, PaperRule, QuestionModel};
 use super::restores::RestoreModel;
 
 /// The fields of an election that [`Election`](crate::Election) lacks. Most elections have none of them.
+///
+/// Deprecated: use [`full::Election`](crate::full::Election), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none, skip_serializing_if_is_empty))]
 #[serde(default)]
@@ -67,28 +65,6 @@ pub struct ElectionNotes {
 }
 
 impl ElectionNotes {
-    /// Rebuilds the terms for questions, paper, proxies, meetings and languages. The term for the key is in the [ceremony](crate::CeremonyModel::charter).
-    pub fn terms(&self) -> Result<Terms, InvalidField> {
-        let mut terms = Terms::default();
-        let mut audiences = self.meeting_audiences.clone();
-        if self.has_questions() {
-            let questions = self.contests.iter().map(|contest| contest.question(&mut audiences)).collect::<Result<_, _>>()?;
-            terms = terms.with_questions(audiences, questions);
-        } else {
-            // Only a meeting has audiences without questions, and it has one contest.
-            terms = terms.with_questions(audiences, vec![Question::default()]);
-        }
-        terms = match (&self.quorum_rule, &self.meeting) {
-            (Some(rule), _) => terms.with_meeting(rule.quorum()?),
-            (None, Some(id)) => {
-                terms.with_vote(VoteOf { meeting: parse("meeting", id)?, follows: parse("follows", &self.follows)? })
-            }
-            (None, None) => terms,
-        };
-        let terms = terms.with_languages(self.languages.clone().map(Into::into));
-        Ok(terms.with_paper(self.paper.map(Into::into)).with_proxies(self.proxies.map(Into::into)))
-    }
-
     /// Whether any contest has further fields.
     #[must_use]
     pub fn has_questions(&self) -> bool {
@@ -101,6 +77,8 @@ fn are_all_default<T: Default + PartialEq>(notes: &[T]) -> bool {
 }
 
 /// The fields of an election in a list that [`ElectionListItem`](crate::ElectionListItem) lacks.
+///
+/// Deprecated: use [`full::ElectionListItem`](crate::full::ElectionListItem), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
@@ -115,6 +93,8 @@ pub struct ListItemNotes {
 }
 
 /// The fields of `discloses` that [`DisclosureModel`](crate::DisclosureModel) lacks.
+///
+/// Deprecated: use [`full::DisclosureModel`](crate::full::DisclosureModel), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
 #[serde(default)]
@@ -128,36 +108,9 @@ pub struct WeightDisclosure {
     pub few_in: Vec<u16>,
 }
 
-/// The fields of an election's secrecy that [`SecrecyModel`](crate::SecrecyModel) lacks.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct SecrecyNotes {
-    /// Present if the level is `guarded`, but two sets of trustees can decrypt that have no person in common. The server's operator
-    /// could then obtain two results, and work out votes by comparing them. Tell voters before they cast.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub weak_threshold: Option<bool>,
-}
-
-/// The fields that the outcome of an erasure has beside [`ErasureStatus`](crate::ErasureStatus) or
-/// [`MemberErased`](crate::MemberErased).
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct ErasureNotes {
-    /// The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
-    /// expires there, so the operator must delete them. Omitted if there are none.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub former_copies: Vec<String>,
-    /// The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
-    /// until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub buckets: Vec<String>,
-}
-
 /// The fields of a result that [`ElectionResult`](crate::ElectionResult) lacks.
+///
+/// Deprecated: use [`full::ElectionResult`](crate::full::ElectionResult), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[serde(default)]
@@ -169,6 +122,8 @@ pub struct ResultNotes {
 }
 
 /// The fields of a contest's result that [`ContestResult`](crate::ContestResult) lacks.
+///
+/// Deprecated: use [`full::ContestResult`](crate::full::ContestResult), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
@@ -211,6 +166,8 @@ pub struct PaperShare {
 }
 
 /// The fields that a recorded ballot has in its status, its receipt and its event.
+///
+/// Deprecated: use [`full::BallotStatus`](crate::full::BallotStatus), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]

@@ -31,6 +31,8 @@ impl AwaitedPaper {
 }
 
 /// The state of an election's paper ballots, as the caller may see it.
+///
+/// Deprecated: use [`full::PaperStatus`](crate::full::PaperStatus), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]

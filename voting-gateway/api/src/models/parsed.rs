@@ -1,25 +1,28 @@
 //! Elections from a gateway, with their fields parsed into the types of `voting_core`.
 //!
 //! A client parses once, when it reads the response. Parsing checks only the form: nothing here is verified.
-//! These types have the same JSON as the models that they wrap.
+//! These types are read as the complete models that they wrap, and written as their views.
 
 use serde::{Deserialize, Serialize};
 use voting_core::crypto::PublicKey;
-use voting_core::election::{Contest, ElectionDefinition, Phase, RevoteRule, Secrecy};
+use voting_core::election::{Charter, Contest, ElectionDefinition, Phase, RevoteRule, Secrecy};
 use voting_core::sealed::SealedElection;
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::{ChainId, Digest, ElectionId, Timestamp};
 
 use super::elections::{Election, ElectionListItem};
 use super::fields::{InvalidField, parse};
+use super::full;
 use super::rules::SecrecyRule;
 
 /// An [`Election`] whose ids, times, keys and rules are well formed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(try_from = "Election", into = "Election")]
+#[serde(try_from = "full::Election", into = "Election")]
 #[non_exhaustive]
 pub struct ParsedElection {
     /// The response, for all fields that need no parsing.
+    pub full: full::Election,
+    /// Deprecated: use [`Self::full`], of which this is a view.
     pub model: Election,
     /// The election's id.
     pub id: ElectionId,
@@ -65,12 +68,30 @@ impl ParsedElection {
         }
         contests
     }
+
+    /// Returns the contests as they are counted: their thresholds have the required majority, the motion and the option that
+    /// re-opens nominations, and the options that were withdrawn after publication are marked.
+    pub fn rules(&self) -> Result<Vec<Contest>, InvalidField> {
+        let contests = self.current_contests();
+        let Some(mut definition) = self.definition.clone() else { return Ok(contests) };
+        definition.contests = contests;
+        Ok(Charter { definition, terms: self.full.terms()? }.rules().contests)
+    }
 }
 
 impl TryFrom<Election> for ParsedElection {
     type Error = InvalidField;
 
     fn try_from(model: Election) -> Result<Self, InvalidField> {
+        Self::try_from(full::Election::from(model))
+    }
+}
+
+impl TryFrom<full::Election> for ParsedElection {
+    type Error = InvalidField;
+
+    fn try_from(full: full::Election) -> Result<Self, InvalidField> {
+        let model = Election::from(full.clone());
         let context = parse("context", &model.context)?;
         let end_date = parse("end_date", &model.end_date)?;
         let _: SecrecyRule = parse("secrecy", &model.secrecy)?; // an unknown kind of secrecy must not pass as open
@@ -91,6 +112,7 @@ impl TryFrom<Election> for ParsedElection {
             ceremony,
             sealed,
             my_key: parse("my_key", &model.my_key)?,
+            full,
             model,
         })
     }
@@ -104,10 +126,12 @@ impl From<ParsedElection> for Election {
 
 /// An [`ElectionListItem`] whose id, phase and closing time are well formed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(try_from = "ElectionListItem", into = "ElectionListItem")]
+#[serde(try_from = "full::ElectionListItem", into = "ElectionListItem")]
 #[non_exhaustive]
 pub struct ParsedListItem {
     /// The response, for all fields that need no parsing.
+    pub full: full::ElectionListItem,
+    /// Deprecated: use [`Self::full`], of which this is a view.
     pub model: ElectionListItem,
     /// The election's id.
     pub id: ElectionId,
@@ -121,10 +145,20 @@ impl TryFrom<ElectionListItem> for ParsedListItem {
     type Error = InvalidField;
 
     fn try_from(model: ElectionListItem) -> Result<Self, InvalidField> {
+        Self::try_from(full::ElectionListItem::from(model))
+    }
+}
+
+impl TryFrom<full::ElectionListItem> for ParsedListItem {
+    type Error = InvalidField;
+
+    fn try_from(full: full::ElectionListItem) -> Result<Self, InvalidField> {
+        let model = ElectionListItem::from(full.clone());
         Ok(Self {
             id: parse("id", &model.id)?,
             phase: parse("phase", &model.phase)?,
             closes_at: parse("end_date", &model.end_date)?,
+            full,
             model,
         })
     }

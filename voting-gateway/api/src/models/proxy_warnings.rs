@@ -2,24 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A further field in the JSON of a member, a member's standing and the list of proxies.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct ProxyNotes {
-    /// The proxies under which nobody may vote. For one member, these are their own and those that they hold. Omitted if there
-    /// are none.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub warnings: Vec<ProxyWarning>,
-}
-
-impl From<Vec<ProxyWarning>> for ProxyNotes {
-    fn from(warnings: Vec<ProxyWarning>) -> Self {
-        Self { warnings }
-    }
-}
-
 /// A proxy under which nobody may vote.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]

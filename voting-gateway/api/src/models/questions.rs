@@ -1,7 +1,6 @@
 //! What statutes add to a contest: any majority, motions, audiences, and candidates' photos.
 //!
-//! Programs construct [`NewContest`](crate::NewContest) and [`ContestModel`](crate::ContestModel) field by field, so these fields
-//! have structs of their own. In JSON they stand beside the contest's others.
+//! [`NewQuestion`] and [`QuestionModel`] are deprecated views of the contests in [`full`](crate::full).
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -166,6 +165,8 @@ impl PresentationModel {
 }
 
 /// The fields of a new contest that [`NewContest`](crate::NewContest) lacks. Most contests have none of them.
+///
+/// Deprecated: use [`full::NewContest`](crate::full::NewContest), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[serde(default)]
@@ -212,14 +213,21 @@ pub(super) fn take_questions(request: &mut Value) -> Vec<Map<String, Value>> {
 
 /// Moves the fields of a [`NewQuestion`] out of a contest.
 fn take_question(contest: &mut Map<String, Value>) -> Map<String, Value> {
+    complete_motion(contest);
+    NewQuestion::FIELDS.iter().filter_map(|field| contest.remove_entry(*field)).collect()
+}
+
+/// Adds the required fields that a motion may leave out.
+pub(super) fn complete_motion(contest: &mut Map<String, Value>) {
     if contest.get("motion") == Some(&Value::Bool(true)) {
         contest.entry("method").or_insert_with(|| json!("plurality"));
         contest.entry("options").or_insert_with(|| json!([]));
     }
-    NewQuestion::FIELDS.iter().filter_map(|field| contest.remove_entry(*field)).collect()
 }
 
 /// The fields of a contest that [`ContestModel`](crate::ContestModel) lacks. Most contests have none of them.
+///
+/// Deprecated: use [`full::ContestModel`](crate::full::ContestModel), which has every field.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none, skip_serializing_if_is_empty))]
 #[serde(default)]
@@ -265,26 +273,5 @@ impl QuestionModel {
             by_head: question.is_by_head.then_some(true),
             audience,
         }
-    }
-
-    /// Rebuilds the question, and adds its audience to `audiences` if it is new.
-    pub(super) fn question(&self, audiences: &mut Vec<String>) -> Result<Question, InvalidField> {
-        let place = self.audience.as_ref().map(|AudienceModel { name, .. }| {
-            audiences.iter().position(|known| known == name).unwrap_or_else(|| {
-                audiences.push(name.clone());
-                audiences.len() - 1
-            })
-        });
-        let majority = self.required_majority.map(RequiredMajority::try_from).transpose();
-        Ok(Question {
-            is_motion: self.motion.unwrap_or_default(),
-            text: self.text.clone().unwrap_or_default(),
-            attachments: self.attachments.iter().map(AttachmentModel::attachment).collect::<Result<_, _>>()?,
-            majority: majority.map_err(|error| InvalidField::new("required_majority", error))?,
-            reopen: self.reopen,
-            audience: parse("audience", &place)?,
-            is_by_head: self.by_head.unwrap_or_default(),
-            presentations: self.presentations.iter().map(PresentationModel::presentation).collect::<Result<_, _>>()?,
-        })
     }
 }

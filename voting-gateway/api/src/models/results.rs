@@ -115,6 +115,8 @@ pub struct PairsModel {
 }
 
 /// Result of one contest.
+///
+/// Deprecated: use [`full::ContestResult`](crate::full::ContestResult), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct ContestResult {
@@ -250,6 +252,8 @@ pub struct VoteRecord {
 }
 
 /// Result of an election.
+///
+/// Deprecated: use [`full::ElectionResult`](crate::full::ElectionResult), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct ElectionResult {

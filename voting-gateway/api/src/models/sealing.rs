@@ -133,6 +133,8 @@ pub struct TrusteeModel {
 }
 
 /// The ways in which the result of a sealed election would reveal how individuals voted.
+///
+/// Deprecated: use [`full::DisclosureModel`](crate::full::DisclosureModel), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct DisclosureModel {

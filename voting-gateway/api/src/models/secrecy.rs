@@ -54,6 +54,8 @@ impl TrusteeDuty {
 }
 
 /// An election's level of secrecy, its terms, and the progress of its trustees.
+///
+/// Deprecated: use [`full::SecrecyModel`](crate::full::SecrecyModel), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]

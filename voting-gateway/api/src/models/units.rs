@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::scale::Scale;
 
-/// The fields that an election, a meeting and a result have if their weights may not be whole votes.
+/// What the weights of an election, a meeting or a result stand for. The default is whole votes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]

@@ -7,18 +7,6 @@ use voting_core::election::Headcount;
 use voting_core::state::ElectionState;
 use voting_core::tally::UnopenedEffect;
 
-/// A further field in the JSON of a result, and of the state of the paper ballots.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct UnopenedNotes {
-    /// The contests whose paper is counted without their few online ballots, or would be if it were settled now. Omitted if
-    /// there are none.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub unopened: Vec<UnopenedBallots>,
-}
-
 /// The online ballots of one contest that are never decrypted. They count towards its turnout, but for no option.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
@@ -59,29 +47,22 @@ impl From<UnopenedEffect> for UnopenedEffectModel {
     }
 }
 
-impl UnopenedNotes {
-    /// Describes an election.
+impl UnopenedBallots {
+    /// Describes the contests whose paper is counted without their online ballots, or would be if it were settled now.
     #[must_use]
-    pub fn of(election: &ElectionState) -> Self {
-        let describe = |contest: usize, Headcount { voters, weight }| UnopenedBallots {
+    pub fn all(election: &ElectionState) -> Vec<Self> {
+        let describe = |contest: usize, Headcount { voters, weight }| Self {
             contest: contest as u16,
             ballots: voters,
             weight,
             effect: election.unopened_effect(contest).map(Into::into),
         };
-        let unopened = if election.paper().is_some_and(|paper| !paper.is_settled()) {
+        if election.paper().is_some_and(|paper| !paper.is_settled()) {
             let stranded = election.stranded_paper().into_iter().filter(|found| found.online.voters > 0);
             stranded.map(|found| describe(found.contest, found.online)).collect()
         } else {
             (0..election.rules().contests.len()).filter_map(|at| Some(describe(at, election.unopened_beside_paper(at)?))).collect()
-        };
-        Self { unopened }
-    }
-
-    /// Returns the unopened ballots of one contest.
-    #[must_use]
-    pub fn in_contest(&self, contest: usize) -> Option<UnopenedBallots> {
-        self.unopened.iter().find(|found| usize::from(found.contest) == contest).copied()
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use voting_api::{ElectionNotes, RestoreModel};
+use voting_api::RestoreModel;
 
 use crate::error::{ReportedRestore, Result, StorageError};
 use crate::files;
@@ -18,8 +18,8 @@ pub(super) struct Restores {
 
 impl Restores {
     /// Compares an election's restores with those that the copy in `dir` has seen.
-    pub(super) fn of(notes: &ElectionNotes, dir: &Path) -> Result<Self> {
-        let all: Vec<_> = notes.restores.iter().filter_map(before_close).collect();
+    pub(super) fn of(restores: &[RestoreModel], dir: &Path) -> Result<Self> {
+        let all: Vec<_> = restores.iter().filter_map(before_close).collect();
         let file = dir.join("restores");
         let seen: Vec<ReportedRestore> = match files::read(&file)? {
             Some(bytes) => serde_json::from_slice(&bytes).map_err(|error| StorageError::damaged(&file, error))?,

@@ -2,7 +2,7 @@
 
 use http::Method;
 use serde::Deserialize;
-use voting_api::ElectionNotes;
+use voting_api::RestoreModel;
 use voting_core::ElectionId;
 use voting_core::board::{BoardTree, CopyError, Origin, SignedCheckpoint, TileLevel};
 use voting_core::epoch::change::Epochs;
@@ -30,8 +30,8 @@ pub(crate) struct Updated {
 struct Shown {
     #[serde(flatten)]
     close: ShownClose,
-    #[serde(flatten)]
-    notes: ElectionNotes,
+    #[serde(default)]
+    restores: Vec<RestoreModel>,
 }
 
 impl BoardCopy {
@@ -40,7 +40,7 @@ impl BoardCopy {
         let origin = Origin { chain: epochs.chain(), election };
         // This comes before the checkpoint, so that a copy never notes a restore or a close that came after its board.
         let shown: Shown = client.discreet(Method::GET, format!("/elections/{election}")).fetch().await?;
-        let restores = Restores::of(&shown.notes, &self.dir)?;
+        let restores = Restores::of(&shown.restores, &self.dir)?;
         let fresh = read_checkpoint(&fetch(client, election, "checkpoint").await?, client.address())?;
         let signers = verify_signers(&fresh, origin, epochs).map_err(invalid_checkpoint(client.address()))?;
         let before = self.checkpoint()?;

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use voting_api::{NO_END, NO_START, NewCharter, NewElection, NewElectionNotes, NewSealing, NewTerms, NewTrustee, SecrecyRule};
+use voting_api::full::NewElection;
+use voting_api::{NO_END, NO_START, NewSealing, NewTerms, NewTrustee, SecrecyRule};
 use voting_core::crypto::PublicKey;
 use voting_core::election::{Languages, Precedence, ProxyRules, ResultVisibility, RevoteRule, SERVER_TRUSTEE, Timing};
 use voting_core::{ElectionId, Timestamp};
@@ -16,12 +17,11 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 /// A new election. By default you open and close it yourself, and its ballots are secret.
 ///
 /// The server holds the key, unless you name [trustees](Self::trustee) or the gateway has its own. For a rule that has no method here, fill in a
-/// [`NewElection`] or a [`NewCharter`], and convert it.
+/// [`NewElection`], and convert it.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Draft {
     new: NewElection,
-    notes: NewElectionNotes,
     key: Option<String>,
     pub(super) terms: Option<NewTerms>,
     pub(super) is_members_only: bool,
@@ -30,7 +30,10 @@ pub struct Draft {
 impl Draft {
     /// Begins a draft without questions.
     pub fn new(title: impl Into<String>) -> Self {
-        NewElection { title: title.into(), timing: Some(Timing::Officer.into()), ..NewElection::default() }.into()
+        let mut new = NewElection::default();
+        new.title = title.into();
+        new.timing = Some(Timing::Officer.into());
+        new.into()
     }
 
     /// Adds a text that voters see above the questions.
@@ -41,28 +44,25 @@ impl Draft {
 
     /// Adds a question.
     pub fn question(mut self, question: impl Into<Question>) -> Self {
-        let (Question { contest, notes }, contests) = (question.into(), self.new.contests.get_or_insert_default());
-        self.notes.contests.resize_with(contests.len(), Default::default);
-        self.notes.contests.push(notes);
-        contests.push(contest);
+        self.new.contests.get_or_insert_default().push(question.into().contest);
         self
     }
 
     /// Allows paper ballots beside online ones, and says which counts if somebody votes both ways.
     pub fn paper(mut self, precedence: Precedence) -> Self {
-        self.notes.paper = Some(precedence.into());
+        self.new.paper = Some(precedence.into());
         self
     }
 
     /// Lets voters grant each other proxies, within these limits. Older clients cannot read such an election.
     pub fn proxies(mut self, rules: ProxyRules) -> Self {
-        self.notes.proxies = Some(rules.into());
+        self.new.proxies = Some(rules.into());
         self
     }
 
     /// Gives the texts in further languages, which voters see if their page is in one. Older clients cannot read such an election.
     pub fn languages(mut self, languages: &Languages) -> Self {
-        self.notes.languages = Some(languages.into());
+        self.new.languages = Some(languages.into());
         self
     }
 
@@ -148,26 +148,20 @@ impl Draft {
     }
 
     /// Returns the key, if there is one, and the request.
-    pub(super) fn into_request(self, now: Timestamp) -> Result<(Option<String>, NewCharter)> {
-        let Self { new, notes, key, .. } = match self {
+    pub(super) fn into_request(self, now: Timestamp) -> Result<(Option<String>, NewElection)> {
+        let Self { new, key, .. } = match self {
             _ if !self.new.start_date.is_empty() => self,
             // Older gateways refuse a request without dates.
             _ if self.new.timing.map(Timing::from) == Some(Timing::Officer) => self.announced_times(NO_START, NO_END),
             Self { key: None, .. } => self.announced_times(now, now.saturating_add(DEFAULT_PERIOD)),
             _ => return Err(Error::InvalidRequest { reason: "a draft with a key must name its times".to_owned() }),
         };
-        Ok((key, NewCharter { election: new, notes }))
+        Ok((key, new))
     }
 }
 
 impl From<NewElection> for Draft {
     fn from(new: NewElection) -> Self {
-        NewCharter::from(new).into()
-    }
-}
-
-impl From<NewCharter> for Draft {
-    fn from(NewCharter { election, notes }: NewCharter) -> Self {
-        Self { new: election, notes, key: None, terms: None, is_members_only: false }
+        Self { new, key: None, terms: None, is_members_only: false }
     }
 }

@@ -12,7 +12,8 @@ use std::time::Duration;
 use http::Method;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
-use voting_api::{Cancel, Close, NewTerms, Prolong, SecrecyModel};
+use voting_api::full::SecrecyModel;
+use voting_api::{Cancel, Close, NewTerms, Prolong};
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::tally::ElectionReport;
 use voting_core::{ElectionId, Timestamp};
@@ -82,7 +83,7 @@ impl Election {
     }
 
     /// Chooses how the trustees of a draft get their key.
-    pub async fn set_terms(&self, terms: &NewTerms) -> Result<SecrecyModel> {
+    pub async fn set_terms_full(&self, terms: &NewTerms) -> Result<SecrecyModel> {
         self.client.put(&self.path("/secrecy"), terms).await
     }
 
@@ -141,18 +142,18 @@ impl Election {
 
     /// Like [`Self::close`], for a caller that has just fetched the election.
     pub async fn close_from(&self, shown: ShownElection) -> Result<Progress> {
-        if shown.election.model.sealing.is_none() && shown.election.phase != Phase::Published {
+        if shown.election.full.sealing.is_none() && shown.election.phase != Phase::Published {
             let shown = self.step_to(&[Phase::Published], "/close", &Close::default()).await?;
             return Ok(Progress { waits_for: shown.waits_for(), shown });
         }
         // The server then publishes even if this program ends first. It holds back a revealing result that nobody has seen yet.
-        let is_undecrypted = shown.election.model.sealing.as_ref().is_some_and(|sealing| !sealing.decrypted);
+        let is_undecrypted = shown.election.full.sealing.as_ref().is_some_and(|sealing| !sealing.decrypted);
         let publishes = is_undecrypted && is_secret(&shown);
         let progress = self.count(shown, publishes).await?;
         if progress.shown.election.phase != Phase::Tallied {
             return Ok(progress);
         }
-        if progress.shown.election.model.discloses.is_some() {
+        if progress.shown.election.full.discloses.is_some() {
             return Ok(Progress { waits_for: Some(WaitsFor::Review), ..progress });
         }
         self.publish_result().await.map(done)
@@ -183,7 +184,7 @@ impl Election {
     }
 
     /// Downloads the election, verifies it and returns the recounted result. The options of each contest are in the order in
-    /// which they finished. [`Client::reported_result`] is quicker, but takes the gateway's word.
+    /// which they finished. [`Client::reported_result_full`] is quicker, but takes the gateway's word.
     ///
     /// # Errors
     /// [`Error::Waiting`] if the trustees have not decrypted yet, and [`Error::NotCounted`] if there is no count for another reason.

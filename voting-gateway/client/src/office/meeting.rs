@@ -18,9 +18,8 @@
 //! ```
 
 use http::Method;
-use voting_api::{
-    DeclaredAudiences, Meeting as ShownMeeting, MeetingAudience, MeetingAudiences, MeetingMember, MeetingMembers, NewMeeting,
-};
+use voting_api::full::{Meeting as ShownMeeting, MeetingMember, MeetingMembers};
+use voting_api::{DeclaredAudiences, DoorRequest, MeetingAudience, MeetingAudiences, NewMeeting, NewProxy};
 use voting_core::ElectionId;
 
 use super::meeting_vote::{MeetingVote, VoteDraft};
@@ -62,29 +61,29 @@ impl Meeting {
         Election::new(self.client.clone(), self.id)
     }
 
-    /// Fetches the meeting's attendance and votes. [`Client::meeting_after`] waits for them to change.
-    pub async fn show(&self) -> Result<ShownMeeting> {
-        self.client.meeting(self.id).await
+    /// Fetches the meeting's attendance and votes. [`Client::meeting_after_full`] waits for them to change.
+    pub async fn show_full(&self) -> Result<ShownMeeting> {
+        self.client.meeting_full(self.id).await
     }
 
     /// Fixes the roll, and makes the links work: members can grant proxies and vote ahead. With trustees, the phase stays `ready`
     /// until they have made the key.
-    pub async fn announce(&self) -> Result<ShownMeeting> {
+    pub async fn announce_full(&self) -> Result<ShownMeeting> {
         self.client.act(self.path("/announce")).await
     }
 
     /// Opens the meeting for check-ins and votes, and announces it first if necessary.
-    pub async fn open(&self) -> Result<ShownMeeting> {
+    pub async fn open_full(&self) -> Result<ShownMeeting> {
         self.client.act(self.path("/open")).await
     }
 
     /// Ends the meeting, and cancels the votes on its agenda that were never opened.
-    pub async fn close(&self) -> Result<ShownMeeting> {
+    pub async fn close_full(&self) -> Result<ShownMeeting> {
         self.client.act(self.path("/close")).await
     }
 
     /// Lists the members with their attendance: all of them, or those who match a search.
-    pub async fn members(&self, search: Option<&str>) -> Result<Vec<MeetingMember>> {
+    pub async fn members_full(&self, search: Option<&str>) -> Result<Vec<MeetingMember>> {
         Ok(self.client.get_private::<MeetingMembers>(with_query(&self.path("/members"), &[("q", search)])).await?.members)
     }
 
@@ -101,13 +100,13 @@ impl Meeting {
     }
 
     /// Records, on the door's word, that the member with this number or address has arrived.
-    pub async fn check_in(&self, label: &str) -> Result<MeetingMember> {
-        Ok(self.check_in_warned(label).await?.member)
+    pub async fn check_in_full(&self, label: &str) -> Result<MeetingMember> {
+        self.at_the_door("/check-in", label).await
     }
 
     /// Records, on the door's word, that the member has left.
-    pub async fn check_out(&self, label: &str) -> Result<MeetingMember> {
-        Ok(self.check_out_warned(label).await?.member)
+    pub async fn check_out_full(&self, label: &str) -> Result<MeetingMember> {
+        self.at_the_door("/check-out", label).await
     }
 
     /// Lists the audiences that the meeting's votes can be limited to.
@@ -127,7 +126,7 @@ impl Meeting {
     pub async fn ask(&self, draft: impl Into<VoteDraft>) -> Result<MeetingVote> {
         let (key, new) = draft.into().into_request();
         let request = self.client.request(Method::POST, self.path("/votes")).with_key(key);
-        let created: voting_api::MeetingVote = request.json(&new).fetch().await?;
+        let created: voting_api::full::MeetingVote = request.json(&new).fetch().await?;
         Ok(self.vote(self.client.parse_id(&created.id)?))
     }
 
@@ -135,6 +134,10 @@ impl Meeting {
     #[must_use]
     pub fn vote(&self, id: ElectionId) -> MeetingVote {
         MeetingVote::new(self.client.clone(), self.id, id)
+    }
+
+    async fn at_the_door(&self, route: &str, label: &str) -> Result<MeetingMember> {
+        self.client.post(&self.path(route), &DoorRequest { label: Some(label.to_owned()), code: None }).await
     }
 
     async fn sheet(&self, times: &str) -> Result<Vec<u8>> {
@@ -149,13 +152,16 @@ impl Meeting {
 
 impl Election {
     /// Records a member's written proxy, or revokes their proxy if there is no holder. Both are named by number or address.
-    pub async fn record_proxy(&self, member: &str, holder: Option<&str>) -> Result<MeetingMember> {
-        Ok(self.record_proxy_warned(member, holder).await?.member)
+    pub async fn record_proxy_full(&self, member: &str, holder: Option<&str>) -> Result<MeetingMember> {
+        // A revocation says `null`, which `Request::json` would leave out.
+        let body = serde_json::json!(NewProxy { member: member.to_owned(), holder: holder.map(str::to_owned) }).to_string();
+        self.client().request(Method::POST, self.path("/proxies")).bytes("application/json", body).fetch().await
     }
 
-    /// Lists the proxies that are in force, by the members who have granted them.
-    pub async fn proxies(&self) -> Result<Vec<MeetingMember>> {
-        let listed = self.client().get_private::<MeetingMembers>(self.path("/proxies")).await?.members;
-        Ok(listed.into_iter().filter(|member| member.holder.is_some()).collect())
+    /// Lists the proxies that are in force, by the members who have granted them, and warns of those under which nobody may vote.
+    pub async fn proxies_full(&self) -> Result<MeetingMembers> {
+        let mut list: MeetingMembers = self.client().get_private(self.path("/proxies")).await?;
+        list.members.retain(|member| member.holder.is_some());
+        Ok(list)
     }
 }

@@ -9,10 +9,8 @@
 //! [`MeetingVote::publish`]; [`MeetingVote::announce_verdict`] makes only the outcome public.
 
 use http::Method;
-use voting_api::{
-    Cancel, MeetingVote as ShownVote, NamedBallot, NewVote, NewVoteCharter, NewVoteNotes, OpenVote, RepeatVote, RunOffKeep,
-    SecrecyWarning, VoteDisclosure, VoteNames, VoteTime,
-};
+use voting_api::full::{MeetingVote as ShownVote, NewVote};
+use voting_api::{Cancel, NamedBallot, OpenVote, RepeatVote, RunOffKeep, SecrecyWarning, VoteNames, VoteTime};
 use voting_core::ElectionId;
 use voting_core::election::{Precedence, RevoteRule};
 
@@ -24,7 +22,7 @@ use crate::error::Result;
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct VoteDraft {
-    new: NewVoteCharter,
+    new: NewVote,
     key: Option<String>,
 }
 
@@ -39,32 +37,32 @@ pub struct MeetingVote {
 impl VoteDraft {
     /// Begins a vote with one question, whose title it takes.
     pub fn new(question: impl Into<Question>) -> Self {
-        let Question { contest, notes } = question.into();
-        let vote = NewVote { contests: vec![contest], ..NewVote::default() };
-        NewVoteCharter { vote, notes: NewVoteNotes { contests: vec![notes] } }.into()
+        let mut new = NewVote::default();
+        new.contests.push(question.into().contest);
+        new.into()
     }
 
     /// Leaves the ballots unsealed, so that the record shows how each member voted.
     pub const fn by_name(mut self) -> Self {
-        self.new.vote.secret = Some(false);
+        self.new.secret = Some(false);
         self
     }
 
     /// Sets when the vote opens.
     pub const fn when(mut self, time: VoteTime) -> Self {
-        self.new.vote.when = Some(time);
+        self.new.when = Some(time);
         self
     }
 
     /// Allows paper ballots beside online ones, and says which counts if somebody votes both ways.
     pub fn paper(mut self, precedence: Precedence) -> Self {
-        self.new.vote.paper = Some(precedence.into());
+        self.new.paper = Some(precedence.into());
         self
     }
 
     /// Sets which of a member's ballots counts. The default is the first.
     pub fn revote(mut self, rule: RevoteRule) -> Self {
-        self.new.vote.revote = Some(rule.into());
+        self.new.revote = Some(rule.into());
         self
     }
 
@@ -74,13 +72,13 @@ impl VoteDraft {
     }
 
     /// Returns the idempotency key, if it has one, and the request.
-    pub(super) fn into_request(self) -> (Option<String>, NewVoteCharter) {
+    pub(super) fn into_request(self) -> (Option<String>, NewVote) {
         (self.key, self.new)
     }
 }
 
-impl From<NewVoteCharter> for VoteDraft {
-    fn from(new: NewVoteCharter) -> Self {
+impl From<NewVote> for VoteDraft {
+    fn from(new: NewVote) -> Self {
         Self { new, key: None }
     }
 }
@@ -108,36 +106,30 @@ impl MeetingVote {
         Election::new(self.client.clone(), self.id)
     }
 
-    /// Fetches the vote's phase, attendance and turnout.
-    pub async fn show(&self) -> Result<ShownVote> {
-        let (meeting, id) = (self.client.meeting(self.meeting).await?, self.id.to_string());
-        meeting.votes.into_iter().find(|vote| vote.id == id).ok_or_else(|| self.client.malformed("the meeting lacks this vote"))
+    /// Fetches the vote's phase, attendance and turnout, its warning while it is open, and afterwards whether its figures are held.
+    pub async fn show_full(&self) -> Result<ShownVote> {
+        self.client.meeting_vote(self.meeting, self.id).await
     }
 
     /// Replaces a vote that has not been opened. It keeps its place on the agenda.
-    pub async fn replace(&self, draft: impl Into<VoteDraft>) -> Result<ShownVote> {
+    pub async fn replace_full(&self, draft: impl Into<VoteDraft>) -> Result<ShownVote> {
         self.client.request(Method::PUT, self.path("")).json(&draft.into().new).fetch().await
     }
 
     /// Calls a vote that is on the agenda or open ahead. That fixes who is entitled, and needs the quorum.
-    pub async fn open(&self) -> Result<ShownVote> {
+    pub async fn open_full(&self) -> Result<ShownVote> {
         self.client.act(self.path("/open")).await
     }
 
     /// Opens a vote that is on the agenda for those who cannot come. It must still be [called](Self::open) in the meeting.
-    pub async fn open_ahead(&self) -> Result<ShownVote> {
+    pub async fn open_ahead_full(&self) -> Result<ShownVote> {
         self.client.post(&self.path("/open"), &OpenVote { ahead: Some(true) }).await
     }
 
     /// Closes, counts and publishes the vote as far as possible. `waiting_for` says what it lacks, and the phase stays `tallied`
-    /// if its figures are [held](Self::disclosure). Safe to repeat.
-    pub async fn close(&self) -> Result<ShownVote> {
+    /// if its figures are [held](ShownVote::held). Safe to repeat.
+    pub async fn close_full(&self) -> Result<ShownVote> {
         self.client.act(self.path("/close")).await
-    }
-
-    /// Fetches the vote's warning while it is open, and afterwards whether its figures are held.
-    pub async fn disclosure(&self) -> Result<VoteDisclosure> {
-        self.client.disclosure(self.meeting, self.id).await
     }
 
     /// Asks what the vote may reveal if it is called now or, once it has been called, if it is repeated now.
@@ -154,7 +146,7 @@ impl MeetingVote {
     }
 
     /// Makes the outcome of a held vote public, without its figures. Safe to repeat.
-    pub async fn announce_verdict(&self) -> Result<VoteDisclosure> {
+    pub async fn announce_verdict(&self) -> Result<ShownVote> {
         self.client.act(self.path("/announce")).await
     }
 
@@ -164,7 +156,7 @@ impl MeetingVote {
     }
 
     /// Ends the vote without a result. The reason is public.
-    pub async fn cancel(&self, reason: impl Into<String>) -> Result<ShownVote> {
+    pub async fn cancel_full(&self, reason: impl Into<String>) -> Result<ShownVote> {
         self.client.post(&self.path("/cancel"), &Cancel { reason: reason.into() }).await
     }
 

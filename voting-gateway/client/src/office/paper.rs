@@ -1,9 +1,10 @@
 //! Paper ballots beside online ones: mark who has voted on paper, close, settle, and have two tellers enter the same figures.
 
 use data_encoding::BASE64;
+use voting_api::full::PaperStatus;
 use voting_api::{
-    BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, PaperFilter, PaperMarks, PaperStatus, PaperVersion,
-    PaperVersions, PaperVoter, PaperVoterPage, PaperVoters, UnopenedNotes,
+    BallotFileFigures, BallotFileUpload, FiguresModel, NewSettlement, PaperFilter, PaperMarks, PaperVersion, PaperVersions,
+    PaperVoter, PaperVoterPage, PaperVoters,
 };
 
 use super::Election;
@@ -14,13 +15,8 @@ use crate::error::Result;
 const PAGE_LEN: &str = "200";
 
 impl Election {
-    /// Fetches how many voters are marked, and how far the tellers are.
-    pub async fn paper(&self) -> Result<PaperStatus> {
-        self.client().get_private(self.path("/paper")).await
-    }
-
-    /// Fetches which online ballots are too few to be decrypted, so that settling now would have the paper counted without them.
-    pub async fn unopened_ballots(&self) -> Result<UnopenedNotes> {
+    /// Fetches how many voters are marked, how far the tellers are, and which online ballots are too few to be decrypted.
+    pub async fn paper_full(&self) -> Result<PaperStatus> {
         self.client().get_private(self.path("/paper")).await
     }
 
@@ -60,12 +56,12 @@ impl Election {
     }
 
     /// Makes the marks of a closed election final. With `marked`, it fails if that is not their number.
-    pub async fn settle_paper(&self, marked: Option<u64>) -> Result<PaperStatus> {
+    pub async fn settle_paper_full(&self, marked: Option<u64>) -> Result<PaperStatus> {
         self.client().post(&self.path("/paper/settle"), &NewSettlement { marked }).await
     }
 
     /// Enters the figures of a question, counted from 0. The teller is the person who is signed in.
-    pub async fn count_paper(&self, contest: u16, figures: &FiguresModel) -> Result<PaperStatus> {
+    pub async fn count_paper_full(&self, contest: u16, figures: &FiguresModel) -> Result<PaperStatus> {
         self.client().put(&self.path(&format!("/paper/figures/{contest}")), figures).await
     }
 

@@ -1,6 +1,7 @@
 //! Describing the questions of a new election.
 
-use voting_api::{AttachmentModel, MemberGroup, NewAudience, NewContest, NewQuestion, OptionModel, PresentationModel};
+use voting_api::full::NewContest;
+use voting_api::{AttachmentModel, MemberGroup, NewAudience, OptionModel, PresentationModel};
 use voting_core::Digest;
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Attachment, Contest, CountMethodId, Majority};
@@ -19,7 +20,6 @@ use voting_core::election::{Attachment, Contest, CountMethodId, Majority};
 #[must_use]
 pub struct Question {
     pub(super) contest: NewContest,
-    pub(super) notes: NewQuestion,
 }
 
 /// The voters who may answer a question.
@@ -47,7 +47,7 @@ impl Question {
     /// A motion. Voters choose `For` or `Against`, or abstain with a blank. A tie fails.
     pub fn motion(title: impl Into<String>) -> Self {
         let mut motion = Self::choose_one(title, ["For", "Against"]);
-        motion.notes.motion = Some(true);
+        motion.contest.motion = Some(true);
         motion
     }
 
@@ -65,13 +65,13 @@ impl Question {
 
     /// Sets the majority that a winner needs to one of the named ones. [`Self::required`] takes any.
     pub fn majority(mut self, majority: Majority) -> Self {
-        (self.contest.majority, self.notes.required_majority) = (Some(majority.into()), None);
+        (self.contest.majority, self.contest.required_majority) = (Some(majority.into()), None);
         self
     }
 
     /// Sets the share of the votes that a winner needs.
     pub fn required(mut self, majority: RequiredMajority) -> Self {
-        (self.contest.majority, self.notes.required_majority) = (None, Some(majority.into()));
+        (self.contest.majority, self.contest.required_majority) = (None, Some(majority.into()));
         self
     }
 
@@ -83,13 +83,13 @@ impl Question {
 
     /// Adds the full wording.
     pub fn text(mut self, text: impl Into<String>) -> Self {
-        self.notes.text = Some(text.into());
+        self.contest.text = Some(text.into());
         self
     }
 
     /// Adds a document that the gateway has stored.
     pub fn attachment(mut self, attachment: &Attachment) -> Self {
-        self.notes.attachments.get_or_insert_default().push(AttachmentModel::from(attachment));
+        self.contest.attachments.get_or_insert_default().push(AttachmentModel::from(attachment));
         self
     }
 
@@ -107,8 +107,8 @@ impl Question {
 
     /// Adds the option "Re-open nominations". The seats that it wins stay vacant.
     pub fn reopen_nominations(mut self) -> Self {
-        if self.notes.reopen.is_none() {
-            self.notes.reopen = u16::try_from(self.contest.options.len()).ok();
+        if self.contest.reopen.is_none() {
+            self.contest.reopen = u16::try_from(self.contest.options.len()).ok();
             self.contest.options.push(OptionModel { name: "Re-open nominations".to_owned(), description: String::new() });
         }
         self
@@ -116,18 +116,18 @@ impl Question {
 
     /// Gives every voter one vote here, whatever their weight.
     pub const fn by_head(mut self) -> Self {
-        self.notes.by_head = Some(true);
+        self.contest.by_head = Some(true);
         self
     }
 
     /// Lets only these voters answer.
     pub fn audience(mut self, audience: impl Into<Audience>) -> Self {
-        self.notes.audience = Some(audience.into().0);
+        self.contest.audience = Some(audience.into().0);
         self
     }
 
     fn present(&mut self, option: u16, change: impl FnOnce(&mut PresentationModel)) {
-        let all = self.notes.presentations.get_or_insert_default();
+        let all = self.contest.presentations.get_or_insert_default();
         if all.iter().all(|known| known.option != option) {
             all.push(PresentationModel { option, photo: None, statement: None });
         }
@@ -139,13 +139,7 @@ impl Question {
 
 impl From<NewContest> for Question {
     fn from(contest: NewContest) -> Self {
-        (contest, NewQuestion::default()).into()
-    }
-}
-
-impl From<(NewContest, NewQuestion)> for Question {
-    fn from((contest, notes): (NewContest, NewQuestion)) -> Self {
-        Self { contest, notes }
+        Self { contest }
     }
 }
 

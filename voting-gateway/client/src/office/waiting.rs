@@ -43,7 +43,7 @@ impl WaitsFor {
     /// [`ShownElection::waits_for`](crate::ShownElection::waits_for).
     #[must_use]
     pub fn of(election: &ParsedElection) -> Option<Self> {
-        let sealing = election.model.sealing.as_ref()?;
+        let sealing = election.full.sealing.as_ref()?;
         let names = |wanted: &dyn Fn(&TrusteeModel) -> bool| -> Vec<String> {
             sealing.trustees.iter().filter(|trustee| wanted(trustee)).map(|trustee| trustee.name.clone()).collect()
         };
@@ -52,8 +52,8 @@ impl WaitsFor {
                 Some(Self::Ceremony { phase, trustees: names(&|trustee| sealing.waits_for.contains(&trustee.number)) })
             }
             (Phase::Closed, _) if sealing.decrypted => None,
-            (Phase::Closed, _) if election.model.voted < sealing.min_ballots => {
-                Some(Self::TooFewBallots { ballots: election.model.voted, needed: sealing.min_ballots })
+            (Phase::Closed, _) if election.full.voted < sealing.min_ballots => {
+                Some(Self::TooFewBallots { ballots: election.full.voted, needed: sealing.min_ballots })
             }
             (Phase::Closed, _) => Some(Self::Decryption {
                 needed: usize::from(sealing.threshold).saturating_sub(names(&|trustee| trustee.decrypted).len()),

@@ -104,8 +104,8 @@ impl Client {
     pub async fn compare_decrypted(&self, election: ElectionId) -> Result<Comparison> {
         let chain = self.ceremony(election).await?.chain;
         let mut ids = vec![election];
-        if self.election(election).await?.notes.quorum_rule.is_some() {
-            ids = self.meeting(election).await?.votes.iter().map(|vote| self.parse_id(&vote.id)).collect::<Result<_>>()?;
+        if self.election(election).await?.election.full.quorum_rule.is_some() {
+            ids = self.meeting_full(election).await?.votes.iter().map(|vote| self.parse_id(&vote.id)).collect::<Result<_>>()?;
         }
         let mut decrypted = Vec::new();
         for id in ids {
@@ -127,7 +127,7 @@ impl Client {
                 Some(state) => history.compare(state)?,
                 None => {
                     let shown = self.election(id).await?.election;
-                    history.compare_unverified(shown.phase, shown.model.voted)?
+                    history.compare_unverified(shown.phase, shown.full.voted)?
                 }
             });
         }

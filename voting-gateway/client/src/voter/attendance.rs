@@ -1,7 +1,8 @@
 //! A member's own steps: arriving, leaving, and granting or revoking a proxy. The member signs each, so that nobody has to take
 //! the door's word for it. All are safe to repeat.
 
-use voting_api::{Holder, Holders, ProxyNotes, ProxyWarning, SignedStep, Standing, StepChange};
+use voting_api::full::Standing;
+use voting_api::{Holder, Holders, SignedStep, StepChange};
 use voting_core::crypto::PublicKey;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::{ElectionId, Pseudonym};
@@ -17,23 +18,17 @@ const STEP_RETRIES: u32 = 3;
 
 impl Voter {
     /// Fetches this member's attendance, proxies and open ballots, in a meeting or in an election with proxies.
-    pub async fn standing(&self) -> Result<Standing> {
+    pub async fn standing_full(&self) -> Result<Standing> {
         self.standing_in(self.home().await?).await
     }
 
-    /// Lists the proxies under which nobody may vote, among this member's own and those that they hold. Ask after each step.
-    pub async fn proxy_warnings(&self) -> Result<Vec<ProxyWarning>> {
-        let path = format!("/elections/{}/me", self.home().await?);
-        Ok(self.client.get::<ProxyNotes>(&path).await?.warnings)
-    }
-
     /// Records that this member has arrived. They are entitled in the votes that are called from now on.
-    pub async fn check_in(&self) -> Result<Standing> {
+    pub async fn check_in_full(&self) -> Result<Standing> {
         self.take_step(StepChange::Arrive, AttendanceChange::Arrive).await
     }
 
     /// Records that this member has left. Their proxy, if they have granted one, takes over from the next vote on.
-    pub async fn check_out(&self) -> Result<Standing> {
+    pub async fn check_out_full(&self) -> Result<Standing> {
         self.take_step(StepChange::Leave, AttendanceChange::Leave).await
     }
 
@@ -44,12 +39,12 @@ impl Voter {
     }
 
     /// Lets another member vote for this one. It ends any earlier proxy.
-    pub async fn grant_proxy(&self, holder: &Holder) -> Result<Standing> {
+    pub async fn grant_proxy_full(&self, holder: &Holder) -> Result<Standing> {
         self.take_step(StepChange::Grant, AttendanceChange::Grant { holder: self.parse_pseudonym(&holder.pseudonym)? }).await
     }
 
     /// Ends this member's proxy. Ballots that its holder has cast stand until the member votes in person.
-    pub async fn revoke_proxy(&self) -> Result<Standing> {
+    pub async fn revoke_proxy_full(&self) -> Result<Standing> {
         self.take_step(StepChange::Revoke, AttendanceChange::Revoke).await
     }
 
@@ -62,7 +57,7 @@ impl Voter {
     }
 
     pub(super) fn home_of(&self, shown: &ShownElection) -> Result<ElectionId> {
-        shown.notes.meeting.as_deref().map_or(Ok(self.election), |id| self.client.parse_id(id))
+        shown.election.full.meeting.as_deref().map_or(Ok(self.election), |id| self.client.parse_id(id))
     }
 
     pub(super) async fn standing_in(&self, home: ElectionId) -> Result<Standing> {

@@ -1,6 +1,6 @@
 //! Deciding what to do about a voter's ballot, given those in the wallet, and sending it.
 
-use voting_api::{CannotVoteReason, CeremonyModel, ElectionNotes, ParsedElection, RollUnits};
+use voting_api::{CannotVoteReason, CeremonyModel, ElectionNotes, ParsedElection};
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::election::{Charter, Contest, Order, Phase, RevoteRule, Terms};
@@ -11,7 +11,6 @@ use super::key::{KEY_NOT_CERTIFIED, KEY_REPLACED, Keyring};
 use super::standing::{Seat, Standing};
 use super::{Vote, Voter};
 use crate::client::Client;
-use crate::election::ShownElection;
 use crate::error::{CastError, Error, Result, TrustError, VoteError};
 use crate::missing::MissingBallot;
 use crate::notice::Notice;
@@ -72,16 +71,18 @@ pub struct Signed {
 impl Voter {
     /// Begins an attempt to vote: fetches the election, checks that it belongs to the trusted network, and locks the wallet.
     pub async fn booth(&self) -> Result<Booth> {
-        let mut shown = self.election().await?;
-        if shown.notes.quorum_rule.is_some() {
+        let shown = self.election().await?;
+        if shown.election.full.quorum_rule.is_some() {
             return Err(VoteError::IsMeeting { meeting: self.election }.into());
         }
-        let home = self.home_of(&shown)?;
-        let seat = self.seat(&mut shown, home).await?;
-        let contests = shown.rules().map_err(|error| self.client.malformed(error))?;
-        let ShownElection { election, notes } = shown;
+        let (home, mut election) = (self.home_of(&shown)?, shown.election);
+        let seat = self.seat(&mut election, home).await?;
+        // The views must show what the seat has changed.
+        election.model = election.full.clone().into();
+        let notes = ElectionNotes::from(election.full.clone());
+        let contests = election.rules().map_err(|error| self.client.malformed(error))?;
         let trusted = self.client.verifier(election.chain).await?;
-        let terms = self.client.terms_of(&election, &notes).await?;
+        let terms = self.client.terms_of(&election).await?;
         if election.id != self.election {
             return Err(self.client.malformed("it shows another election"));
         }
@@ -94,8 +95,8 @@ impl Voter {
 impl Client {
     /// Returns the terms that give the election its context. Those for questions and paper come from what the voter is shown, so the
     /// context confirms exactly that. Only the context tells that there is a term for the key.
-    pub(super) async fn terms_of(&self, election: &ParsedElection, notes: &ElectionNotes) -> Result<Terms> {
-        let mut terms = notes.terms().map_err(|error| self.malformed(error))?;
+    pub(super) async fn terms_of(&self, election: &ParsedElection) -> Result<Terms> {
+        let mut terms = election.full.terms().map_err(|error| self.malformed(error))?;
         if election.ceremony.is_some() && check_context(election, terms.clone()).is_err() {
             let ceremony: CeremonyModel = self.get(&format!("/elections/{}/ceremony", election.id)).await?;
             terms = terms.with_key_terms_of(&ceremony.charter().map_err(|error| self.malformed(error))?.terms);
@@ -112,15 +113,10 @@ impl Booth {
         &self.election
     }
 
-    /// The election's restores and warnings.
+    /// Deprecated: use [`ParsedElection::full`] of [`Self::election`], of which this is a view.
     #[must_use]
     pub const fn notes(&self) -> &ElectionNotes {
         &self.notes
-    }
-
-    /// Fetches what the election's weights stand for, such as the voter's own.
-    pub async fn units(&self) -> Result<RollUnits> {
-        self.voter.client.units(self.election.id).await
     }
 
     /// The seed of the lot for this voter's order of the options.
@@ -152,7 +148,7 @@ impl Booth {
             }
         }
         // Nobody can read a sealed ballot, not even here. So an earlier one may hold other selections than those wanted now.
-        let is_earlier_seal = wanted.is_some() && self.election.model.sealing.is_some();
+        let is_earlier_seal = wanted.is_some() && self.election.full.sealing.is_some();
         if stored.refused.as_ref().is_some_and(|refusal| is_earlier_seal || NEEDS_NEW_BALLOT.contains(&refusal.code.as_str())) {
             return self.plan_new(wanted, sequence);
         }
@@ -187,37 +183,38 @@ impl Booth {
         let selections = wanted.ok_or(VoteError::NoChoice)?;
         self.check_eligible()?;
         self.check_not_on_paper()?;
-        let last = stored.max(self.election.model.my_sequence.unwrap_or(0));
-        let sequence = last.saturating_add(1).max(self.notes.least_sequence.unwrap_or(0));
+        let last = stored.max(self.election.full.my_sequence.unwrap_or(0));
+        let sequence = last.saturating_add(1).max(self.election.full.least_sequence.unwrap_or(0));
         Ok(Plan::Sign(Box::new(NewBallot { booth: self, selections, sequence })))
     }
 
     pub(super) fn check_eligible(&self) -> Result<(), VoteError> {
-        let ParsedElection { id, opens_at, model, .. } = &self.election;
+        let ParsedElection { id, opens_at, full, .. } = &self.election;
         match self.seat {
             Seat::Entitled(_) if self.election.phase == Phase::Open => return Ok(()),
             Seat::NotEntitled if self.election.phase == Phase::Open => {
-                return Err(VoteError::NotEntitled { election: *id, title: model.title.clone() });
+                return Err(VoteError::NotEntitled { election: *id, title: full.title.clone() });
             }
             _ => {}
         }
-        let Some(reason) = &model.reason else { return Ok(()) };
+        let Some(reason) = &full.reason else { return Ok(()) };
         match CannotVoteReason::named(reason) {
             Some(CannotVoteReason::AlreadyVoted) => Ok(()),
             Some(CannotVoteReason::NotSignedIn | CannotVoteReason::NotOnRoll) if self.voter.credential.is_some() => Ok(()),
-            _ => Err(VoteError::CannotVote {
-                election: *id,
-                title: model.title.clone(),
-                opens_at: *opens_at,
-                reason: reason.clone(),
-            }),
+            _ => {
+                Err(VoteError::CannotVote { election: *id, title: full.title.clone(), opens_at: *opens_at, reason: reason.clone() })
+            }
         }
     }
 
     /// Tells whether a ballot can bring its key along. In a meeting or with proxies, a key is certified beforehand.
     pub(super) fn key_to_send(&self) -> Key {
-        let has_none = self.voter.credential.is_none() && self.election.my_key.is_none() && self.election.model.reason.is_none();
-        if has_none && self.notes.meeting.is_none() && self.notes.proxies.is_none() { Key::First } else { Key::Certified }
+        let has_none = self.voter.credential.is_none() && self.election.my_key.is_none() && self.election.full.reason.is_none();
+        if has_none && self.election.full.meeting.is_none() && self.election.full.proxies.is_none() {
+            Key::First
+        } else {
+            Key::Certified
+        }
     }
 
     fn verify_stored(&self, receipt: &Receipt, ballot: &SignedBallot) -> Result<VerifiedReceipt, VoteError> {
@@ -229,7 +226,7 @@ impl Booth {
     async fn missing_ballot(&self, ballots: &[StoredBallot]) -> Result<Option<MissingBallot>> {
         let newest = ballots.iter().rev().find_map(|stored| Some((&stored.ballot, stored.receipt.as_ref()?)));
         let Some((signed, receipt)) = newest else { return Ok(None) };
-        if (self.election.my_key, self.election.model.my_sequence) == (Some(signed.ballot.voter), Some(signed.ballot.sequence)) {
+        if (self.election.my_key, self.election.full.my_sequence) == (Some(signed.ballot.voter), Some(signed.ballot.sequence)) {
             return Ok(None);
         }
         self.verify_stored(receipt, signed)?;
@@ -238,7 +235,8 @@ impl Booth {
 
     /// Has the key of a stored ballot certified again if a restore has lost its certification.
     async fn restore_certification(&self, ballot: &SignedBallot) -> Result<()> {
-        let is_lost = !self.notes.restores.is_empty() && self.election.my_key.is_none() && self.election.model.reason.is_none();
+        let is_lost =
+            !self.election.full.restores.is_empty() && self.election.my_key.is_none() && self.election.full.reason.is_none();
         if !is_lost || self.voter.credential.is_some() {
             return Ok(());
         }
@@ -316,7 +314,7 @@ fn check_context(election: &ParsedElection, terms: Terms) -> Result<(), TrustErr
         return Ok(());
     }
     let reason =
-        format!("the server shows an election `{}` that differs from the one that ballots would count for", election.model.title);
+        format!("the server shows an election `{}` that differs from the one that ballots would count for", election.full.title);
     Err(TrustError::Election { reason })
 }
 

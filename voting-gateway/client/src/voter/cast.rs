@@ -17,7 +17,8 @@ use std::time::Duration;
 
 use http::{Method, StatusCode};
 use tokio::time::{Instant, sleep};
-use voting_api::{BallotStage, BallotStatus, CastBallot, ProblemBody, ReceiptModel};
+use voting_api::full::{BallotStatus, ReceiptModel};
+use voting_api::{BallotStage, CastBallot, ProblemBody};
 use voting_core::BallotHash;
 use voting_core::ballot::SignedBallot;
 use voting_core::receipt::{Receipt, VerifiedReceipt};

@@ -15,12 +15,13 @@
 //! A [`Voter`] casts one member's ballot in one election. So each vote and each proxy has a `Voter` of its own, with its own
 //! ballots and receipts in the wallet. They all sign with the meeting's key.
 
-use voting_api::{Standing, StandingBallot};
+use voting_api::StandingBallot;
+use voting_api::full::Standing;
 use voting_core::ElectionId;
 
 use super::{Choice, Vote, Voter};
 use crate::error::{Result, VoteError};
-use crate::meeting::{MeetingChanges, is_over, open_votes};
+use crate::meeting::{MeetingChanges, is_over};
 
 /// A ballot that a member may cast: their own, or that of a member whom they represent.
 #[derive(Debug, Clone)]
@@ -54,23 +55,23 @@ impl Voter {
     /// `None` when the meeting is over. It outlasts a restart of the gateway.
     pub async fn next_question(&self) -> Result<Option<Self>> {
         let id = self.home().await?;
-        let mut meeting = self.client.meeting(id).await?;
+        let mut meeting = self.client.meeting_full(id).await?;
         while !is_over(&meeting) {
-            let open = open_votes(&meeting);
+            let open = meeting.open_votes();
             if !open.is_empty() {
                 let standing = self.standing_in(id).await?;
                 if let Some(vote) = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(is_due)) {
                     return Ok(Some(Self { meeting: Some(id), ..self.in_vote(self.client.parse_id(&vote.id)?) }));
                 }
             }
-            meeting = self.client.meeting_after(&meeting, MeetingChanges::Votes).await?;
+            meeting = self.client.meeting_after_full(&meeting, MeetingChanges::Votes).await?;
         }
         Ok(None)
     }
 
     /// Lists the ballots that this member may cast, in an open vote or in an election with proxies.
     pub async fn ballots(&self) -> Result<Vec<OpenBallot>> {
-        let (standing, id) = (self.standing().await?, self.election.to_string());
+        let (standing, id) = (self.standing_full().await?, self.election.to_string());
         let open = |ballot: &StandingBallot| OpenBallot {
             voter: self.by_proxy(ballot.proxy),
             for_member: ballot.for_member.clone(),
@@ -84,7 +85,7 @@ impl Voter {
     pub async fn ballots_to_cast(&self) -> Result<Vec<OpenBallot>> {
         let all = self.ballots().await?;
         if all.is_empty() {
-            let title = self.election().await?.election.model.title;
+            let title = self.election().await?.election.full.title;
             return Err(VoteError::NotEntitled { election: self.election, title }.into());
         }
         let mut left = Vec::new();

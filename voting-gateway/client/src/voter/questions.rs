@@ -76,7 +76,7 @@ impl Booth {
         if !self.is_on_paper() || self.terms.paper() == Some(Precedence::OnlineWins) {
             return Ok(());
         }
-        let ParsedElection { id, model, .. } = &self.election;
-        Err(VoteError::VotedOnPaper { election: *id, title: model.title.clone() })
+        let ParsedElection { id, full, .. } = &self.election;
+        Err(VoteError::VotedOnPaper { election: *id, title: full.title.clone() })
     }
 }

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use http::Method;
-use voting_api::{BallotStage, BallotStatus, ElectionNotes, RestoreList, RestoreModel};
+use voting_api::full::{BallotStatus, Election};
+use voting_api::{BallotStage, RestoreList, RestoreModel};
 use voting_core::{BallotHash, ElectionId, Timestamp};
 
 use crate::client::Client;
@@ -25,9 +26,9 @@ impl Client {
         if self.has_ballot(ballot).await? {
             return Ok(None);
         }
-        let notes = self.discreet(Method::GET, format!("/elections/{election}")).fetch::<ElectionNotes>();
-        let (restores, lacks_election) = match notes.await {
-            Ok(notes) => (notes.restores, false),
+        let shown = self.discreet(Method::GET, format!("/elections/{election}")).fetch::<Election>();
+        let (restores, lacks_election) = match shown.await {
+            Ok(shown) => (shown.restores, false),
             Err(error) if error.has_code("unknown_election") => (self.restores().await?, true),
             Err(error) => return Err(error),
         };

@@ -28,9 +28,9 @@ impl Client {
     /// The gateway is asked only for the election. It learns nothing of the test.
     pub async fn check_seal(&self, test: &SealTest) -> Result<CheckedSeal> {
         let shown = self.election(test.election()).await?;
-        let contests = shown.rules().map_err(|error| self.malformed(error))?;
+        let contests = shown.election.rules().map_err(|error| self.malformed(error))?;
         let trusted = self.verifier(shown.election.chain).await?;
-        let terms = self.terms_of(&shown.election, &shown.notes).await?;
+        let terms = self.terms_of(&shown.election).await?;
         let sealer = BallotSealer::fetch_under(&trusted, &shown.election, terms).await?.ok_or(VoteError::NoSeal)?;
         let broken = || Error::from(VoteError::OtherSeal { code: test.code() });
         let plain = &test.plain;
@@ -40,6 +40,6 @@ impl Client {
             return Err(broken());
         }
         let selections = sealer.open(&ballot, &opening)?;
-        Ok(CheckedSeal { title: shown.election.model.title, code: test.code(), contests, selections })
+        Ok(CheckedSeal { title: shown.election.full.title, code: test.code(), contests, selections })
     }
 }

@@ -29,7 +29,7 @@ impl BallotSealer {
 
     /// Like [`Self::fetch`], for an election whose terms may have audiences. Ballots can then leave those contests absent.
     pub async fn fetch_under(trusted: &ProofVerifier, election: &ParsedElection, terms: Terms) -> Result<Option<Self>> {
-        let bound = election.model.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
+        let bound = election.full.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
         let context = bound.map_or(election.context, |bound| bound.hash().context());
         let response: ElectionProofModel = trusted.client().get(&format!("/elections/{}/proof", election.id)).await?;
         let proof = response.proof().map_err(|reason| untrustworthy(format!("the election's proof is malformed: {reason}")))?;

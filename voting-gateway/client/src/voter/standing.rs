@@ -1,14 +1,13 @@
 //! Asking the gateway what a voter is entitled to.
 
 use http::Method;
-use voting_api::{EntitlementModel, StandingBallot};
+use voting_api::{EntitlementModel, ParsedElection, StandingBallot};
 use voting_core::ElectionId;
 use voting_core::ballot::{proxy_sequence, split_sequence};
 use voting_core::election::Terms;
 
 use super::Voter;
 use super::meeting::ballots_in;
-use crate::election::ShownElection;
 use crate::error::{Error, Result};
 use crate::problem::Problem;
 
@@ -31,17 +30,17 @@ pub(super) enum Seat {
 }
 
 impl Voter {
-    /// Asks whether this ballot may be cast. What `shown` says about the caller is replaced by what holds for that ballot.
-    pub(super) async fn seat(&self, shown: &mut ShownElection, home: ElectionId) -> Result<Seat> {
-        let ShownElection { election, notes } = shown;
-        if notes.meeting.is_none() && notes.proxies.is_none() {
+    /// Asks whether this ballot may be cast. What `election` says about the caller is replaced by what holds for that ballot.
+    pub(super) async fn seat(&self, election: &mut ParsedElection, home: ElectionId) -> Result<Seat> {
+        if election.full.meeting.is_none() && election.full.proxies.is_none() {
             return Ok(if self.proxy == 0 { Seat::Unasked } else { Seat::NotEntitled });
         }
         // A number beyond the voter's own range would name somebody else's proxy.
-        notes.least_sequence = notes.least_sequence.map(|least| proxy_sequence(self.proxy, split_sequence(least).1));
+        election.full.least_sequence =
+            election.full.least_sequence.map(|least| proxy_sequence(self.proxy, split_sequence(least).1));
         let standing = match self.standing_in(home).await {
             Err(Error::Refused(problem)) if self.proxy == 0 && problem.status < 500 && !problem.is_busy() => {
-                election.model.my_sequence = None;
+                election.full.my_sequence = None;
                 return Ok(Seat::Unasked);
             }
             standing => standing?,
@@ -49,8 +48,8 @@ impl Voter {
         let ballot = ballots_in(&standing, &self.election.to_string()).find(|ballot| ballot.proxy == self.proxy).cloned();
         let last = ballot.as_ref().map_or(0, |ballot| split_sequence(ballot.last_sequence).1);
         election.my_key = self.key_in(&standing)?;
-        election.model.my_sequence = Some(proxy_sequence(self.proxy, last));
-        election.model.my_weight = election.model.my_weight.filter(|_| self.proxy == 0);
+        election.full.my_sequence = Some(proxy_sequence(self.proxy, last));
+        election.full.my_weight = election.full.my_weight.filter(|_| self.proxy == 0);
         Ok(ballot.map_or(Seat::NotEntitled, Seat::Entitled))
     }
 

@@ -2,28 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::fields::invalid_as_default;
 use crate::{
     AnnouncedOutcome, AnnouncedVerdict, AnnouncedWinner, MajorityModel, Method, PaperShare, QuorumBase, RestoreModel, RollModel,
     Scale, UnopenedBallots, UnopenedEffectModel, WithdrawalModel,
 };
-
-/// A further field in the JSON of a result.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[non_exhaustive]
-pub struct ResultAccounts {
-    /// What each contest decided, and why. Omitted by older gateways, and in live frames.
-    // It is read as empty if it has a word that this version does not know. A client then works the accounts out itself.
-    #[serde(default, deserialize_with = "invalid_as_default")]
-    pub accounts: Vec<ResultAccount>,
-}
-
-impl From<Vec<ResultAccount>> for ResultAccounts {
-    fn from(accounts: Vec<ResultAccount>) -> Self {
-        Self { accounts }
-    }
-}
 
 /// What one contest decided, and why. Weights and votes that are numbers are in the ledger's units: see `decimals`.
 #[derive(Debug, Clone, Serialize, Deserialize)]

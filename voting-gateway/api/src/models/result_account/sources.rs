@@ -7,10 +7,8 @@ use voting_core::tally::{BallotTotals, ContestReport, OptionResult};
 
 use super::judge::{Circumstances, Count, Facts, judge};
 use super::model::{ResultAccount, TieAccount, TieEnding, TieStake};
-use crate::{
-    CandidateResult, ContestResult, ElectionNotes, ElectionResult, MixModel, PaperShare, RestoreModel, ResultNotes, Scale,
-    TieModel, UnopenedNotes, WithdrawalModel,
-};
+use crate::full::{ContestResult, Election, ElectionResult};
+use crate::{CandidateResult, MixModel, PaperShare, RestoreModel, Scale, TieModel, UnopenedBallots, WithdrawalModel};
 
 impl ResultAccount {
     /// Gives an account of each contest: of its certified result, or else of the votes so far. `scale` is that of the roll.
@@ -23,13 +21,13 @@ impl ResultAccount {
             return Vec::new();
         }
         let certified = election.report().filter(|_| matches!(election.phase(), Phase::Tallied | Phase::Published));
-        let unopened = UnopenedNotes::of(election);
+        let unopened = UnopenedBallots::all(election);
         let account = |(place, rules): (usize, &Contest)| {
             let (report, outcome) = match certified {
                 Some(report) => (report.contests.get(place)?.clone(), Some(election.outcomes().get(place)?)),
                 None => (ContestReport::running(rules, election.tally()?.0.get(place)?), None),
             };
-            let circumstances = Circumstances { scale, unopened: unopened.in_contest(place), ..circumstances(election, place) };
+            let circumstances = Circumstances { scale, unopened: unopened_in(&unopened, place), ..circumstances(election, place) };
             Some(judge(Facts { circumstances, ..counted(rules, &report, outcome, election.roll_of(place)) }))
         };
         election.rules().contests.iter().enumerate().filter_map(account).collect()
@@ -46,28 +44,21 @@ impl ResultAccount {
     /// Such a result does not say who was represented, or whether the roll is larger than the entitled. It has invalid ballots only in
     /// its `mixes`.
     #[must_use]
-    pub fn of_reported(
-        (rules, election): (&[Contest], &ElectionNotes),
-        (result, notes): (&ElectionResult, &ResultNotes),
-        unopened: &UnopenedNotes,
-        mixes: &[MixModel],
-        scale: Scale,
-    ) -> Vec<Self> {
+    pub fn of_reported(rules: &[Contest], election: &Election, result: &ElectionResult, mixes: &[MixModel]) -> Vec<Self> {
         let account = |(place, (contest, rules)): (u16, (&ContestResult, &Contest))| {
-            let further = notes.contests.get(usize::from(place)).cloned().unwrap_or_default();
-            let unopened = unopened.in_contest(place.into());
+            let unopened = unopened_in(&result.unopened, place.into());
             let invalid = mixes.iter().find(|mix| mix.contest == place).and_then(|mix| mix.invalid).unwrap_or(0);
             let report = report_of(contest, invalid.saturating_add(unopened.map_or(0, |unopened| unopened.weight)));
             let circumstances = Circumstances {
                 contest: place,
-                scale,
+                scale: result.units.scale(),
                 entitled: None,
-                audience: further.audience,
-                is_by_head: further.by_head == Some(true),
+                audience: contest.audience.clone(),
+                is_by_head: contest.by_head == Some(true),
                 is_in_meeting: election.meeting.is_some(),
-                is_withheld: further.withheld == Some(true),
+                is_withheld: contest.withheld == Some(true),
                 represented: 0,
-                paper: further.paper,
+                paper: contest.paper.clone(),
                 unopened,
                 withdrawals: result.withdrawals.clone(),
                 restores: election.restores.clone(),
@@ -87,6 +78,10 @@ impl PaperShare {
         let (Headcount { voters, weight }, (tellers, _)) = (paper.turnout(), paper.agreed()?);
         Some(Self { ballots: voters, weight, tellers: tellers.map(str::to_owned).into() })
     }
+}
+
+fn unopened_in(unopened: &[UnopenedBallots], contest: usize) -> Option<UnopenedBallots> {
+    unopened.iter().find(|found| usize::from(found.contest) == contest).copied()
 }
 
 fn circumstances(election: &ElectionState, place: usize) -> Circumstances {

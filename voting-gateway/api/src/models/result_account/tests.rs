@@ -150,11 +150,14 @@ fn a_roll_call_has_those_on_paper_and_does_not_call_the_barred_abstainers() {
 
 #[test]
 fn accounts_of_other_versions_are_tolerated() {
-    let read = |json: &serde_json::Value| serde_json::from_value::<ResultAccounts>(json.clone()).unwrap().accounts.len();
+    let read =
+        |json: &serde_json::Value| serde_json::from_value::<crate::full::ElectionResult>(json.clone()).unwrap().accounts.len();
     let account = counted(&candidates(CountMethodId::Plurality, 1, Thresholds::default()), &[marks(1, &[0])]);
-    let mut json = json!({ "accounts": [account] });
+    let older = json!({ "election_id": voting_core::ElectionId([1; 16]), "phase": "published", "contests": [] });
+    let mut json = older.clone();
+    json["accounts"] = json!([account]);
     json["accounts"][0]["later_statement"] = json!({ "about": 1 });
     assert_eq!(read(&json), 1);
     json["accounts"][0]["verdict"] = json!("later-verdict");
-    assert_eq!((read(&json), read(&json!({}))), (0, 0));
+    assert_eq!((read(&json), read(&older)), (0, 0));
 }

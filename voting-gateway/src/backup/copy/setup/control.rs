@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use voting_api::{CopySetupNotes, CopySetupState, NewCopySetup};
+use voting_api::full::{CopySetupState, NewCopySetup};
 
 use crate::backup::copy::CopyError;
 use crate::problem::Problem;
@@ -13,13 +13,10 @@ use crate::problem::Problem;
 /// **Cancellation**: a change that has begun is completed, so that the stored place and the running copier never differ.
 #[async_trait]
 pub(crate) trait CopyControl: Send + Sync {
-    async fn state(&self) -> Result<(CopySetupState, CopySetupNotes), Problem>;
+    async fn state(&self) -> Result<CopySetupState, Problem>;
 
     /// Tries a place, stores it, and copies there from now on. `None` ends the copy.
-    async fn change(
-        self: Arc<Self>,
-        setup: Option<(NewCopySetup, CopySetupNotes)>,
-    ) -> Result<(CopySetupState, CopySetupNotes), Problem>;
+    async fn change(self: Arc<Self>, setup: Option<NewCopySetup>) -> Result<CopySetupState, Problem>;
 
     /// Whether the copier has stopped by itself. The server must then stop too.
     fn has_failed(&self) -> bool;

@@ -7,7 +7,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use tokio::sync::{Mutex, watch};
 use tokio::task::JoinHandle;
-use voting_api::{CopySetupNotes, CopySetupSource, CopySetupState, NewCopySetup};
+use voting_api::full::{self, CopySetupState};
+use voting_api::{CopySetupSource, NewCopySetup};
 use voting_cluster::deploy::{Overrides, PortableSettings};
 
 use super::control::CopyControl;
@@ -177,24 +178,27 @@ impl Keeper {
 
 #[async_trait]
 impl CopyControl for Keeper {
-    async fn state(&self) -> Result<(CopySetupState, CopySetupNotes), Problem> {
+    async fn state(&self) -> Result<CopySetupState, Problem> {
         let (place, wait) = self.record().await?.and_then(|record| Some((record.setup?.place, record.wait))).unzip();
         let source = if self.is_copying.load(Ordering::Relaxed) { CopySetupSource::Stored } else { CopySetupSource::Nowhere };
         let is_on_same_disk = place.as_ref().is_some_and(|place| trial::is_on_disk_of(place, &self.data));
-        Ok((CopySetupState { source, place, is_on_same_disk, recovery_key: None }, CopySetupNotes::new(wait)))
+        let mut state = CopySetupState::new(source);
+        (state.place, state.is_on_same_disk, state.wait) = (place, is_on_same_disk, wait);
+        Ok(state)
     }
 
-    async fn change(
-        self: Arc<Self>,
-        setup: Option<(NewCopySetup, CopySetupNotes)>,
-    ) -> Result<(CopySetupState, CopySetupNotes), Problem> {
+    async fn change(self: Arc<Self>, setup: Option<full::NewCopySetup>) -> Result<CopySetupState, Problem> {
         let changing = tokio::spawn(async move {
             let recovery_key = match setup {
-                Some((setup, notes)) => self.set(setup, notes.wait).await?,
+                Some(setup) => {
+                    let wait = setup.wait;
+                    self.set(setup.into(), wait).await?
+                }
                 None => self.remove().await.map(|()| None)?,
             };
-            let (state, notes) = self.state().await?;
-            Ok((CopySetupState { recovery_key, ..state }, notes))
+            let mut state = self.state().await?;
+            state.recovery_key = recovery_key;
+            Ok(state)
         });
         changing.await.map_err(Problem::internal)?
     }

@@ -1,0 +1,69 @@
+//! The events of an election, in ledger order.
+
+use serde::Deserialize;
+use voting_core::state::Position;
+use voting_core::{BallotHash, Timestamp};
+
+use crate::cursor;
+use crate::models::{CertifiedEvent, PhaseEvent};
+
+/// A page of events, in ledger order.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct Events {
+    /// The events.
+    pub events: Vec<Event>,
+    /// Pass this as `after` to get the next page.
+    pub next: String,
+}
+
+/// An event in an election.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Union), oai(one_of = true, discriminator_name = "type"))]
+#[serde(tag = "type", rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Event {
+    /// A change of phase.
+    #[cfg_attr(feature = "openapi", oai(mapping = "phase"))]
+    Phase(PhaseEvent),
+    /// Keys certified.
+    #[cfg_attr(feature = "openapi", oai(mapping = "certified"))]
+    Certified(CertifiedEvent),
+    /// A ballot recorded.
+    #[cfg_attr(feature = "openapi", oai(mapping = "ballot"))]
+    Ballot(BallotEvent),
+}
+
+/// A ballot was recorded.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct BallotEvent {
+    /// Position in the ledger: `height.index`.
+    pub position: String,
+    /// Time of the block.
+    pub at: String,
+    /// Hash of the ballot.
+    pub ballot_hash: String,
+    /// Short code of the ballot.
+    pub code: String,
+    /// Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced_by_paper: Option<bool>,
+}
+
+impl BallotEvent {
+    /// Describes the ballot that was recorded at `position`.
+    #[must_use]
+    pub fn new(position: Position, at: Timestamp, hash: BallotHash) -> Self {
+        Self {
+            position: cursor::format(position),
+            at: at.to_string(),
+            ballot_hash: hash.to_string(),
+            code: hash.code(),
+            replaced_by_paper: None,
+        }
+    }
+}

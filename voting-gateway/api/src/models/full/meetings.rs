@@ -1,0 +1,155 @@
+//! A meeting and its votes.
+
+use serde::{Deserialize, Serialize};
+use voting_core::election::Phase;
+
+use crate::models::fields::{InvalidField, parse};
+use crate::models::{
+    AnnouncedVerdict, HeadcountModel, ProxyRulesModel, QuorumRule, QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
+};
+
+/// A meeting. It is the same for every caller, and shows nothing secret.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct Meeting {
+    /// Id. The routes for an election's roll, links, mail, trustees and keys accept it too.
+    pub id: String,
+    /// Title.
+    pub title: String,
+    /// Description.
+    #[serde(default)]
+    pub description: String,
+    /// When it is to begin.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub starts_at: Option<String>,
+    /// When it was opened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opened_at: Option<String>,
+    /// When it was closed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed_at: Option<String>,
+    /// draft, ready (the trustees are making the key), scheduled (announced), open (in session), closed, published or cancelled.
+    pub phase: String,
+    /// Whether it has a key for secret votes.
+    pub can_be_secret: bool,
+    /// Present if proxies are allowed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxies: Option<ProxyRulesModel>,
+    /// The attendance that a vote needs.
+    pub quorum_rule: QuorumRule,
+    /// All members.
+    pub roll: HeadcountModel,
+    /// The members who are checked in.
+    pub present: HeadcountModel,
+    /// The absent members whose proxy is held by one who is present.
+    pub represented: HeadcountModel,
+    /// Whether a vote could be called now.
+    pub quorum: QuorumStatus,
+    /// The id of the vote that was called last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub current: Option<String>,
+    /// The votes, in the order in which they were set up.
+    pub votes: Vec<MeetingVote>,
+    /// The ledger's height at this state. Send it as `after` to wait for the next change.
+    pub height: u64,
+    /// What the weights stand for. In JSON, its fields stand beside the others.
+    #[cfg_attr(feature = "openapi", oai(flatten))]
+    #[serde(flatten)]
+    pub units: RollUnits,
+}
+
+impl Meeting {
+    /// Parses the phase.
+    pub fn phase(&self) -> Result<Phase, InvalidField> {
+        parse("phase", &self.phase)
+    }
+
+    /// Returns the votes that take ballots. The one that the chair has called comes first.
+    #[must_use]
+    pub fn open_votes(&self) -> Vec<&MeetingVote> {
+        let mut open: Vec<_> = self.votes.iter().filter(|vote| matches!(vote.phase(), Ok(Phase::Open))).collect();
+        open.sort_by_key(|vote| vote.ahead);
+        open
+    }
+}
+
+/// A list of meetings.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct MeetingList {
+    /// The meetings, the earliest first.
+    pub meetings: Vec<Meeting>,
+}
+
+/// A vote of a meeting.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct MeetingVote {
+    /// Id. The routes for an election's details, ballots, paper and result accept it too.
+    pub id: String,
+    /// Title.
+    pub title: String,
+    /// draft (on the agenda), open, closed, tallied, published or cancelled.
+    pub phase: String,
+    /// Whether its ballots are sealed. Otherwise it is a vote by name.
+    pub secret: bool,
+    /// Whether it was on the agenda before the meeting opened. Otherwise it is from the floor.
+    pub prepared: bool,
+    /// The id of the vote that it repeats, or whose run-off it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub follows: Option<String>,
+    /// Whether it is open for ballots ahead of the meeting, and not called yet.
+    pub ahead: bool,
+    /// When the chair called it. That fixed who is entitled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub called_at: Option<String>,
+    /// When it was closed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed_at: Option<String>,
+    /// The members who were present at the call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub present: Option<HeadcountModel>,
+    /// The members who were represented at the call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub represented: Option<HeadcountModel>,
+    /// The other members who had voted ahead by then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voted_ahead: Option<HeadcountModel>,
+    /// The name of the audience that all its questions are limited to, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub audience: Option<String>,
+    /// Those who were present or represented at the call or had voted ahead, as far as they are in `audience`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entitled: Option<HeadcountModel>,
+    /// The quorum at the call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<QuorumStatus>,
+    /// Number of members who have voted.
+    pub voted: u64,
+    /// Present while a closed vote cannot be counted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waiting_for: Option<VoteObstacle>,
+    /// The reason for the cancellation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cancel_reason: Option<String>,
+    /// Present from the call to the close if the result may show how members voted. Tell them before they cast.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<SecrecyWarning>,
+    /// Present if the vote is counted, but its figures would show how members voted. Only those who run the meeting see them,
+    /// until they publish them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub held: Option<bool>,
+    /// The outcome of each question. Present if the figures are held, and the chair has announced the outcome without them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verdicts: Option<Vec<AnnouncedVerdict>>,
+}
+
+impl MeetingVote {
+    /// Parses the phase.
+    pub fn phase(&self) -> Result<Phase, InvalidField> {
+        parse("phase", &self.phase)
+    }
+}

@@ -1,0 +1,44 @@
+//! The complete models: each has every field of its JSON, and can gain more.
+//!
+//! The types of the same names in the crate's root, and their notes, are *deprecated views*. They lack fields, and cannot gain any,
+//! because programs build them field by field. [`From`] turns a complete model into its view, and the view of a request into a
+//! complete one. Views have no `#[deprecated]` attribute, because they are in so many signatures that nobody could avoid its warnings.
+//!
+//! Start a complete model with `default` or `new`, and set the fields that you need:
+//!
+//! ```
+//! use voting_api::{PaperRule, full};
+//!
+//! let mut request = full::NewElection::default();
+//! request.title = "Chair".to_owned();
+//! request.candidates = Some(vec!["Ada".to_owned(), "Bob".to_owned()]);
+//! request.paper = Some(PaperRule::OnlineWins);
+//! assert_eq!(serde_json::json!(request)["paper"], "online-wins");
+//! ```
+//!
+//! A view has the schema name of its complete model, so one OpenAPI document cannot describe both.
+
+mod attendance;
+mod ballots;
+mod contests;
+mod elections;
+mod events;
+mod meetings;
+mod privacy;
+mod requests;
+mod results;
+mod server;
+#[cfg(test)]
+mod tests;
+mod views;
+
+pub use attendance::*;
+pub use ballots::*;
+pub use contests::*;
+pub use elections::*;
+pub use events::*;
+pub use meetings::*;
+pub use privacy::*;
+pub use requests::*;
+pub use results::*;
+pub use server::*;
