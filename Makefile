@@ -24,6 +24,8 @@ NODE_SEEDS ?= 500
 POWER_SEEDS ?= 5000
 # Simulated runs of servers that share a copy, for each kind of provider.
 COPY_SEEDS ?= 20000
+# Simulated elections and meetings through two gateways.
+GATEWAY_SEEDS ?= 1000
 # Damaged variants of each file in the fuzz corpus.
 FUZZ_VARIANTS ?= 5000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
@@ -353,6 +355,7 @@ soak: test-tools web-tools program features test-deploy model ## All that test-l
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
 	VOTING_COPY_SEEDS=$(COPY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --lib -- copy::simulation
+	VOTING_GATEWAY_SEEDS=0..$(GATEWAY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- simulation::
 	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives

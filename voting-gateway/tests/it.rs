@@ -62,6 +62,7 @@ mod roll;
 mod run_off;
 mod sealed;
 mod secret;
+mod simulation;
 mod standards;
 mod standstill;
 mod support;
