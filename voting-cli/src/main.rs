@@ -50,6 +50,7 @@ mod service;
 mod session;
 mod sign_in;
 mod signals;
+mod standing;
 mod state;
 mod units;
 mod version;

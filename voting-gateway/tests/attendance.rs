@@ -215,12 +215,17 @@ async fn a_member_checked_in_at_the_door_brings_a_key_later_and_votes_if_present
     assert_eq!(code(hall.send(&ben, arrival).await), "step_sequence");
 
     ok(hall.cast(&vote, &ann, 0, 1).await);
-    let own = json!({"proxy": 0, "contests": [true], "last_sequence": 1, "voted": true, "in_person": true});
+    let standing = json!({
+        "status": "already-voted", "contests": [true], "voted": "voter", "online": true, "represented": false, "proxies_left": 0,
+        "may_be_lost": false,
+    });
+    let own = json!({"proxy": 0, "contests": [true], "last_sequence": 1, "voted": true, "in_person": true, "standing": standing});
     assert_eq!(hall.me(&ann).await["votes"][0]["ballots"], json!([own]));
     let by_key = voting_api::proofs::proof(vote.parse().unwrap(), &ann.key);
     for token in [&ann.token, &by_key] {
         let seen = ok(hall.gateway.get(&format!("/elections/{vote}"), Some(token)).await);
         assert_eq!((&seen["hasVoted"], &seen["my_key"]), (&json!(true), &json!(ann.key.public().to_string())));
+        assert_eq!(seen["standing"], standing);
         assert_eq!(ok(hall.gateway.get(&format!("/elections/{vote}/entitlement"), Some(token)).await)["weight"], 1);
         assert_eq!(ok(hall.read("/me", token).await)["name"], "Ann Lee");
     }
@@ -258,7 +263,11 @@ async fn a_holder_votes_for_each_member_until_one_turns_up() {
     }
     assert_eq!(hall.tally(&vote), [6, 0, 0]);
 
-    let own = json!({"proxy": 0, "contests": [true], "last_sequence": 0, "voted": true, "in_person": false});
+    let standing = json!({
+        "status": "can-vote", "contests": [true], "voted": "proxy", "online": false, "represented": true, "proxies_left": 0,
+        "may_be_lost": false,
+    });
+    let own = json!({"proxy": 0, "contests": [true], "last_sequence": 0, "voted": true, "in_person": false, "standing": standing});
     assert_eq!(hall.me(&ben).await["votes"][0]["ballots"], json!([own]));
     ok(hall.cast(&vote, &ben, 0, 1).await);
     assert_eq!((hall.tally(&vote), hall.gateway.counts(&vote).0), (vec![4, 2, 0], 3));
@@ -272,6 +281,30 @@ async fn a_holder_votes_for_each_member_until_one_turns_up() {
     let next = hall.call(json!({})).await;
     assert_eq!(code(hall.cast(&next, &ann, 2, 0).await), "not_the_holder");
     ok(hall.cast(&next, &ann, 1, 0).await);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_standing_tells_only_its_voter_what_is_left_to_do() {
+    let hall = Hall::election(3, json!({"most_held": 1})).await;
+    ok(hall.proxy(1, Some(0)).await);
+    let (ann, path) = (hall.member(0).await, format!("/elections/{}", hall.id));
+    let brief = |shown: &Value| json!([shown["standing"]["status"], shown["standing"]["voted"], shown["standing"]["proxies_left"]]);
+    assert_eq!(brief(&ok(hall.read("", &ann.token).await)), json!(["not-open-yet", null, 0]));
+
+    ok(hall.office("open", json!({})).await);
+    ok(hall.cast(&hall.id, &ann, 0, 0).await);
+    assert_eq!(brief(&ok(hall.read("", &ann.token).await)), json!(["already-voted", "voter", 1]));
+    let listed = ok(hall.gateway.get("/elections", Some(&ann.token)).await);
+    let item = listed.as_array().unwrap().iter().find(|item| item["id"] == hall.id.as_str()).unwrap();
+    assert_eq!(brief(item), json!(["already-voted", "voter", 1]));
+    assert_eq!(brief(&ok(hall.read("", &hall.admin).await)), json!(["not-on-roll", null, 0]));
+    assert_eq!(brief(&ok(hall.gateway.get(&path, None).await)), json!(["not-signed-in", null, 0]));
+
+    ok(hall.office("cancel", json!({"reason": "A name was wrong"})).await);
+    let seen = ok(hall.read("", &ann.token).await);
+    assert_eq!(brief(&seen), json!(["cancelled", "voter", 0]));
+    assert_eq!((&seen["hasVoted"], &seen["reason"]), (&json!(true), &json!("cancelled")));
     hall.gateway.stop().await;
 }
 

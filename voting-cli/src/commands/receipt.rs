@@ -1,7 +1,9 @@
 //! `voting receipt`: lists and verifies the receipts stored on this machine.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::Subcommand;
 use serde::Serialize;
@@ -20,6 +22,9 @@ use crate::files;
 use crate::output::{describe_signers, fields, table};
 use crate::pinned::{OfflineArgs, OfflineTrust};
 use crate::state;
+
+/// How long the gateway may take to say whether an election was cancelled. Receipts must be usable without it.
+const GATEWAY_WAIT: Duration = Duration::from_secs(5);
 
 /// Show and verify the receipts of your votes.
 ///
@@ -186,7 +191,23 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
         let CliError { what, next, .. } = missing.clone().into();
         context.out.warn(format!("{what}; {next}"));
     }
+    if !args.offline && !losses.is_unanswered {
+        warn_of_cancelled(&lines, context).await;
+    }
     Ok(())
+}
+
+/// A receipt stays valid when its election is cancelled, so only the gateway can tell that its ballot does not count.
+async fn warn_of_cancelled(lines: &[BallotRow], context: &Context) {
+    let Ok(client) = context.client() else { return };
+    let recorded = lines.iter().filter(|line| line.standing == "recorded");
+    let titles: BTreeMap<_, _> = recorded.map(|line| (line.election, line.title.as_str())).collect();
+    for (election, title) in titles {
+        let Ok(answer) = tokio::time::timeout(GATEWAY_WAIT, client.is_cancelled(election)).await else { return };
+        if matches!(answer, Ok(true)) {
+            context.out.warn(format!("`{title}` was cancelled, so your ballot does not count"));
+        }
+    }
 }
 
 fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>) -> BallotRow {

@@ -21,8 +21,8 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::models::{
-    AwaitedPaper, Cancel, Candidate, CannotVoteReason, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel,
-    RollExtensionModel, TimingRule, WithdrawalModel, word,
+    AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
+    RollPlace, TimingRule, VoterStanding, WithdrawalModel, word,
 };
 use super::questions::requested_question;
 use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
@@ -61,8 +61,7 @@ struct VoterStatus {
     key: Option<PublicKey>,
     /// The sequence of their counted ballot, if they have cast it themselves.
     sequence: Option<u32>,
-    /// Whether they have cast a ballot that counts, and may be told so.
-    has_voted: bool,
+    standing: VoterStanding,
 }
 
 impl VoterStatus {
@@ -86,7 +85,7 @@ impl ElectionsApi {
     #[oai(path = "/user/voted-elections", method = "get", operation_id = "listVotedElections")]
     async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.access.signed_in(headers).await?;
-        self.items(Some(&caller), |status| status.has_voted).await
+        self.items(Some(&caller), |status| status.standing.online).await
     }
 
     /// Create an election
@@ -368,15 +367,25 @@ impl ElectionsApi {
         let meeting = self.0.ledgers.meeting_of(election);
         let pseudonym = account.and_then(|account| self.0.access.pseudonym_of(account, meeting.id()));
         let key = pseudonym.and_then(|pseudonym| own_key(&meeting, &pseudonym));
-        let ballot = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
-        let has_voted = ballot.as_ref().is_some_and(|ballot| self.0.ledgers.is_safe(election.id(), ballot.position.height));
-        let sequence = ballot.map(|ballot| ballot.sequence);
+        let sequence = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym)).map(|ballot| ballot.sequence);
         let weighs = pseudonym.and_then(|pseudonym| meeting.voter(&pseudonym)).map(|record| record.weight);
-        let Some(label) = account.and_then(|account| account.label_in(meeting.id())) else {
-            return Ok(VoterStatus { weight: weighs, key, sequence, has_voted }); // signed in by key proof, or not a voter here
+        let (weight, entitlement) = match account.and_then(|account| account.label_in(meeting.id())) {
+            Some(label) => match self.0.rolls.voter(meeting.id(), label).await? {
+                Some(voter) => (Some(weighs.unwrap_or(voter.weight)), Some(self.0.rolls.entitlement(election, &voter))),
+                None => (None, None),
+            },
+            // The caller has signed in by key proof, or is no voter here. A finished election no longer knows a key's audiences.
+            None if meeting.phase().is_finished() && !election.terms().audiences().is_empty() => (weighs, None),
+            None => (weighs, pseudonym.and_then(|pseudonym| meeting.entitlement_of(&pseudonym))),
         };
-        let entitled = self.0.rolls.voter(meeting.id(), label).await?;
-        Ok(VoterStatus { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), key, sequence, has_voted })
+        let place = match (caller, weight) {
+            (None, _) => RollPlace::SignedOut,
+            (Some(_), None) => RollPlace::NotListed,
+            (Some(_), Some(_)) => RollPlace::Listed(entitlement),
+        };
+        let is_safe = |height| self.0.ledgers.is_safe(election.id(), height);
+        let standing = VoterStanding::of_voter(election, &meeting, pseudonym.as_ref(), place, &is_safe);
+        Ok(VoterStatus { weight, key, sequence, standing })
     }
 
     async fn items(
@@ -403,7 +412,7 @@ impl ElectionsApi {
                 item.description = definition.description.clone();
                 item.start_date = definition.opens_at.to_string();
                 item.end_date = election.closes_at().to_string();
-                item.has_voted = status.has_voted;
+                item.has_voted = status.standing.online;
                 item.phase = election.phase().to_string();
                 item.eligible = status.is_eligible();
                 item.managed = run.has(election.id());
@@ -412,6 +421,7 @@ impl ElectionsApi {
                 item.secrecy = secrecy_word(&definition.secrecy).to_owned();
                 item.timing = Some(word(definition.timing));
                 item.titles = election.terms().languages().map(translations::titles);
+                item.standing = Some(status.standing);
                 items.push(item);
             }
         }
@@ -445,13 +455,14 @@ impl ElectionsApi {
             definition.secrecy.trustees().map(|trustees| sealing_model(trustees, election, self.0.elections.invitations(id), link));
         shown.discloses = managed.then(|| Disclosure::of(election)).flatten().map(disclosure_model);
         shown.chain = state.chain().to_string();
-        shown.has_voted = status.has_voted;
+        shown.has_voted = status.standing.online;
         shown.eligible = status.is_eligible();
         shown.managed = managed;
         shown.my_weight = status.weight;
         shown.my_key = status.key.map(|key| key.to_string());
         shown.my_sequence = status.sequence;
-        shown.reason = reason(caller, &status, election).map(word);
+        shown.reason = status.standing.reason(election.phase()).map(word);
+        shown.standing = (!election.is_meeting()).then_some(status.standing);
         shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
         shown.units = self.0.rolls.units(election).await;
         Ok(Json(shown))
@@ -544,20 +555,6 @@ impl ElectionsApi {
             return Err(Problem::invalid_at("end_date", format!("end_date {} has passed", definition.closes_at)));
         }
         Ok(definition)
-    }
-}
-
-/// Returns the reason why the caller cannot vote now.
-fn reason(caller: Option<&Caller>, status: &VoterStatus, election: &ElectionState) -> Option<CannotVoteReason> {
-    let voted = status.has_voted && election.definition().revote == RevoteRule::FirstCounts;
-    match election.phase() {
-        Phase::Cancelled => Some(CannotVoteReason::Cancelled),
-        Phase::Closed | Phase::Tallied | Phase::Published => Some(CannotVoteReason::Closed),
-        _ if caller.is_none() => Some(CannotVoteReason::NotSignedIn),
-        _ if !status.is_eligible() => Some(CannotVoteReason::NotOnRoll),
-        Phase::Draft | Phase::Ready | Phase::Scheduled => Some(CannotVoteReason::NotOpenYet),
-        Phase::Open if voted => Some(CannotVoteReason::AlreadyVoted),
-        Phase::Open => None,
     }
 }
 

@@ -12,7 +12,9 @@ use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 
-use super::models::{CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VotersAdded};
+use super::models::{
+    CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VoterStanding, VotersAdded,
+};
 use super::upload::{VoterList, read_list};
 use crate::accounts::Account;
 use crate::codes::Code;
@@ -165,8 +167,7 @@ pub(super) fn voter_model(state: &GatewayState, election: &ElectionState, voter:
     let record = election.voter(&pseudonym);
     Ok(VoterItem {
         certified: if election.terms().have_attendance() { own_key(election, &pseudonym).is_some() } else { record.is_some() },
-        has_voted: record.is_some_and(|record| record.counted.is_some())
-            || election.paper().is_some_and(|paper| paper.is_marked(&pseudonym)),
+        has_voted: VoterStanding::has_voted(election, &pseudonym),
         label: voter.label,
         name: voter.name,
         weight: voter.weight,

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use voting_api::{ProxyLapse, ProxyWarning};
+use voting_api::{ProxyLapse, ProxyWarning, VoterStanding};
 use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange;
 use voting_core::ids::{ElectionId, Pseudonym};
@@ -112,6 +112,5 @@ fn lapse_from_now_on(election: &ElectionState, member: &Pseudonym, absent: &Atte
 /// Whether a member has a question to answer, and no ballot either online or on paper.
 fn has_yet_to_vote(vote: &ElectionState, member: &Pseudonym, attendee: &Attendee) -> bool {
     (0..vote.definition().contests.len()).any(|contest| vote.terms().may_answer(contest, attendee.entitlement))
-        && vote.voter(member).is_none_or(|record| record.counted.is_none())
-        && vote.paper().is_none_or(|paper| !paper.is_marked(member))
+        && !VoterStanding::has_voted(vote, member)
 }

@@ -1,9 +1,9 @@
 //! Tells a member where they stand: whether they attend, whose proxies they hold, and which ballots they may cast.
 
-use voting_api::full::Standing;
-use voting_api::{HeldProxy, Holder, StandingBallot, StandingVote};
+use voting_api::full::{Standing, StandingBallot, StandingVote};
+use voting_api::{HeldProxy, Holder, RollPlace, VoterStanding, VotingStatus};
 use voting_core::ballot::split_sequence;
-use voting_core::election::{Entitlement, Phase};
+use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
@@ -22,7 +22,6 @@ const MAX_HOLDERS: usize = 10;
 /// A member for whom somebody may cast a ballot.
 struct Seat {
     member: Pseudonym,
-    entitlement: Entitlement,
     /// `None` for one's own.
     proxy: Option<HeldProxy>,
 }
@@ -43,7 +42,8 @@ impl Door {
         let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
         let (attendance, member) = (election.attendance(), self.rolls.secret(id).await?.pseudonym(&voter.label));
         let attendee = attendance.member(&member);
-        let mut seats = vec![Seat { member, entitlement: self.rolls.entitlement(election, &voter), proxy: None }];
+        let place = RollPlace::Listed(Some(self.rolls.entitlement(election, &voter)));
+        let mut seats = vec![Seat { member, proxy: None }];
         for grantor in attendee.map(|attendee| attendee.holds.as_slice()).unwrap_or_default() {
             seats.extend(self.held_seat(election, grantor).await?);
         }
@@ -52,9 +52,9 @@ impl Door {
             None => None,
         };
         let open = state.votes_of(election).chain([election]).filter(|vote| !vote.is_meeting() && vote.phase() == Phase::Open);
-        let votes = open.map(|vote| StandingVote {
-            id: vote.id().to_string(),
-            ballots: seats.iter().filter_map(|seat| self.ballot(vote, seat)).collect(),
+        let votes = open.map(|vote| {
+            let ballots = seats.iter().filter_map(|seat| self.ballot(vote, election, seat, place));
+            StandingVote::new(vote.id().to_string(), ballots.collect())
         });
         let mut standing = Standing::default();
         standing.votes = votes.collect();
@@ -90,37 +90,23 @@ impl Door {
         let Some(attendee) = election.attendance().member(grantor) else { return Ok(None) };
         let Some(proxy) = &attendee.proxy else { return Ok(None) };
         let proxy = HeldProxy { name: self.name_of(election.id(), grantor).await?, number: proxy.number };
-        Ok(Some(Seat { member: *grantor, entitlement: attendee.entitlement, proxy: Some(proxy) }))
+        Ok(Some(Seat { member: *grantor, proxy: Some(proxy) }))
     }
 
     pub(super) async fn name_of(&self, id: ElectionId, member: &Pseudonym) -> Result<String, Problem> {
         Ok(self.labels.voter(id, member).await?.map(shown_name).unwrap_or_default())
     }
 
-    /// Returns the ballot for a seat in an open vote or election, unless the call has left the seat out.
-    fn ballot(&self, vote: &ElectionState, seat: &Seat) -> Option<StandingBallot> {
-        let number = seat.proxy.as_ref().map_or(0, |proxy| proxy.number);
-        if let Some(called) = vote.vote().filter(|vote| vote.call().is_some()) {
-            let may_cast =
-                if number == 0 { called.is_entitled(&seat.member) } else { called.was_represented(&seat.member, number) };
-            // Those who have voted ahead stay entitled without attending.
-            if !may_cast && (number > 0 || vote.voter(&seat.member).is_none()) {
-                return None;
-            }
-        }
-        let counted = vote.voter(&seat.member).and_then(|record| record.counted);
-        let last = counted.as_ref().map(|ballot| split_sequence(ballot.sequence));
-        let is_recorded = counted.is_some_and(|ballot| self.ledgers.is_safe(vote.id(), ballot.position.height));
-        let is_on_paper = vote.paper().is_some_and(|paper| paper.is_marked(&seat.member));
-        let contests = 0..vote.definition().contests.len();
-        Some(StandingBallot {
-            for_member: seat.proxy.as_ref().map(|proxy| proxy.name.clone()),
-            proxy: number,
-            contests: contests.map(|contest| vote.terms().may_answer(contest, seat.entitlement)).collect(),
-            last_sequence: last.filter(|(through, _)| *through == number).map_or(0, |(_, sequence)| sequence),
-            voted: is_recorded || is_on_paper,
-            in_person: (is_recorded && last.is_some_and(|(through, _)| through == 0)) || is_on_paper,
-        })
+    /// Returns the ballot for a seat in an open vote or election, unless the call has left the seat out. `place` is the caller's.
+    fn ballot(&self, vote: &ElectionState, meeting: &ElectionState, seat: &Seat, place: RollPlace) -> Option<StandingBallot> {
+        let is_safe = |height| self.ledgers.is_safe(vote.id(), height);
+        let (number, standing) = match &seat.proxy {
+            None => (0, VoterStanding::of_voter(vote, meeting, Some(&seat.member), place, &is_safe)),
+            Some(proxy) => (proxy.number, VoterStanding::for_holder(vote, meeting, &seat.member, &is_safe)?),
+        };
+        let last = vote.voter(&seat.member).and_then(|record| record.counted).map(|ballot| split_sequence(ballot.sequence));
+        let last_sequence = last.filter(|(through, _)| *through == number).map_or(0, |(_, sequence)| sequence);
+        (standing.status != VotingStatus::Absent).then(|| StandingBallot::new(seat.proxy.as_ref(), last_sequence, standing))
     }
 }
 

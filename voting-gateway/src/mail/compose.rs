@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::NO_START;
+use voting_api::{NO_START, VoterStanding};
 use voting_core::election::{Phase, ResultVisibility, Timing};
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
@@ -22,9 +22,7 @@ pub(crate) type Templates = BTreeMap<Language, Template>;
 
 /// Whether a voter has voted, online or on paper.
 pub(super) fn has_voted(mail: &Mail, election: &ElectionState, label: &str) -> bool {
-    let pseudonym = mail.rolls.pseudonym(election.id(), label).ok();
-    let is_on_paper = election.paper().zip(pseudonym).is_some_and(|(paper, voter)| paper.is_marked(&voter));
-    is_on_paper || code_of(mail, election, label).is_some()
+    mail.rolls.pseudonym(election.id(), label).is_ok_and(|voter| VoterStanding::has_voted(election, &voter))
 }
 
 /// Returns the code of a voter's current ballot, if they have voted.

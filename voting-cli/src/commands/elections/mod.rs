@@ -21,6 +21,7 @@ use crate::context::Context;
 use crate::exit::Result;
 use crate::local_time::{format_compact, format_relative};
 use crate::output::{Output, table};
+use crate::standing;
 
 /// Length of the id prefix that a terminal shows. It is enough to name an election.
 const SHORT_ID_LEN: usize = 8;
@@ -194,11 +195,7 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
         // A narrow terminal would wrap in the middle of full ids and times.
         let is_for_terminal = context.out.is_for_terminal();
         let rows = elections.iter().map(|election| {
-            let voting = match (election.full.has_voted, election.full.eligible) {
-                (true, _) => "voted",
-                (false, true) => "may vote",
-                (false, false) => "",
-            };
+            let voting = standing::in_brief(&election.standing());
             let turnout = match election.phase {
                 Phase::Cancelled => String::new(),
                 _ => format!("{} of {}", election.full.voted, election.full.roll_size),

@@ -2,17 +2,20 @@
 
 use voting_client::office::Election;
 use voting_core::election::{Order, Phase};
-use voting_gateway::api::{AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, WithdrawalModel};
+use voting_gateway::api::{
+    AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, VotingStatus, WithdrawalModel,
+};
 
 use super::{ElectionArg, format_time};
 use crate::context::Context;
 use crate::decision::describe_audience;
-use crate::election::{describe_secrecy, explain_reason, vote_option};
+use crate::election::{describe_secrecy, vote_option};
 use crate::exit::{CliError, Result};
 use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
+use crate::standing;
 use crate::units;
 
 pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
@@ -127,17 +130,16 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
 
 /// Describes whether and how the caller can vote.
 fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
-    match (election.full.has_voted, election.full.reason.as_deref()) {
-        (true, _) => "You have voted.".to_owned(),
-        (false, Some(reason)) => format!("You cannot vote: {}.", explain_reason(reason)),
-        (false, None) => {
-            let how = match election.contests.as_slice() {
-                [contest] => vote_option(contest.method.form()),
-                _ => "--contest 1:NAME --contest 2:NAME",
-            };
-            let weight = election.full.my_weight.filter(|weight| *weight != scale.one());
-            let weight = weight.map(|weight| format!("Your votes: {}.\n", scale.format(weight)));
-            format!("{}Vote with: voting vote {} {how}", weight.unwrap_or_default(), election.id)
-        }
+    let standing = election.standing();
+    let mut lines = standing::describe(&standing, election.full.reason.as_deref());
+    if standing.status == VotingStatus::CanVote && election.full.reason.is_none() {
+        let how = match election.contests.as_slice() {
+            [contest] => vote_option(contest.method.form()),
+            _ => "--contest 1:NAME --contest 2:NAME",
+        };
+        let weight = election.full.my_weight.filter(|weight| *weight != scale.one());
+        lines.extend(weight.map(|weight| format!("Your votes: {}.", scale.format(weight))));
+        lines.push(format!("Vote with: voting vote {} {how}", election.id));
     }
+    lines.join("\n")
 }

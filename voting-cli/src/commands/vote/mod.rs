@@ -27,7 +27,7 @@ use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
 use crate::question::{self, conditions, has_files, indented, wording};
 use crate::selection::read_back;
-use crate::state;
+use crate::{standing, state};
 
 /// The message when the voter does not confirm.
 const NOTHING_CAST: &str = "no ballot was cast";
@@ -160,7 +160,15 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let ballots = match &args.for_member {
         Some(name) => vec![meeting::ballot_for(&voter, name).await?],
         None if args.for_all => voter.ballots_to_cast().await?,
-        None => return cast(booth, &args, out).await?.map_or(Ok(()), |summary| out.result(&summary, || summary.describe())),
+        None => {
+            let left = standing::proxies_left(&booth.election().standing());
+            let Some(summary) = cast(booth, &args, out).await? else { return Ok(()) };
+            out.result(&summary, || summary.describe())?;
+            if let Some(left) = left {
+                out.note(left);
+            }
+            return Ok(());
+        }
     };
     drop(booth); // it locks the voter's own part of the wallet
     let mut summaries = Vec::new();

@@ -593,6 +593,8 @@ pub struct HeldProxy {
 }
 
 /// The ballots that a member may cast in one vote.
+///
+/// Deprecated: use [`full::StandingVote`](crate::full::StandingVote), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]
@@ -604,6 +606,8 @@ pub struct StandingVote {
 }
 
 /// A ballot that a member may cast. Its sequence number is 4,096 × `proxy` + s, where s is above `last_sequence`.
+///
+/// Deprecated: use [`full::StandingBallot`](crate::full::StandingBallot), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "openapi"), non_exhaustive)]

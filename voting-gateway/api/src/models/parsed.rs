@@ -14,6 +14,7 @@ use super::elections::{Election, ElectionListItem};
 use super::fields::{InvalidField, parse};
 use super::full;
 use super::rules::SecrecyRule;
+use super::voter_standing::VoterStanding;
 
 /// An [`Election`] whose ids, times, keys and rules are well formed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -51,6 +52,13 @@ pub struct ParsedElection {
 }
 
 impl ParsedElection {
+    /// Returns the caller's standing. It is worked out from the other fields if the gateway sends none that this version can read.
+    #[must_use]
+    pub fn standing(&self) -> VoterStanding {
+        let full::Election { standing, reason, eligible, has_voted, .. } = &self.full;
+        standing.clone().unwrap_or_else(|| VoterStanding::of_older_gateway(self.phase, reason.as_deref(), *eligible, *has_voted))
+    }
+
     /// Returns the trustees, from which the [level](Secrecy::level) follows. `None` if the gateway's response is incomplete.
     #[must_use]
     pub fn secrecy(&self) -> Option<&Secrecy> {
@@ -141,6 +149,15 @@ pub struct ParsedListItem {
     pub closes_at: Timestamp,
 }
 
+impl ParsedListItem {
+    /// Like [`ParsedElection::standing`]. An older gateway's list does not say whether a ballot can be replaced.
+    #[must_use]
+    pub fn standing(&self) -> VoterStanding {
+        let full::ElectionListItem { standing, eligible, has_voted, .. } = &self.full;
+        standing.clone().unwrap_or_else(|| VoterStanding::of_older_gateway(self.phase, None, *eligible, *has_voted))
+    }
+}
+
 impl TryFrom<ElectionListItem> for ParsedListItem {
     type Error = InvalidField;
 
@@ -200,6 +217,20 @@ mod tests {
         assert_eq!(parsed.closes_at, definition.closes_at);
         assert_eq!(json!(parsed)["contests"], json!(definition.contests));
         assert_eq!(parsed.definition, Some(definition));
+    }
+
+    #[test]
+    fn a_standing_with_an_unknown_word_is_worked_out_again() {
+        let mut response = minimal_response(&definition(1, &["Ada", "Bob"]));
+        response["eligible"] = json!(true);
+        for (sent, read) in [("no-question", "no-question"), ("added-later", "can-vote")] {
+            response["standing"] = json!({
+                "status": sent, "contests": [], "online": false, "represented": false, "proxies_left": 0, "may_be_lost": false,
+                "added_later": 1,
+            });
+            let parsed: ParsedElection = serde_json::from_value(response.clone()).unwrap();
+            assert_eq!(json!(parsed.standing().status), read);
+        }
     }
 
     #[test]

@@ -15,8 +15,7 @@
 //! A [`Voter`] casts one member's ballot in one election. So each vote and each proxy has a `Voter` of its own, with its own
 //! ballots and receipts in the wallet. They all sign with the meeting's key.
 
-use voting_api::StandingBallot;
-use voting_api::full::Standing;
+use voting_api::full::{Standing, StandingBallot};
 use voting_core::ElectionId;
 
 use super::{Choice, Vote, Voter};
@@ -60,7 +59,7 @@ impl Voter {
             let open = meeting.open_votes();
             if !open.is_empty() {
                 let standing = self.standing_in(id).await?;
-                if let Some(vote) = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(is_due)) {
+                if let Some(vote) = open.iter().find(|vote| ballots_in(&standing, &vote.id).any(StandingBallot::is_due)) {
                     return Ok(Some(Self { meeting: Some(id), ..self.in_vote(self.client.parse_id(&vote.id)?) }));
                 }
             }
@@ -75,7 +74,7 @@ impl Voter {
         let open = |ballot: &StandingBallot| OpenBallot {
             voter: self.by_proxy(ballot.proxy),
             for_member: ballot.for_member.clone(),
-            is_due: is_due(ballot),
+            is_due: ballot.is_due(),
         };
         Ok(ballots_in(&standing, &id).map(open).collect())
     }
@@ -112,8 +111,4 @@ impl Voter {
 pub(super) fn ballots_in<'a>(standing: &'a Standing, vote: &'a str) -> impl Iterator<Item = &'a StandingBallot> {
     let ballots = standing.votes.iter().filter(move |open| open.id == vote).flat_map(|open| &open.ballots);
     ballots.filter(|ballot| ballot.contests.contains(&true))
-}
-
-const fn is_due(ballot: &StandingBallot) -> bool {
-    if ballot.proxy == 0 { !ballot.in_person } else { !ballot.voted }
 }

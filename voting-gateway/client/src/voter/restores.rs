@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use http::Method;
 use voting_api::full::{BallotStatus, Election};
-use voting_api::{BallotStage, RestoreList, RestoreModel};
+use voting_api::{BallotStage, ParsedElection, RestoreList, RestoreModel, VotingStatus};
 use voting_core::{BallotHash, ElectionId, Timestamp};
 
 use crate::client::Client;
@@ -50,6 +50,13 @@ impl Client {
         let missing = self.check_recorded(signed.ballot.election, signed.hash(), recorded_at).await?;
         wallet.note_loss(&signed, missing.as_ref())?;
         Ok(missing)
+    }
+
+    /// Whether an election was cancelled, so that none of its ballots counts. It asks once, and without a session, so that the
+    /// gateway cannot match the caller with a receipt that they check. A members-only election is therefore unknown to it.
+    pub async fn is_cancelled(&self, election: ElectionId) -> Result<bool> {
+        let shown: ParsedElection = self.anonymous(Method::GET, format!("/elections/{election}")).send_once().await?.json()?;
+        Ok(shown.standing().status == VotingStatus::Cancelled)
     }
 
     async fn has_ballot(&self, ballot: BallotHash) -> Result<bool> {

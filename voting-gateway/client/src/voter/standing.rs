@@ -1,7 +1,8 @@
 //! Asking the gateway what a voter is entitled to.
 
 use http::Method;
-use voting_api::{EntitlementModel, ParsedElection, StandingBallot};
+use voting_api::full::StandingBallot;
+use voting_api::{EntitlementModel, ParsedElection};
 use voting_core::ElectionId;
 use voting_core::ballot::{proxy_sequence, split_sequence};
 use voting_core::election::Terms;

@@ -8,10 +8,10 @@ use voting_core::election::{Question, Terms, VoteOf};
 use voting_core::{Digest, Timestamp};
 
 use super::ContestModel;
-use crate::models::fields::{InvalidField, parse, valid, valid_option};
+use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
     AwaitedPaper, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, RestoreModel, RollExtensionModel, RollUnits,
-    SealingModel, WithdrawalModel,
+    SealingModel, VoterStanding, WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -123,6 +123,10 @@ pub struct Election {
     /// Why the caller cannot vote now: not_signed_in, not_on_roll, not_open_yet, closed, already_voted or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
+    /// Where the caller stands. Omitted for a meeting, and by older gateways.
+    // It is read as `None` if it has a word that this version does not know.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub standing: Option<VoterStanding>,
     /// The restores of the server from a backup while this election was unfinished, the oldest first. Omitted if there are none.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -261,4 +265,8 @@ pub struct ElectionListItem {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub titles: Option<BTreeMap<String, String>>,
+    /// Where the caller stands. Omitted by older gateways.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub standing: Option<VoterStanding>,
 }

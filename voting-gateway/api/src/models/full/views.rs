@@ -55,7 +55,15 @@ convert!(it: full::MeetingMember => view::MeetingMember {
     label name weight status holder holds steps;
 });
 convert!(it: full::Standing => view::Standing {
-    name pseudonym key next_sequence present holder holds votes;
+    name pseudonym key next_sequence present holder holds;
+    votes: all(it.votes),
+});
+convert!(it: full::StandingVote => view::StandingVote {
+    id;
+    ballots: all(it.ballots),
+});
+convert!(it: full::StandingBallot => view::StandingBallot {
+    for_member proxy contests last_sequence voted in_person;
 });
 convert!(it: full::PaperStatus => view::PaperStatus {
     precedence stage marked both_ways online teller contests;

@@ -4921,6 +4921,8 @@ export interface components {
             sealing?: components["schemas"]["SealingModel"] & unknown;
             /** @description sealed (choices are encrypted) or open (the ledger stores them unencrypted, under a pseudonym). */
             secrecy: string;
+            /** @description Where the caller stands. Omitted for a meeting, and by older gateways. */
+            standing?: components["schemas"]["VoterStanding"] & unknown;
             /** @description When voting opens, if `timing` is fixed. Otherwise it binds nobody, and is 1970-01-01 if none was given. */
             start_date: string;
             /** @description fixed or officer. */
@@ -4978,6 +4980,8 @@ export interface components {
             roll_size: number;
             /** @description open or sealed. */
             secrecy: string;
+            /** @description Where the caller stands. Omitted by older gateways. */
+            standing?: components["schemas"]["VoterStanding"] & unknown;
             /** @description When voting opens. */
             start_date: string;
             /** @description fixed or officer. The dates bind only if it is fixed. */
@@ -7948,6 +7952,11 @@ export interface components {
          */
         PaperStage: "not-open" | "marking" | "settling" | "counting" | "complete" | "cancelled";
         /**
+         * @description What becomes of a voter's paper ballot.
+         * @enum {string}
+         */
+        PaperStanding: "counts" | "counts-so-far" | "replaces-online" | "set-aside";
+        /**
          * PaperStatus
          * @description The state of an election's paper ballots, as the caller may see it.
          */
@@ -9370,6 +9379,8 @@ export interface components {
              * @description The number of the proxy, or 0 for one's own.
              */
             proxy: number;
+            /** @description Where that member stands, as far as the caller may know. Omitted by older gateways. */
+            standing?: components["schemas"]["VoterStanding"] & unknown;
             /** @description Whether a ballot counts for that member. */
             voted: boolean;
         };
@@ -9904,6 +9915,11 @@ export interface components {
          */
         VoteTime: "now" | "later" | "ahead";
         /**
+         * @description Who has cast a voter's ballot.
+         * @enum {string}
+         */
+        VotedBy: "voter" | "proxy";
+        /**
          * VoterCorrection
          * @description The corrections that a list makes to one voter.
          */
@@ -10028,6 +10044,31 @@ export interface components {
             own_key: number;
         };
         /**
+         * VoterStanding
+         * @description Where one voter stands in one election or vote.
+         */
+        VoterStanding: {
+            /** @description For each contest, whether the voter may answer it. Empty if that is not known. */
+            contests: boolean[];
+            /** @description Whether the voter has no ballot, and a restore of the server may have lost one. Only a receipt can tell whether it has. */
+            may_be_lost: boolean;
+            /** @description Whether the ledger holds an online ballot that the caller cast for themselves, so that they have a receipt. */
+            online: boolean;
+            /** @description What becomes of the voter's paper ballot. Omitted if they have none, or if the election was cancelled. */
+            paper?: components["schemas"]["PaperStanding"] & unknown;
+            /**
+             * Format: uint32
+             * @description The number of ballots that the voter has yet to cast for other members.
+             */
+            proxies_left: number;
+            /** @description Whether another member holds the voter's proxy. */
+            represented: boolean;
+            /** @description Whether a ballot can be cast now, or else why not. */
+            status: components["schemas"]["VotingStatus"] & unknown;
+            /** @description Who has cast a ballot for the voter, online or on paper. Omitted if nobody has. */
+            voted?: components["schemas"]["VotedBy"] & unknown;
+        };
+        /**
          * VoterStruckOut
          * @description The outcome of removing a voter from the roll.
          */
@@ -10119,6 +10160,11 @@ export interface components {
             /** @description Cursor for the next page. Omitted on the last page. */
             next?: string;
         };
+        /**
+         * @description Whether a ballot can be cast now, or else why not. The first that applies is given.
+         * @enum {string}
+         */
+        VotingStatus: "cancelled" | "closed" | "not-signed-in" | "not-on-roll" | "absent" | "already-voted" | "no-question" | "not-open-yet" | "voted-on-paper" | "can-vote-again" | "can-vote";
         /**
          * WebAuthnCredential
          * @description WebAuthn's `PublicKeyCredential`.

@@ -8,6 +8,7 @@ export type Session = Schemas['Session'];
 export type FactorRequest = Schemas['FactorRequest'];
 export type Election = Schemas['Election'];
 export type ElectionListItem = Schemas['ElectionListItem'];
+export type VoterStanding = Schemas['VoterStanding'];
 export type NewElection = Schemas['NewElection'];
 export type NewContest = Schemas['NewContest'];
 export type Contest = Schemas['ContestModel'];

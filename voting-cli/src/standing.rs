@@ -1,0 +1,78 @@
+//! Puts a voter's standing into words.
+
+use voting_client::api::{PaperStanding, VotedBy, VoterStanding, VotingStatus};
+
+use crate::election::explain_reason;
+
+/// Returns a sentence for each statement. `reason` is the election's, which a newer gateway may have more words for.
+pub(crate) fn describe(standing: &VoterStanding, reason: Option<&str>) -> Vec<String> {
+    let cannot = || format!("You cannot vote: {}.", reason.map_or(standing.status.explanation(), explain_reason));
+    let first = match (standing.status, standing.voted) {
+        (VotingStatus::Cancelled, Some(_)) => Some("The election was cancelled, so your ballot does not count.".to_owned()),
+        (_, Some(VotedBy::Voter)) => Some(own_ballot(standing).to_owned()),
+        (_, Some(VotedBy::Proxy)) => Some("Your proxy has voted for you.".to_owned()),
+        (VotingStatus::CanVote, _) if reason.is_none() => {
+            standing.represented.then(|| "Another member holds your proxy.".to_owned())
+        }
+        _ => Some(cannot()),
+    };
+    let again = (standing.status == VotingStatus::CanVoteAgain).then_some("If you vote again, the new ballot counts instead.");
+    let lost = standing.may_be_lost.then_some("If you voted before the server was restored, that ballot was lost.");
+    first.into_iter().chain(again.into_iter().chain(lost).map(str::to_owned)).chain(proxies_left(standing)).collect()
+}
+
+/// Returns the words for a list of elections.
+pub(crate) fn in_brief(standing: &VoterStanding) -> &'static str {
+    match (standing.status, standing.voted) {
+        (VotingStatus::Cancelled, _) => "",
+        _ if standing.proxies_left > 0 => "proxies to cast",
+        (_, Some(VotedBy::Voter)) => "voted",
+        (VotingStatus::CanVote | VotingStatus::NotOpenYet, _) => "may vote",
+        (_, Some(_)) => "voted by proxy",
+        _ => "",
+    }
+}
+
+/// Reminds a holder of the ballots that they have yet to cast for others.
+pub(crate) fn proxies_left(standing: &VoterStanding) -> Option<String> {
+    let whom = match standing.proxies_left {
+        0 => return None,
+        1 => "one member".to_owned(),
+        count => format!("{count} members"),
+    };
+    Some(format!("You have yet to vote for {whom} whom you represent: use `voting vote` with --for NAME or --for-all."))
+}
+
+const fn own_ballot(standing: &VoterStanding) -> &'static str {
+    match standing.paper {
+        Some(PaperStanding::ReplacesOnline) => "You have voted on paper, and that ballot replaces your online one.",
+        Some(PaperStanding::SetAside) => "You have voted. Your online ballot counts, and your paper ballot is set aside.",
+        Some(_) => "You have voted on paper.",
+        None => "You have voted.",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::election::Phase;
+
+    use super::*;
+
+    #[test]
+    fn a_voter_is_told_of_a_cancellation_and_of_proxies_left() {
+        let cancelled = VoterStanding::of_older_gateway(Phase::Cancelled, Some("cancelled"), true, true);
+        assert_eq!(describe(&cancelled, Some("cancelled")), ["The election was cancelled, so your ballot does not count."]);
+
+        let mut holder = VoterStanding::of_older_gateway(Phase::Open, Some("already_voted"), true, true);
+        assert_eq!((describe(&holder, Some("already_voted")).join(" ").as_str(), in_brief(&holder)), ("You have voted.", "voted"));
+        holder.proxies_left = 2;
+        assert!(describe(&holder, Some("already_voted")).join(" ").contains("yet to vote for 2 members"));
+        assert_eq!(in_brief(&holder), "proxies to cast");
+    }
+
+    #[test]
+    fn a_reason_of_a_newer_gateway_is_passed_on() {
+        let standing = VoterStanding::of_older_gateway(Phase::Open, Some("dues_unpaid"), true, false);
+        assert_eq!(describe(&standing, Some("dues_unpaid")), ["You cannot vote: dues_unpaid."]);
+    }
+}
