@@ -10,9 +10,7 @@ import { electionQuery } from '../services/elections';
 import { Details } from '../ui/Details';
 import { LoadedPage } from '../ui/Loaded';
 import { Page } from '../ui/Page';
-import { Skeleton } from '../ui/Skeleton';
 import { RollExtensions } from './elections/RollExtensions';
-import { useEntitlement } from './elections/entitlement';
 import { Candidate, Extra, linked, QuestionTerms, Wording } from './elections/Extras';
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
@@ -42,11 +40,10 @@ function About({ election: original }: { election: ElectionModel }) {
   const election = useTranslated(original);
   const path = `/app/elections/${election.id}`;
   useRefetchOnChange(election);
-  const { data: entitlement, isPending } = useEntitlement(election);
   return (
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <MissingBallots election={election} />
-      {isPending ? <Skeleton blocks={1} /> : <Start election={election} path={path} entitlement={entitlement} />}
+      <Start election={election} path={path} />
       {election.proxies && <Extra part="proxies" election={election} />}
       <Restores election={election} />
       <Erased election={election} />
@@ -55,7 +52,7 @@ function About({ election: original }: { election: ElectionModel }) {
           {t('election.questions')}
         </h2>
         {currentContests(election).map((contest, place) => (
-          <Question key={place} election={election} contest={contest} isAsked={entitlement?.contests[place] ?? false} />
+          <Question key={place} election={election} contest={contest} isAsked={election.standing?.contests[place] ?? false} />
         ))}
       </section>
       {election.roll_extensions.length + election.withdrawals.length > 0 && (

@@ -61,7 +61,7 @@ function OnNoRoll({ account, list }: { account: Account; list: ElectionListItem[
   const t = useTranslations('elections');
   const current = list.filter(({ phase }) => !isOver(phase));
   const [first] = current;
-  if (!first || current.some((election) => groupOf(election) !== 'others') || account.roles.some((role) => role !== 'voter')) return null;
+  if (!first || current.some(({ eligible }) => eligible) || account.roles.some((role) => role !== 'voter')) return null;
   return (
     <Notice title={t('onNoRoll')}>
       <NotOnRoll account={account} electionId={first.id} />
@@ -144,8 +144,9 @@ function Action({ election, group, path }: { election: ElectionListItem; group: 
   const t = useTranslations('elections');
   const title = titleIn(useLocale(), election);
   if (group === 'toVote') {
+    // The ballots for other members are on the election's own page.
     return (
-      <ButtonLink to={`${path}/vote`} variant="primary" label={t('voteIn', { title })}>
+      <ButtonLink to={election.standing?.proxies_left ? path : `${path}/vote`} variant="primary" label={t('voteIn', { title })}>
         {t('vote')}
       </ButtonLink>
     );

@@ -6,7 +6,7 @@ import '../styles/receipt.css';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { useLive } from '../app/live';
-import { electionQuery } from '../services/elections';
+import { canVote, electionQuery } from '../services/elections';
 import { reduceMe } from '../services/live';
 import { ownReceipt } from '../services/ownReceipt';
 import { useAccount } from '../session';
@@ -19,7 +19,6 @@ import { Skeleton } from '../ui/Skeleton';
 import { TimeText } from '../ui/TimeText';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
-import { isBarred, useEntitlement } from './elections/entitlement';
 import { useTranslated } from './elections/useTranslated';
 import { Extra } from './elections/Extras';
 import { GoneElection, MissingBallots, useOwnMissing } from './elections/Restores';
@@ -29,6 +28,7 @@ import { NotFound } from './NotFound';
 export default function Receipt() {
   const { id = '' } = useParams();
   const t = useTranslations('receipt');
+  const about = useTranslations('election');
   const account = useAccount();
   const { data, error } = useQuery(electionQuery(id));
   const election = useTranslated(data);
@@ -37,9 +37,11 @@ export default function Receipt() {
   const accountId = account?.id ?? '';
   const receipt = useQuery({ queryKey: ['receipt', accountId, id, hash], queryFn: () => ownReceipt(accountId, id, hash) });
   const path = `/app/elections/${id}`;
+  const back = { to: path, label: election?.title ?? t('election') };
   const { missing, isChecking, isReplaced } = useOwnMissing(election);
-  const { data: entitlement } = useEntitlement(election);
-  const onPaper = election && entitlement?.on_paper && <Extra part="standing" election={election} entitlement={entitlement} />;
+  const standing = election?.standing;
+  const onPaper = standing?.paper && <Extra part="standing" of={standing.paper} />;
+  const mayVote = canVote({ standing });
 
   if (error && problemFrom(error).code === 'unknown_election') {
     return (
@@ -55,10 +57,18 @@ export default function Receipt() {
       <Page key="lost" title={t('lostTitle')} mark="danger" narrow>
         <MissingBallots election={election} />
         <div>
-          <ButtonLink to={election?.reason === undefined ? `${path}/vote` : path} variant="primary" large>
-            {t(election?.reason === undefined ? 'toVote' : 'toElection')}
+          <ButtonLink to={mayVote ? `${path}/vote` : path} variant="primary" large>
+            {t(mayVote ? 'toVote' : 'toElection')}
           </ButtonLink>
         </div>
+      </Page>
+    );
+  }
+  if (standing?.status === 'cancelled') {
+    return (
+      <Page key="cancelled" title={about('reasons.cancelled.title')} lead={about('reasons.cancelled.body')} back={back} narrow>
+        {election?.cancel_reason && <p>{about('cancelReason', { reason: election.cancel_reason })}</p>}
+        {receipt.data && <Stub receipt={receipt.data} election={election} />}
       </Page>
     );
   }
@@ -66,13 +76,13 @@ export default function Receipt() {
     <LoadedPage query={receipt} title={t('title')}>
       {(found) =>
         found ? (
-          <Page title={t('title')} lead={!onPaper && t('lead')} mark="success" narrow>
+          <Page title={t('title')} lead={!onPaper && standing?.proxies_left === 0 && t('lead')} mark="success" narrow>
             {onPaper}
             {election?.proxies && <Extra part="proxies" election={election} brief />}
             {election?.phase === 'open' && (
               <div className="no-print">
                 <p>{hasFixedDates(election) ? t.rich('next', { time: () => <TimeText iso={election.closes_at} /> }) : t('nextByHand')}</p>
-                {election.reason === undefined && entitlement && !isBarred(election, entitlement) && (
+                {mayVote && (
                   <p>
                     {t('revote')} <Link href={`${path}/vote`}>{t('toVote')}</Link>
                   </p>
@@ -87,7 +97,7 @@ export default function Receipt() {
             </p>
           </Page>
         ) : (
-          <Page title={t('missingTitle')} back={{ to: path, label: election?.title ?? t('election') }} narrow>
+          <Page title={t('missingTitle')} back={back} narrow>
             {onPaper || (
               <Notice title={t(election?.hasVoted ? 'elsewhereTitle' : 'notVotedTitle')}>
                 <p>{t(election?.hasVoted ? 'elsewhereBody' : 'notVotedBody')}</p>

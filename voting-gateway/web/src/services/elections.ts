@@ -3,7 +3,7 @@ import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
 import { responseBody } from '../api/http';
 import { isOver } from 'voting-sdk/api/phases';
-import type { Election, ElectionListItem, NewElection } from 'voting-sdk/api/types';
+import type { Election, ElectionListItem, NewElection, VoterStanding } from 'voting-sdk/api/types';
 
 /** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
 const getElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/elections'));
@@ -24,14 +24,26 @@ export const electionsQuery = queryOptions({ queryKey: ['elections'], queryFn: g
 export const electionQuery = (id: string) =>
   queryOptions({ queryKey: ['election', id], queryFn: () => getElectionDetails(id) });
 
+/** An election, an item of the list, or a ballot in a meeting. */
+interface WithStanding {
+  standing?: VoterStanding;
+}
+
+/** Whether the ballot is still to be cast. */
+export const isDue = ({ standing }: WithStanding): boolean => standing?.status === 'can-vote';
+
+/** Whether a ballot can be cast now, for the first time or again. */
+export const canVote = (of: WithStanding): boolean => isDue(of) || of.standing?.status === 'can-vote-again';
+
 export type Group = 'toVote' | 'upcoming' | 'voted' | 'closed' | 'others';
 
-/** Returns the group of the election list that an election belongs in. */
-export function groupOf(election: Pick<ElectionListItem, 'phase' | 'hasVoted' | 'eligible'>): Group {
-  if (isOver(election.phase)) return 'closed';
-  if (election.hasVoted) return 'voted';
-  if (!election.eligible) return 'others';
-  return election.phase === 'open' ? 'toVote' : 'upcoming';
+/** Returns the group of the election list that an election belongs in. Its phase is live, and may be newer than its standing. */
+export function groupOf({ phase, eligible, standing }: Pick<ElectionListItem, 'phase' | 'eligible' | 'standing'>): Group {
+  if (isOver(phase)) return 'closed';
+  if (standing?.proxies_left) return 'toVote';
+  if (standing?.voted === 'voter') return 'voted';
+  if (!eligible || standing?.status === 'no-question') return 'others';
+  return phase === 'open' ? 'toVote' : 'upcoming';
 }
 
 /** Whether a restore from a backup may have lost ballots of this election. */

@@ -1,7 +1,7 @@
 // What a meeting's pages say after a restore from a backup. The gateway's answers are changed to those of a restored one.
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Election, Restore } from 'voting-sdk/api/types';
-import type { Standing } from 'voting-sdk/meeting/standing';
+import type { Mandate, Standing } from 'voting-sdk/meeting/standing';
 import type { Meeting } from '../../src/pages/meeting/api';
 import {
   all,
@@ -55,11 +55,17 @@ function restore(ids: string[], { waited = false } = {}): void {
   for (const id of ids) alter<Election>(`/elections/${id}`, (election) => ({ ...election, restores }));
 }
 
+const uncast = ({ standing, ...ballot }: Mandate): Mandate => ({
+  ...ballot,
+  voted: false,
+  standing: standing && { ...standing, status: 'can-vote', voted: undefined, online: false },
+});
+
 function loseBallots(id: string): void {
   intercept('GET', /^\/ballots\/\w+$/, () => Response.json({ status: 'unknown' }));
   alter<Standing>(`/elections/${id}/me`, (standing) => ({
     ...standing,
-    votes: standing.votes.map((vote) => ({ ...vote, ballots: vote.ballots.map((ballot) => ({ ...ballot, voted: false })) })),
+    votes: standing.votes.map((vote) => ({ ...vote, ballots: vote.ballots.map(uncast) })),
   }));
 }
 

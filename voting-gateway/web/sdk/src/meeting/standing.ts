@@ -17,10 +17,16 @@ const SEQUENCES_PER_PROXY = 4096;
 export const mandatesIn = ({ votes }: Standing, voteId: string): Mandate[] =>
   votes.find(({ id }) => id === voteId)?.ballots.filter(({ contests }) => contests.includes(true)) ?? [];
 
-/** Whether a ballot is still to be cast. Members may always replace what their proxy has cast. */
+/**
+ * Whether a ballot is still to be cast. Members may always replace what their proxy has cast.
+ * @deprecated Read the mandate's `standing.status`. Only gateways up to 0.1.2 send none.
+ */
 export const isDue = ({ proxy, voted, in_person: inPerson }: Mandate): boolean => !voted || (proxy === IN_PERSON && !inPerson);
 
-/** Whether a ballot that was cast may be cast again. No holder can replace a ballot cast in person. */
+/**
+ * Whether a ballot that was cast may be cast again. No holder can replace a ballot cast in person.
+ * @deprecated Read the mandate's `standing.status`, which also knows of paper ballots.
+ */
 export const isRenewable = ({ revote }: Pick<Election, 'revote'>, { proxy, in_person: inPerson }: Mandate): boolean =>
   revote === 'last-counts' && (proxy === IN_PERSON || !inPerson);
 

@@ -28,7 +28,7 @@ export function useOwnMissing(election: Election | undefined): OwnMissing {
   const isInDoubt =
     election !== undefined && (!election.hasVoted || election.restores !== undefined || election.revote === 'last-counts');
   const receipts = account && isInDoubt ? allReceipts(account.id, election.id) : [];
-  const { data: missing = [], isLoading } = useQuery({
+  const { data: found = [], isLoading } = useQuery({
     queryKey: ['missing', receipts.map(({ ballot_hash: hash, recorded_at: at }) => hash + at), election?.restores?.length],
     queryFn: async () => {
       const { findMissing } = await import('../../services/missingBallots');
@@ -36,6 +36,8 @@ export function useOwnMissing(election: Election | undefined): OwnMissing {
     },
     enabled: receipts.length > 0,
   });
+  // No ballot of a cancelled election counts, so a restore has cost the voter nothing.
+  const missing = found.filter(({ restore }) => !restore || election?.standing?.status !== 'cancelled');
   const isAfter = (later: Receipt, { receipt }: MissingBallot): boolean =>
     Date.parse(later.recorded_at) > Date.parse(receipt.recorded_at);
   return { missing, isChecking: isLoading, isReplaced: (ballot) => receipts.some((later) => isAfter(later, ballot)) };

@@ -1,12 +1,11 @@
 import { lazy, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
-import { CANNOT_VOTE_REASONS } from 'voting-sdk/api/names';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
-import type { Election } from 'voting-sdk/api/types';
-import type { Entitlement } from 'voting-sdk/vote/entitlement';
+import type { Election, VoterStanding } from 'voting-sdk/api/types';
 import { loginPath } from '../../app/Guard';
 import { withTexts } from '../../i18n/sections';
+import { canVote } from '../../services/elections';
 import { useAccount } from '../../session';
 import { isOwnAccount, realAddress } from '../../session/person';
 import { announce } from '../../ui/announcer';
@@ -15,14 +14,14 @@ import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { isHidden } from '../sealed/sealing';
 import { OtherLink } from './Access';
-import { isBarred } from './entitlement';
 import { Extra } from './Extras';
 import { OwnWeight } from './OwnWeight';
 import { Secrecy } from './Secrecy';
 
-type Reason = (typeof CANNOT_VOTE_REASONS)[number];
-
 const NotOnRoll = lazy(() => withTexts('signIn', () => import('../signIn/NotOnRoll')));
+
+/** The statuses that have a notice of their own. */
+const EXPLAINED = ['cancelled', 'closed', 'not-on-roll', 'not-open-yet', 'already-voted'] as const;
 
 interface StartProps {
   election: Election;
@@ -30,25 +29,24 @@ interface StartProps {
 }
 
 /** The voting period and the main button, or the reason why the user cannot vote. */
-export function Start({ election, path, entitlement }: StartProps & { entitlement: Entitlement | undefined }) {
+export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
-  const { reason, hasVoted, phase } = election;
+  const { status, paper, online } = election.standing ?? {};
   const account = useAccount();
-  useAnnounceOpening(reason);
-  const known = CANNOT_VOTE_REASONS.find((one) => one === reason);
+  useAnnounceOpening(status);
   const links = <ResultLinks election={election} path={path} />;
 
-  if (entitlement && (entitlement.on_paper || isBarred(election, entitlement)) && !isCancelled(phase)) {
+  if (paper || status === 'no-question') {
     return (
-      <Extra part="standing" election={election} entitlement={entitlement}>
+      <Extra part="standing" of={paper ?? 'no-question'}>
         <div className="row">
           {links}
-          {reason === undefined && !isBarred(election, entitlement) && <ButtonLink to={`${path}/vote`}>{t(hasVoted ? 'again' : 'start')}</ButtonLink>}
+          {canVote(election) && <ButtonLink to={`${path}/vote`}>{t(online ? 'again' : 'start')}</ButtonLink>}
         </div>
       </Extra>
     );
   }
-  if (reason === undefined && hasVoted) {
+  if (status === 'can-vote-again') {
     return (
       <Notice tone="success" title={t('againTitle')}>
         <p>{t('againBody')}</p>
@@ -60,7 +58,8 @@ export function Start({ election, path, entitlement }: StartProps & { entitlemen
       </Notice>
     );
   }
-  if (reason === undefined || known === 'not_signed_in') {
+  if (status === 'can-vote' || status === 'not-signed-in') {
+    const isSignedIn = status === 'can-vote';
     return (
       <div className="stack">
         <VotingPeriod election={election} />
@@ -68,44 +67,45 @@ export function Start({ election, path, entitlement }: StartProps & { entitlemen
         <Secrecy election={election} />
         {election.paper && <Extra part="precedence" paper={election.paper} />}
         <div className="row">
-          <ButtonLink to={reason ? loginPath(path) : `${path}/vote`} variant="primary" large>
-            {t(reason ? 'signIn' : 'start')}
+          <ButtonLink to={isSignedIn ? `${path}/vote` : loginPath(path)} variant="primary" large>
+            {t(isSignedIn ? 'start' : 'signIn')}
           </ButtonLink>
           {links}
         </div>
       </div>
     );
   }
-  if (known === 'not_on_roll' && account?.election_id && account.election_id !== election.id) {
+  if (status === 'not-on-roll' && account?.election_id && account.election_id !== election.id) {
     return <OtherLink electionId={election.id} email={realAddress(account.email)} />;
   }
+  const known = EXPLAINED.find((one) => one === status);
   return (
-    <Notice tone={known === 'already_voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
-      {known === 'not_open_yet' && hasFixedDates(election) && <VotingPeriod election={election} />}
-      <p>{known ? t(`reasons.${known}.body`) : reason}</p>
-      {reason === 'not_on_roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
+    <Notice tone={known === 'already-voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
+      {known === 'not-open-yet' && hasFixedDates(election) && <VotingPeriod election={election} />}
+      {known && <p>{t(`reasons.${known}.body`)}</p>}
+      {known === 'not-on-roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
       {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
-      {!isOver(phase) && <OwnWeight election={election} />}
+      {!isOver(election.phase) && <OwnWeight election={election} />}
       <div className="row">{links}</div>
     </Notice>
   );
 }
 
 /** Announces to screen readers that voting has opened. */
-function useAnnounceOpening(reason: string | undefined): void {
+function useAnnounceOpening(status: VoterStanding['status'] | undefined): void {
   const t = useTranslations('election');
-  const before = useRef(reason);
+  const before = useRef(status);
   useEffect(() => {
-    if (before.current === ('not_open_yet' satisfies Reason) && reason === undefined) announce(t('startTitle'));
-    before.current = reason;
-  }, [reason, t]);
+    if (before.current === 'not-open-yet' && status === 'can-vote') announce(t('startTitle'));
+    before.current = status;
+  }, [status, t]);
 }
 
 /** When voting ends, or begins. */
 function VotingPeriod({ election }: Pick<StartProps, 'election'>) {
   const t = useTranslations('election');
   const isOpen = election.phase === 'open';
-  if (!hasFixedDates(election)) return <p>{t(isOpen ? 'openByHand' : 'reasons.not_open_yet.title')}</p>;
+  if (!hasFixedDates(election)) return <p>{t(isOpen ? 'openByHand' : 'reasons.not-open-yet.title')}</p>;
   const iso = isOpen ? election.closes_at : election.start_date;
   return (
     <p>

@@ -1,5 +1,6 @@
 import { isOver } from 'voting-sdk/api/phases';
-import { isDue, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { isDue } from '../../services/elections';
 import type { MeetingVote } from '../meeting/api';
 import type { Loss } from '../meeting/phone/losses';
 import MissingNotice, { type Advice } from './MissingNotice';

@@ -2,6 +2,7 @@ import { useTranslations } from 'use-intl';
 import { isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import type { Messages } from '../../i18n/messages';
+import { canVote } from '../../services/elections';
 import type { MissingBallot } from '../../services/missingBallots';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -31,7 +32,7 @@ function adviceFor({ ballot, election, isReplaced }: MissingNoticeProps): Advice
   if (ballot.lacksElection) return 'gone';
   if (isReplaced) return 'replaced';
   if (!election) return 'ifOpen';
-  if (election.hasVoted) return election.reason === undefined ? 'otherCountsSoFar' : 'otherCounts';
+  if (election.standing?.voted === 'voter') return canVote(election) ? 'otherCountsSoFar' : 'otherCounts';
   if (isOver(election.phase)) return 'over';
   return election.phase === 'open' ? 'again' : 'later';
 }

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
+import type { VoterStanding } from 'voting-sdk/api/types';
 import { ballotOr } from './landing';
 
-const open = (id: string) => ({ id, phase: 'open', eligible: true, hasVoted: false }) as const;
-const others = [{ ...open('voted'), hasVoted: true }, { ...open('foreign'), eligible: false }, { ...open('later'), phase: 'scheduled' }] as const;
+const listed = (id: string, status: VoterStanding['status']) => ({ id, standing: { status } as VoterStanding });
+const open = (id: string) => listed(id, 'can-vote');
+const others = [listed('voted', 'can-vote-again'), listed('foreign', 'not-on-roll'), listed('later', 'not-open-yet')];
 
 it('a voter goes to the ballot that they came for, or to their only one', () => {
   expect(ballotOr('/app/elections/b', [open('a'), open('b')])).toBe('/app/elections/b/vote');

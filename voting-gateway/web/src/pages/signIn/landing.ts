@@ -2,7 +2,7 @@
 import type { Account, ElectionListItem } from 'voting-sdk/api/types';
 import { detour, START_PAGE } from '../../app/detour';
 import type { Arrival } from '../../app/PasskeyAdvice';
-import { getEligibleElections, groupOf } from '../../services/elections';
+import { getEligibleElections, isDue } from '../../services/elections';
 import { runsElections } from '../../session/person';
 import { passkeysWork } from './passkeys';
 import { getGroupStatus, getMethods, getSecurity, lacksRequiredFactor } from './service';
@@ -13,8 +13,8 @@ export interface Landing {
 }
 
 /** Returns the ballot of the election that a voter came for, or their only open one. Otherwise returns `back`. */
-export function ballotOr(back: string, elections: Pick<ElectionListItem, 'id' | 'phase' | 'hasVoted' | 'eligible'>[]): string {
-  const open = elections.filter((election) => groupOf(election) === 'toVote').map(({ id }) => `/app/elections/${id}`);
+export function ballotOr(back: string, elections: Pick<ElectionListItem, 'id' | 'standing'>[]): string {
+  const open = elections.filter(isDue).map(({ id }) => `/app/elections/${id}`);
   if (open.includes(back)) return `${back}/vote`;
   return back === START_PAGE && open.length === 1 ? `${open[0]}/vote` : back;
 }

@@ -9,7 +9,7 @@ import { useLive } from '../../app/live';
 import { useRefetchOnWithdrawal } from '../../app/electionUpdates';
 import { withTexts } from '../../i18n/sections';
 import { currentContests } from 'voting-sdk/api/elections';
-import { electionQuery } from '../../services/elections';
+import { canVote, electionQuery } from '../../services/elections';
 import { reduceMe } from '../../services/live';
 import { wallet } from '../../services/wallet';
 import { useAccount } from '../../session';
@@ -18,10 +18,8 @@ import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
-import type { Entitlement } from 'voting-sdk/vote/entitlement';
 import { isCast, isUnderWay } from 'voting-sdk/vote/cast';
 import { NoStorage } from '../elections/Access';
-import { isBarred, useEntitlement } from '../elections/entitlement';
 import { Extra, linked, QuestionTerms, Wording } from '../elections/Extras';
 import { OwnWeight } from '../elections/OwnWeight';
 import { GoneElection, MissingBallots } from '../elections/Restores';
@@ -41,16 +39,11 @@ export default function Vote() {
   const { id = '' } = useParams();
   const t = useTranslations('vote');
   const query = useQuery({ ...electionQuery(id), staleTime: Infinity });
-  const entitled = useEntitlement(query.data);
   const account = useAccount();
   if (query.data?.meeting) return <Redirect to={`/app/meetings/${query.data.meeting}`} replace />;
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={<GoneElection id={id} />}>
-      {(election) => (
-        <LoadedPage query={entitled} title={t('title')}>
-          {(entitlement) => account && <Voting key={`${account.id} ${id}`} election={election} entitlement={entitlement} account={account} />}
-        </LoadedPage>
-      )}
+      {(election) => account && <Voting key={`${account.id} ${id}`} election={election} account={account} />}
     </LoadedPage>
   );
 }
@@ -65,7 +58,7 @@ function useLeaveWarning(active: boolean): void {
   }, [active]);
 }
 
-function Voting({ election: listed, entitlement, account }: { election: Election; entitlement: Entitlement; account: Account }) {
+function Voting({ election: listed, account }: { election: Election; account: Account }) {
   const t = useTranslations();
   const election = useTranslated(useOptionOrder(account.id, listed));
   const queries = useQueryClient();
@@ -77,7 +70,7 @@ function Voting({ election: listed, entitlement, account }: { election: Election
   const { reached, draftOf: storedDraftOf, change, pass, forget } = useDrafts(account.id, election);
   const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), contests[place]?.withdrawn ?? []);
   // A place is an index into the election's contests, and a step one into this voter's questions.
-  const asked = [...contests.keys()].filter((place) => entitlement.contests[place]);
+  const asked = [...contests.keys()].filter((place) => listed.standing?.contests[place]);
   const selections = () => contests.map((contest, place) => (asked.includes(place) ? selectionOf(contest, draftOf(place)) : absent()));
   const { cast, run, ready, certified } = useCast(account.id, listed, selections, forget);
 
@@ -86,7 +79,7 @@ function Voting({ election: listed, entitlement, account }: { election: Election
   // A voter whose choice was withdrawn must revisit that question, or it would silently become blank.
   const open = asked.findIndex((place) => place >= reached || issueOf(contests[place] as Contest, draftOf(place)) !== null || draftOf(place) !== storedDraftOf(place));
   const wantsReview = search.get('step') === 'review';
-  const barred = isBarred(election, entitlement);
+  const barred = !canVote(election);
   const reviewing = wantsReview && open === -1 && !barred;
   const requested = wantsReview ? open : (Number(search.get('question')) || 1) - 1;
   const passed = asked.filter((place) => place < reached).length;
@@ -119,7 +112,7 @@ function Voting({ election: listed, entitlement, account }: { election: Election
     );
   }
   if (!ready) return <Skeleton />;
-  if (election.reason || barred || !contest) return <Redirect to={`/app/elections/${election.id}`} replace />;
+  if (barred || !contest) return <Redirect to={`/app/elections/${election.id}`} replace />;
   if (reviewing) {
     const isTest = cast.at === 'opening' || cast.at === 'tested';
     const props = { election, asked, draftOf, cast, run, onChange: (of: number) => navigate(addressOf(asked.indexOf(of))) };
@@ -162,7 +155,7 @@ function Voting({ election: listed, entitlement, account }: { election: Election
       <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <NoStorage of="ballot" />}</Suspense>
       {step === 0 && <MissingBallots election={election} />}
       {step === 0 && <OwnWeight election={election} />}
-      {step === 0 && entitlement.on_paper && <Extra part="standing" election={election} entitlement={entitlement} />}
+      {step === 0 && election.standing?.paper && <Extra part="standing" of={election.standing.paper} />}
       <Wording contest={contest} />
       <QuestionTerms election={election} contest={contest} isAsked />
       <Choose

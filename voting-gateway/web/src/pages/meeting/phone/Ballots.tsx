@@ -4,7 +4,8 @@ import { useTranslations } from 'use-intl';
 import type { Problem } from 'voting-sdk/api/problem';
 import type { Election } from 'voting-sdk/api/types';
 import { contentOf, isHeldUp, isSettled, type SlotState } from 'voting-sdk/meeting/castings';
-import { isDue, isRenewable, type Mandate, type Standing } from 'voting-sdk/meeting/standing';
+import type { Mandate, Standing } from 'voting-sdk/meeting/standing';
+import { isDue } from '../../../services/elections';
 import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
@@ -38,7 +39,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
   const isWaiting = states.some(({ state }) => isHeldUp(state));
   const recorded = states.filter(({ state }) => state.at === 'recorded');
   const isOpen = (mandate: Mandate): boolean => isDue(mandate) && !recorded.some(({ proxy }) => proxy === mandate.proxy);
-  const renewable = mandates.filter((mandate) => election && !isOpen(mandate) && isRenewable(election, mandate));
+  const renewable = mandates.filter((mandate) => election && !isOpen(mandate) && mandate.standing?.status === 'can-vote-again');
   const asked = mandates.filter((mandate) => isOpen(mandate) || (isChanging && renewable.includes(mandate)));
 
   // The button that had the focus is gone.

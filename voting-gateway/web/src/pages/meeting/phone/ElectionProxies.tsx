@@ -1,10 +1,13 @@
 /** Proxies in an ordinary election. The voter's own ballot keeps to the usual pages. */
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../../../styles/vote.css';
 import { isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
-import { isDue, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { isDue } from '../../../services/elections';
 import { useAccount } from '../../../session';
 import { ProxyWarnings } from '../ProxyWarnings';
 import { Ballots } from './Ballots';
@@ -28,13 +31,17 @@ export default function ElectionProxies(props: Props) {
   return account && props.election.eligible && <Own key={account.id} accountId={account.id} {...props} />;
 }
 
+/** The page asks for a member's standing again and again, so this is newer than the election's `proxies_left`. */
+const proxiesLeft = (standing: Standing, { id }: Election): number =>
+  mandatesIn(standing, id).filter((mandate) => mandate.for !== undefined && isDue(mandate)).length;
+
 function Own({ election, brief, accountId }: Props & { accountId: string }) {
   const t = useTranslations('phone.proxies');
   const seat = useOwnSeat(election.id, accountId);
   const { data: standing } = useStanding(seat, election.phase);
   if (!standing) return null;
   if (!brief) return <Whole seat={seat} election={election} standing={standing} />;
-  const count = mandatesIn(standing, election.id).filter((mandate) => mandate.for !== undefined && isDue(mandate)).length;
+  const count = proxiesLeft(standing, election);
   if (election.phase !== 'open' || (count === 0 && election.hasVoted)) return null;
   return (
     <>
@@ -53,12 +60,19 @@ function Whole({ seat, election, standing }: { seat: Seat; election: Election; s
   const isOpen = election.phase === 'open';
   const all = isOpen ? mandatesIn(standing, election.id) : [];
   const mandates = all.filter((mandate) => mandate.for !== undefined);
-  const hasProxyVoted = all.some((mandate) => mandate.for === undefined && mandate.voted && !mandate.in_person);
+  const hasProxyVoted = all.some((mandate) => mandate.for === undefined && mandate.standing?.voted === 'proxy');
   const losses = useLosses(seat, useReceipts(seat, [election.id]), standing, election.restores ?? []);
   const lostStep = useLostStep(seat, standing);
   useNews(standing, standingNews);
   usePreloading(mandates.length > 0);
   useResumption(seat, [election.id], standing);
+  const queries = useQueryClient();
+  const isOutdated = proxiesLeft(standing, election) !== election.standing?.proxies_left;
+  // The receipt and the list of elections say whether anything is left to do.
+  useEffect(() => {
+    if (!isOutdated) return;
+    for (const queryKey of [['election', election.id], ['elections']]) void queries.invalidateQueries({ queryKey });
+  }, [isOutdated, election.id, queries]);
   return (
     <div className="stack">
       <LostBallots
