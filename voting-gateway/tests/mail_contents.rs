@@ -151,6 +151,7 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
         text.contains("New roof\nThe motion is rejected.\nVotes:\n- For: 0 (0.0%)\n- Against: 1,312.5 (100.0%)\n- Abstentions: 0"),
         "{text}"
     );
+    assert!(text.contains(&format!("/app/elections/{id}/result")) && !text.contains("/vote/"), "{text}");
     assert!(html.contains("&lt;u&gt;Ada") && !html.contains("<u>"), "{html}");
     club.gateway.stop().await;
 }
@@ -199,6 +200,7 @@ async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_no
     let text = result_mail(&club, &server).await;
     assert!(text.contains("Chair\nNobody is elected, because nobody reached") && !text.contains("by lot"), "{text}");
     assert!(!["Expel", "carried", "For: "].iter().any(|telling| text.contains(telling)), "{text}");
+    assert!(text.contains(&format!("/app/meetings/{}/minutes", meeting.id())), "{text}");
     held.publish().await.unwrap();
     let preview = club.post(&format!("{}/mailings/preview", club.election), json!({"kind": "result"})).await;
     assert!(preview["text"].as_str().unwrap().contains("The motion is carried."), "{preview}");

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use voting_api::{NO_START, VoterStanding};
-use voting_core::election::{Phase, ResultVisibility, Timing};
+use voting_core::election::{Phase, Timing};
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
@@ -49,17 +49,20 @@ pub(super) async fn letter(
     words: Option<&Templates>,
     language: Language,
 ) -> Result<Letter, StoreError> {
-    let own_link = mail.rolls.link_of(secret, voter).unwrap_or_default();
     let link = match kind {
-        // Avoid the personal link if the result does not need it, because the mail may be forwarded.
-        Kind::Result if election.definition().results == ResultVisibility::Public || voter.key.is_some() => {
-            page(mail, &mail.ledgers.privacy().viewing_path(election, &format!("/app/elections/{}/result", election.id())))
-        }
+        // A published result needs no personal link, and the mail may be forwarded.
+        Kind::Result => page(mail, &mail.ledgers.privacy().viewing_path(election, &result_path(election))),
         Kind::Recorded => page(mail, "/app/check"),
-        _ => own_link,
+        _ => mail.rolls.link_of(secret, voter).unwrap_or_default(),
     };
     let access_code = voter.key.is_none().then(|| secret.code_of(voter).to_string());
     with_link(mail, election, voter, kind, words, language, (link, access_code)).await
+}
+
+/// The results of a meeting are in its minutes.
+fn result_path(election: &ElectionState) -> String {
+    let id = election.id();
+    if election.is_meeting() { format!("/app/meetings/{id}/minutes") } else { format!("/app/elections/{id}/result") }
 }
 
 /// Composes a preview, which has a dummy link.

@@ -1,7 +1,7 @@
 // What the chair and the projector see of a secret vote that would show how members voted.
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
-import { allByText, api, fill, find, gone, press, sees, shownText, signIn, signOut, tick, toggle, visit, voting } from './kit';
+import { allByText, api, fill, find, follow, gone, press, sees, shownText, signIn, signOut, tick, toggle, visit, voting } from './kit';
 
 const labelOf = (member: number): string => `owner${member}@example.org`;
 
@@ -70,6 +70,19 @@ it('lets the chair announce only the outcome, and publish the figures later', as
   await press('Publish the figures');
   await gone(() => allByText('Publish the figures'));
   await project('Carried: 1 for, 0 against');
+});
+
+it('lets the chair mail the results of a closed meeting, also while a vote is held', async () => {
+  const { id, post } = await inSession([1, 1, 1, 1]);
+  const vote = await post<Schemas['MeetingVote']>('/votes', { contests: [{ title: 'Roof', motion: true }] });
+  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  voting(['vote', links.find(({ label }) => label === labelOf(0))?.url ?? '', '--choice', 'For']);
+  await post(`/votes/${vote.id}/close`);
+  expect((await post<Schemas['Meeting']>('/close')).phase).toBe('closed');
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await follow('Email the results');
+  await find('button', /^Send the result/);
 });
 
 it('invites nobody to a meeting that is over, and says that its attendance list was erased', async () => {

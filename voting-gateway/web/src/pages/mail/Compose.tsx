@@ -22,16 +22,17 @@ import { preview, send, sendTest, defaultTextsQuery, type Kind, type Mailings, t
 /** When a reminder can be sent, in hours before the end; 0 means now. */
 const HOURS = ['0', '24', '48', '72', '168'] as const;
 
-/** Returns the kinds of mail that can be sent in a phase. */
-const kindsIn = (phase: string): Kind[] => {
+/** Returns the kinds of mail that can be sent now. */
+const kindsIn = ({ id, phase, meeting }: Election): Kind[] => {
   if (phase === 'scheduled' || phase === 'open') return ['invitation', 'reminder'];
-  return phase === 'published' ? ['result'] : [];
+  // A meeting stays closed while the figures of a vote are held back. Its other results can be sent.
+  return phase === 'published' || (phase === 'closed' && meeting === id) ? ['result'] : [];
 };
 
 export function Compose({ election, mails }: { election: Election; mails: Mailings }) {
   const t = useTranslations('mail.write');
   const words = useQuery(defaultTextsQuery(election.id));
-  const kinds = kindsIn(election.phase);
+  const kinds = kindsIn(election);
   const isEarly = isDraft(election.phase);
   return (
     <section className="stack" aria-labelledby="write">

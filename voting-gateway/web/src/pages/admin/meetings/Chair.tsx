@@ -138,6 +138,11 @@ function Afterwards({ meeting, election }: { meeting: Meeting; election: Electio
   return (
     <>
       {hasMinutes(meeting) && <Notice tone="success">{t('over')}</Notice>}
+      {hasMinutes(meeting) && !isErased && (
+        <div>
+          <ButtonLink to={`/app/admin/${meeting.id}/mail`}>{t('mailResults')}</ButtonLink>
+        </div>
+      )}
       {meeting.phase === 'cancelled' && <Notice tone="danger">{t('cancelled', { reason: election.cancel_reason ?? '' })}</Notice>}
       <EarlierVotes meeting={meeting} />
       {!isErased && <Members meeting={meeting} />}
