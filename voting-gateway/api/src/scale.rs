@@ -4,6 +4,7 @@
 //! 31,250 units. Everything that shows a weight or a sum of weights, or accepts one, goes through [`Scale`].
 
 use voting_core::count::{Amount, CountMethodId};
+use voting_core::election::Terms;
 
 const MARKS: [char; 2] = ['.', ','];
 /// The digits between two separators of thousands.
@@ -65,8 +66,14 @@ impl Scale {
 
     /// Returns the scale of a question's figures. One that is counted by head has whole votes on any roll.
     #[must_use]
-    pub const fn in_question(self, is_by_head: bool) -> Self {
+    pub(crate) const fn in_question(self, is_by_head: bool) -> Self {
         if is_by_head { Self::WHOLE } else { self }
+    }
+
+    /// Returns the scale of the figures of a contest under these terms.
+    #[must_use]
+    pub fn in_contest(self, terms: &Terms, contest: usize) -> Self {
+        self.in_question(terms.question(contest).is_by_head)
     }
 
     /// Returns the scale of the totals by which a method decides. Those of the Condorcet methods count victories, not votes.

@@ -36,7 +36,7 @@ impl Paper {
 
     /// Returns the scale of a question's figures.
     pub(crate) async fn scale(&self, election: &ElectionState, contest: u16) -> Scale {
-        self.rolls.units(election).await.scale().in_question(election.terms().question(contest.into()).is_by_head)
+        self.rolls.units(election).await.scale().in_contest(election.terms(), contest.into())
     }
 }
 

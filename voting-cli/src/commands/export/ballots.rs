@@ -63,7 +63,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let ballots = BallotFile::of_contest(&contests[at], cast, is_weighted).map_err(wrong)?;
     let text = if args.format == Contents::Blt { ballots.to_blt() } else { ballots.to_csv() }.map_err(wrong)?;
     files::write(&args.out, &text, args.force)?;
-    let scale = client.units(id).await?.scale().in_question(election.terms().question(at).is_by_head);
+    let scale = client.units(id).await?.scale().in_contest(election.terms(), at);
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
     }

@@ -73,7 +73,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let contests = &shown.election.contests;
     let at = find_question(contests, args.question.as_deref())?;
     let units = shown.election.full.units;
-    let scale = units.scale().in_question(shown.election.full.terms()?.question(at).is_by_head);
+    let scale = units.scale().in_contest(&shown.election.full.terms()?, at);
     let (contest, at) = (&contests[at], at as u16); // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,

@@ -87,7 +87,7 @@ fn count_table(counts: &[PaperCount], contests: &[Contest], terms: &Terms, scale
             PaperCountState::Agreed => "agreed",
             PaperCountState::NotNeeded => "not needed",
         };
-        let scale = scale.in_question(terms.question(count.contest.into()).is_by_head);
+        let scale = scale.in_contest(terms, count.contest.into());
         let is_weighted = count.weight != count.ballots.saturating_mul(scale.one());
         let ballots = if is_weighted { format!(" ({})", count_votes(count.weight, scale)) } else { String::new() };
         let (number, tellers) = ((u32::from(count.contest) + 1).to_string(), sanitize(&count.tellers.join(", ")));

@@ -12,12 +12,12 @@ interface TermsProps {
 }
 
 /** What the user's vote weighs in one question. */
-export function Weight({ election, contest }: TermsProps): ReactNode {
+export function Weight({ election, contest, isAsked }: TermsProps & { isAsked?: boolean }): ReactNode {
   const t = useTranslations('questions.weight');
   const { votes, plural } = useVotes(Scale.of(election));
-  const weight = weightIn(election, contest);
+  const weight = weightIn(election, contest, isAsked);
   if (weight === null) return null;
-  if (weight === 'by-head') return <p className="small">{t('byHead')}</p>;
+  if (typeof weight === 'string') return <p className="small">{t(weight)}</p>;
   const { own, all } = weight;
   return <p className="small">{all === undefined ? t('own', plural(own)) : t('ownOf', { count: votes(own), all: votes(all) })}</p>;
 }
@@ -25,7 +25,7 @@ export function Weight({ election, contest }: TermsProps): ReactNode {
 /** Who may answer a question, and with what weight. A voter's own weight is left out where they may not answer. */
 export function Terms({ election, contest, isAsked }: TermsProps & { isAsked: boolean }): ReactNode {
   const t = useTranslations('questions');
-  const { audience, by_head: byHead } = contest;
+  const { audience } = contest;
   const least = election.sealing?.min_ballots ?? 1;
   return (
     <>
@@ -34,7 +34,7 @@ export function Terms({ election, contest, isAsked }: TermsProps & { isAsked: bo
           {t('audience', { name: audience.name, count: audience.voters })} {least > 1 && t('least', { least })}
         </p>
       )}
-      {(isAsked || byHead) && <Weight election={election} contest={contest} />}
+      <Weight election={election} contest={contest} isAsked={isAsked} />
     </>
   );
 }

@@ -43,7 +43,7 @@ export function Groups({ meeting }: { meeting: Meeting }) {
                 </Button>
               )}
             </div>
-            <AudienceWords question={{ audience: group, isByHead: false }} voters={group.voters} />
+            <AudienceWords question={{ audience: group }} voters={group.voters} />
             {isChangeable && !group.declared && <p className="small muted">{t('groups.onAgenda')}</p>}
             {roll.voters > 0 && <Warning group={group} />}
           </div>

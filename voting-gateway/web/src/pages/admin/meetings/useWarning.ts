@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
+import type { paths } from 'voting-sdk/api/schema';
 import { api } from '../../../api/client';
 import { responseBody } from '../../../api/http';
 import type { Meeting, SecrecyWarning } from '../../meeting/api';
@@ -9,11 +10,7 @@ import { canCall } from './agenda';
 const SETTLE_MS = 750;
 
 /** A vote that is to be called or repeated, or else a motion from the floor. */
-interface Planned {
-  vote?: string;
-  audience?: string;
-  by_head?: boolean;
-}
+type Planned = NonNullable<paths['/meetings/{id}/secrecy-warning']['get']['parameters']['query']>;
 
 /** Returns what a secret vote may reveal if the chair calls it now. `null` stands for a vote that needs no such check. */
 export function useWarning(meeting: Meeting, planned: Planned | null): SecrecyWarning | undefined {

@@ -1,11 +1,14 @@
 import { useTranslations } from 'use-intl';
-import { byColumn } from '../audience';
+import { byColumn, isRestricted } from '../audience';
 import type { QuestionDraft } from '../model';
 
 interface AudienceWordsProps {
-  question: Pick<QuestionDraft, 'audience' | 'isByHead'>;
+  question: Pick<QuestionDraft, 'audience'> & { isByHead?: boolean };
   voters?: number;
 }
+
+/** Whether there is more to say than that everyone may answer with their weight. */
+export const hasOwnTerms = ({ audience, isByHead }: QuestionDraft): boolean => isRestricted(audience) || isByHead;
 
 /** Says who may answer a question, and whether it is counted by head. `voters` is their number, if it is known. */
 export function AudienceWords({ question: { audience, isByHead }, voters }: AudienceWordsProps) {

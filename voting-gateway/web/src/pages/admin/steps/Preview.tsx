@@ -3,10 +3,9 @@ import { useTranslations } from 'use-intl';
 import { Wording } from '../../elections/Extras';
 import { ContestField } from '../../vote/ContestField';
 import { EMPTY } from '../../vote/selection';
-import { isRestricted } from '../audience';
 import { contestOf } from '../draft';
 import type { QuestionDraft } from '../model';
-import { AudienceWords } from './AudienceWords';
+import { AudienceWords, hasOwnTerms } from './AudienceWords';
 
 /** An interactive preview of a question on the ballot. */
 export function Preview({ question }: { question: QuestionDraft }) {
@@ -24,7 +23,7 @@ export function Preview({ question }: { question: QuestionDraft }) {
       ) : (
         <>
           <p className="muted small">{t('previewHint')}</p>
-          {(isRestricted(question.audience) || question.isByHead) && (
+          {hasOwnTerms(question) && (
             <div className="muted small">
               <AudienceWords question={question} />
             </div>

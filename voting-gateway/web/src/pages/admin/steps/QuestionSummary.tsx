@@ -1,10 +1,9 @@
 import { useTranslations } from 'use-intl';
 import { useMethodTitle } from '../../../i18n/methods';
 import { needsMoreThanMost, RuleLines } from '../../elections/RuleLines';
-import { isRestricted } from '../audience';
 import { contestOf, optionsOf } from '../draft';
 import type { QuestionDraft } from '../model';
-import { AudienceWords } from './AudienceWords';
+import { AudienceWords, hasOwnTerms } from './AudienceWords';
 
 /** All that a question holds, for the last step. `voters` is the size of its audience, if that is known. */
 export function QuestionSummary({ question, voters }: { question: QuestionDraft; voters?: number }) {
@@ -31,7 +30,7 @@ export function QuestionSummary({ question, voters }: { question: QuestionDraft;
       <RuleLines contest={contest} />
       <div className="small">
         {lines.map((line) => line && <p key={line}>{line}</p>)}
-        {(isRestricted(question.audience) || question.isByHead) && <AudienceWords question={question} voters={voters} />}
+        {hasOwnTerms(question) && <AudienceWords question={question} voters={voters} />}
       </div>
     </div>
   );
