@@ -80,6 +80,8 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
     let tally = of_alice.next_event(&channel("results"), "tally").await;
     assert_eq!(tally["data"]["total_votes"], 2);
     assert_eq!(tally["data"]["contests"][0]["votes"], json!([1, 0, 2]), "bob's vote has the weight 2");
+    let account = &tally["data"]["accounts"][0];
+    assert_eq!((&account["verdict"], &account["options"][0]["share"]), (&json!("pending"), &json!("66.7")));
     let voted = of_bob.next_event("me", "voted").await;
     assert_eq!((&voted["data"]["code"], &voted["data"]["election_id"]), (&second["code"], &json!(id)));
     let at = format!("{}.{}", second["height"], second["index"]);
@@ -96,9 +98,8 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
         }
     };
     assert_eq!(result["data"]["final"], true);
-    let (_, mut same) = gateway.get(&format!("/elections/{id}/results"), Some(&alice)).await;
-    let accounts = same.as_object_mut().unwrap().remove("accounts").unwrap();
-    assert_eq!(accounts[0]["verdict"], "elected", "only the answer has them, because frames lack the roll's units");
+    assert_eq!(result["data"]["accounts"][0]["verdict"], "elected");
+    let (_, same) = gateway.get(&format!("/elections/{id}/results"), Some(&alice)).await;
     assert_eq!(result["data"], same, "frames and answers say the same");
     assert_eq!(of_carol.follow(&channel("results")).await["t"], "snapshot", "what is published is for everyone");
     gateway.stop().await;
@@ -393,6 +394,33 @@ async fn the_door_is_narrow() {
     tokio::time::timeout(PATIENCE, again).await.unwrap();
     let (status, problem) = gateway.get("/ws", None).await;
     assert_eq!((status, &problem["code"]), (400, &json!("not_a_websocket")));
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn live_accounts_have_the_decimals_of_the_roll() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let id = gateway.draft(&admin, |new| new["results"] = "public".into()).await;
+    let upload = gateway.http.post(gateway.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
+    let added = upload.header("content-type", "text/csv").body("email,weight\nalice@example.com,2.5\n").send().await.unwrap();
+    assert_eq!(added.status(), 200);
+    for step in ["publish", "open"] {
+        let (status, answer) = gateway.post(&format!("/elections/{id}/{step}"), Some(&admin), json!({})).await;
+        assert_eq!(status, 200, "{answer}");
+    }
+    let results = format!("election:{id}:results");
+    let mut client = Client::hello(gateway.address, None, json!({})).await;
+    assert_eq!(client.follow(&results).await["data"]["accounts"][0]["decimals"], 1);
+    gateway.certify(&id, &gateway.login("alice").await, &key_of(1)).await;
+    vote(&gateway, &id, 1, 0).await;
+    let account = loop {
+        let tally = client.next_event(&results, "tally").await;
+        if tally["data"]["total_votes"] == 1 {
+            break tally["data"]["accounts"][0].clone();
+        }
+    };
+    assert_eq!(account["options"][0]["deciding"], "2.5");
     gateway.stop().await;
 }
 

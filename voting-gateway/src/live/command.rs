@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 use tokio::sync::{mpsc, oneshot};
+use voting_api::Scale;
 use voting_core::ids::BallotHash;
 use voting_core::state::Position;
 
@@ -26,6 +27,8 @@ pub(super) enum Command {
         channel: Channel,
         /// The snapshot, for a channel that does not derive from the ledger.
         polled: Option<Value>,
+        /// The scale of the election's roll, for its results. It may be in the store, for which the hub must not wait.
+        scale: Option<Scale>,
         reply: oneshot::Sender<Result<Subscription, LiveError>>,
     },
     Unsubscribe {

@@ -9,6 +9,7 @@ use poem::web::websocket::{CloseCode, Message, WebSocketStream};
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
+use voting_api::Scale;
 use voting_core::election::Phase;
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
@@ -410,8 +411,12 @@ impl Connection {
             Channel::Ballot(hash) => Some(progress::local(&self.state, hash)),
             _ => None,
         };
+        let scale = match channel {
+            Channel::Election(id, Aspect::Results) => known_scale(&self.state, id).await,
+            _ => None,
+        };
         let (reply, answer) = oneshot::channel();
-        self.ask_hub(Command::Subscribe { client: self.client, channel: channel.clone(), polled, reply }).await?;
+        self.ask_hub(Command::Subscribe { client: self.client, channel: channel.clone(), polled, scale, reply }).await?;
         let Subscription { position, snapshot } = match answer.await.map_err(|_| End::stopping())? {
             Ok(subscription) => subscription,
             Err(error) => return Ok(Err(error)),
@@ -484,6 +489,13 @@ impl Connection {
             }
         }
     }
+}
+
+/// Returns the scale of an election's roll, unless the gateway cannot tell it now.
+async fn known_scale(state: &GatewayState, id: ElectionId) -> Option<Scale> {
+    let election = state.ledgers.chains().election(id)?;
+    let units = state.rolls.units(&election).await;
+    units.is_known().then(|| units.scale())
 }
 
 /// Maps an unexpected read result to the reason for ending the connection.

@@ -8,6 +8,7 @@ use poem_openapi::types::ToJSON as _;
 use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
+use voting_api::Scale;
 use voting_cluster::{Committed, shutdown};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
@@ -66,6 +67,8 @@ pub(super) struct Hub {
     clients: HashMap<ClientId, Client>,
     next_client: ClientId,
     topics: HashMap<Channel, Topic>,
+    /// The scales of the elections whose results have subscribers.
+    scales: HashMap<ElectionId, Scale>,
     /// The election lists that have subscribers.
     lists: HashSet<Drafts>,
     /// Account ids by pseudonym, for the accounts that subscribe to `me`.
@@ -93,6 +96,7 @@ impl Hub {
             clients: HashMap::new(),
             next_client: 0,
             topics: HashMap::new(),
+            scales: HashMap::new(),
             lists: HashSet::new(),
             accounts: HashMap::new(),
             state: Snapshot::default(),
@@ -184,6 +188,19 @@ impl Hub {
         self.state.state_of(election).map(LedgerState::timestamp).unwrap_or_default()
     }
 
+    /// Returns the scale of an election's results. If it is unknown, figures stay as the ledger has them.
+    fn scale_of(&self, election: ElectionId) -> Scale {
+        self.scales.get(&election).copied().unwrap_or_default()
+    }
+
+    fn forget_unused_scale(&mut self, channel: &Channel) {
+        if let Channel::Election(election, Aspect::Results) = channel
+            && !self.topics.contains_key(channel)
+        {
+            self.scales.remove(election);
+        }
+    }
+
     fn command(&mut self, command: Command) {
         match command {
             Command::Enter { viewer, outbox, reply } => {
@@ -194,8 +211,12 @@ impl Hub {
                     self.leave(client); // the connection has already closed
                 }
             }
-            Command::Subscribe { client, channel, polled, reply } => {
-                let _ = reply.send(self.subscribe(client, channel, polled)); // the connection may have closed
+            Command::Subscribe { client, channel, polled, scale, reply } => {
+                if let (Channel::Election(election, _), Some(scale)) = (&channel, scale) {
+                    self.scales.insert(*election, scale);
+                }
+                let _ = reply.send(self.subscribe(client, channel.clone(), polled)); // the connection may have closed
+                self.forget_unused_scale(&channel);
             }
             Command::Unsubscribe { client, channel } => self.unsubscribe(client, &channel),
             Command::Leave { client } => self.leave(client),
@@ -210,6 +231,7 @@ impl Hub {
         // The snapshot includes the pending changes, so send those to the existing subscribers first.
         self.flush(&channel, Instant::now());
         let at = if let Channel::Election(election, _) = &channel { self.time_of(*election) } else { Timestamp::default() };
+        let scale = if let Channel::Election(election, _) = &channel { self.scale_of(*election) } else { Scale::WHOLE };
         let client = self.clients.get_mut(&id).ok_or_else(|| LiveError::temporary("unavailable", "connect again"))?;
         if client.channels.len() >= MAX_CHANNELS && !client.channels.contains(&channel) {
             return Err(LiveError::new("too_many_subscriptions", format!("a connection has at most {MAX_CHANNELS} channels")));
@@ -222,7 +244,7 @@ impl Hub {
                 match aspect {
                     Aspect::Status => payload::status(election),
                     Aspect::Turnout => payload::turnout(election, at),
-                    Aspect::Results if client.viewer.sees_results(&self.secrets, election) => payload::result(election),
+                    Aspect::Results if client.viewer.sees_results(&self.secrets, election) => payload::result(election, scale),
                     Aspect::Results if election.phase() == Phase::Cancelled => {
                         return Err(LiveError::new("cancelled", "the election was cancelled; it has no result"));
                     }
@@ -317,6 +339,7 @@ impl Hub {
             return;
         }
         self.topics.remove(channel);
+        self.forget_unused_scale(channel);
         match channel {
             Channel::Network => drop(self.demand.network.send_replace(false)),
             Channel::Ballot(hash) => drop(self.demand.ballots.send_if_modified(|demand| demand.remove(hash))),
@@ -446,7 +469,7 @@ impl Hub {
             self.touch(election, position); // its figures are gone
         }
         if matches!(act, Act::Tally { .. } | Act::Advance { to: Phase::Published }) {
-            self.send(&Channel::Election(id, Aspect::Results), position, "result", &payload::result(election));
+            self.send(&Channel::Election(id, Aspect::Results), position, "result", &payload::result(election, self.scale_of(id)));
         }
     }
 
@@ -488,7 +511,7 @@ impl Hub {
         for (id, position) in figures {
             let Some(election) = self.state.election(id).cloned() else { continue };
             if *channel == Channel::Election(id, Aspect::Results) {
-                self.emit(channel, position, "tally", &payload::tally(&election, self.time_of(id)));
+                self.emit(channel, position, "tally", &payload::tally(&election, self.scale_of(id), self.time_of(id)));
             } else {
                 self.emit(channel, position, "turnout", &payload::turnout(&election, self.time_of(id)));
             }

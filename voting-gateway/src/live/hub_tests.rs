@@ -95,7 +95,7 @@ impl World {
 
     async fn subscribe(&self, follower: &Follower, channel: Channel) -> Result<Subscription, LiveError> {
         let (reply, answer) = oneshot::channel();
-        let command = Command::Subscribe { client: follower.id, channel, polled: None, reply };
+        let command = Command::Subscribe { client: follower.id, channel, polled: None, scale: None, reply };
         self.commands.send(command).await.unwrap();
         answer.await.unwrap()
     }

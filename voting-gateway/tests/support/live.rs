@@ -29,11 +29,11 @@ const EVENTS: [(&str, &[&str], &[&str]); 10] = [
     ("phase", &["election_id", "position", "at", "phase"], &["title", "start_date", "end_date"]),
     ("certified", &["election_id", "position", "at", "count"], &[]),
     ("turnout", &["election_id", "at", "roll_size", "voted", "ballots"], &[]),
-    ("tally", &["at", "total_votes", "contests"], &[]),
+    ("tally", &["at", "total_votes", "contests", "accounts"], &[]),
     (
         "result",
         &["election_id", "candidates", "contests", "final", "phase", "total_votes", "votes", "withdrawals"],
-        &["report", "lot_seed"],
+        &["report", "lot_seed", "accounts"],
     ),
     ("ballots", &["ballots"], &["total"]),
     ("voted", &["election_id", "position", "at", "ballot_hash", "code"], &[]),

@@ -1,8 +1,6 @@
 /** Reducers for the messages of the live channels. */
-import type { Contest, ContestResult, ElectionListItem, ElectionResult, Schemas } from 'voting-sdk/api/types';
-import { usesScores } from 'voting-sdk/ballot/form';
+import type { ElectionListItem, ElectionResult, Schemas } from 'voting-sdk/api/types';
 import type { LiveMessage } from '../live/react';
-import { shareOf } from '../ui/share';
 
 /** An election in the `elections` channel. */
 type LiveElection = Pick<Schemas['LiveElection'], 'id' | 'phase' | 'voted' | 'roll_size'>;
@@ -38,46 +36,11 @@ export const reduceStatus = (state: Status | undefined, { data }: LiveMessage): 
   return { phase, closes_at, withdrawals };
 };
 
-type Tally = Schemas['LiveTally'];
-
-/** Returns the reducer of a `results` channel. `contests` must include withdrawals, which affect the shares. */
-export const reduceResult =
-  (contests: readonly Contest[]) =>
-  (state: ElectionResult | undefined, message: LiveMessage): ElectionResult => {
-    if (message.kind === 'snapshot' || message.type === 'result' || state === undefined) return message.data as ElectionResult;
-    return withTally(state, message.data as Tally, contests);
-  };
-
-const placeOf = (id: string): number => Number(id.split('-')[1]);
-
-/** Returns the base of the shares: the votes that the majority rule refers to. */
-function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, blank, votes }: Schemas['LiveContestTally'], rules: Contest | undefined): number | undefined {
-  // Rankings have none.
-  if (before === undefined) return undefined;
-  const base = rules?.thresholds.majority === 'absolute' ? 'entitled' : rules?.required_majority?.base;
-  // The roll is constant. But its size is no base once ballots show unequal weights and the total weight is unknown.
-  if (base === 'entitled') return roll.weight === undefined && weight !== ballots ? undefined : before;
-  // In a single-mark contest, a ballot for a withdrawn option is blank.
-  const emptied = rules?.max === 1 && !usesScores(rules.method) ? rules.withdrawn.reduce((sum, option) => sum + (votes[option] ?? 0), 0) : 0;
-  return (base === 'with-abstentions' ? weight : weight - blank - emptied) * Math.max(1, rules?.max_score ?? 1);
-}
-
-function withTally(result: ElectionResult, tally: Tally, rules: readonly Contest[]): ElectionResult {
-  const contests = result.contests.map((contest, place): ContestResult => {
-    const update = tally.contests[place];
-    if (!update) return contest;
-    const { votes, ...counts } = update;
-    const base = baseOf(contest, update, rules[place]);
-    const isOut = ({ id }: { id: string }): boolean => rules[place]?.withdrawn.includes(placeOf(id)) ?? false;
-    const options = contest.options.map((option) => {
-      const now = votes[placeOf(option.id)] ?? option.votes;
-      return { ...option, votes: now, share: base && !isOut(option) ? shareOf(now, base) : undefined };
-    });
-    // The gateway's order: most votes first, then ballot order, with withdrawn options last.
-    options.sort((a, b) => Number(isOut(a)) - Number(isOut(b)) || b.votes - a.votes || placeOf(a.id) - placeOf(b.id));
-    return { ...contest, ...counts, share_of: base, options };
-  });
-  return { ...result, total_votes: tally.total_votes, contests, candidates: contests.flatMap((contest) => contest.options) };
+/** A tally brings new accounts. An older gateway's frames have none, so they give no result, and the page asks over HTTP. */
+export function reduceResult(state: ElectionResult | undefined, message: LiveMessage): ElectionResult | undefined {
+  const { accounts, total_votes } = message.data as ElectionResult | Schemas['LiveTally'];
+  if (accounts === undefined) return undefined;
+  return message.kind === 'event' && message.type === 'tally' ? state && { ...state, accounts, total_votes } : (message.data as ElectionResult);
 }
 
 /** The board's size, and the ballots recorded since the snapshot. */

@@ -63,7 +63,7 @@ test('a result begins with a sentence, and a secretary files it', async ({ brows
   await runVoting(app.url, ['vote', link, '--contest', '1:Mina Park', '--contest', '2:Yes', '--yes']);
   await call(app.url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
   await page.getByText('Mina Park is elected.').waitFor();
-  await page.getByText('The new statutes: Accepted.').waitFor();
+  await page.getByText('The new statutes: The answer is Yes.').waitFor();
   await page.getByRole('region', { name: 'The new statutes' }).getByText('Needs at least two thirds of the votes cast').waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download the figures' }).click()]);
   const sheet = await readFile(await download.path(), 'utf8');

@@ -272,6 +272,6 @@ impl Facts<'_> {
             let most = standing().map(|line| line.votes).max()?;
             standing().filter(|line| line.votes == most).map(|line| line.option).collect()
         };
-        Some(TieAccount { round: 0, between, stake: TieStake::Precedence, ended_by: TieEnding::Nothing, picked: Vec::new() })
+        Some(TieAccount::new(0, between, TieStake::Precedence, TieEnding::Nothing, Vec::new()))
     }
 }

@@ -42,7 +42,7 @@ pub struct ResultAccount {
     pub blank: u64,
     /// Weight of the invalid ballots.
     pub invalid: u64,
-    /// The number of votes that equals 100 %. Omitted if shares do not apply.
+    /// The number of votes that equals 100 %: the base of the `majority`, or else the valid votes. Omitted if shares do not apply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share_of: Option<u64>,
     /// The majority that a winner needs. Omitted if the most votes win.
@@ -266,7 +266,7 @@ pub struct QuorumAccount {
 
 /// A tie that mattered, and what ended it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct TieAccount {
     /// Its round, from 0.
@@ -279,6 +279,19 @@ pub struct TieAccount {
     pub ended_by: TieEnding,
     /// Indexes of the options that were picked.
     pub picked: Vec<u16>,
+    /// Indexes of the options that earlier rounds left tied. Omitted unless they left several, and fewer than all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub narrowed_to: Option<Vec<u16>>,
+    /// The earlier round that ended it, from 0. Omitted if none did.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub decided_in: Option<u32>,
+}
+
+impl TieAccount {
+    /// A tie in which earlier rounds played no part.
+    pub(super) const fn new(round: u32, between: Vec<u16>, stake: TieStake, ended_by: TieEnding, picked: Vec<u16>) -> Self {
+        Self { round, between, stake, ended_by, picked, narrowed_to: None, decided_in: None }
+    }
 }
 
 /// What one of several tied options has to be picked for.
@@ -293,6 +306,8 @@ pub enum TieStake {
     Exclusion,
     /// To have its surplus transferred first.
     Surplus,
+    /// In ranked pairs, to have its win counted before other wins that are as strong.
+    Comparison,
 }
 
 /// What ends a tie.

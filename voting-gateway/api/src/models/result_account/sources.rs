@@ -42,7 +42,7 @@ impl ResultAccount {
     /// Works out the accounts that an older gateway omits. `rules` are the contests as they are counted.
     ///
     /// Such a result does not say who was represented, or whether the roll is larger than the entitled. It has invalid ballots only in
-    /// its `mixes`.
+    /// its `mixes`. Its ties are never narrowed, or about a comparison.
     #[must_use]
     pub fn of_reported(rules: &[Contest], election: &Election, result: &ElectionResult, mixes: &[MixModel]) -> Vec<Self> {
         let account = |(place, (contest, rules)): (u16, (&ContestResult, &Contest))| {
@@ -107,33 +107,49 @@ fn counted<'a>(rules: &'a Contest, report: &'a ContestReport, outcome: Option<&O
             Step::Exclude { options } => options.clone(),
             _ => Vec::new(),
         });
-        let by_votes = outcome.list_ties(rules.method).into_iter().filter(ListTie::decides_a_seat).map(|tie| TieAccount {
-            round: tie.round,
-            between: tie.options,
-            stake: TieStake::Precedence,
-            ended_by: TieEnding::MoreVotes,
-            picked: tie.picked,
-        });
-        let ties = outcome.ties.iter().filter_map(counted_tie).chain(by_votes).collect();
+        let by_votes = outcome
+            .list_ties(rules.method)
+            .into_iter()
+            .filter(ListTie::decides_a_seat)
+            .map(|tie| TieAccount::new(tie.round, tie.options, TieStake::Precedence, TieEnding::MoreVotes, tie.picked));
+        let ties = outcome.ties.iter().filter_map(|tie| counted_tie(tie, rules, outcome)).chain(by_votes).collect();
         Count { decision: report.decision(), rounds: outcome.rounds.len(), excluded: excluded.collect(), ties }
     });
     Facts { rules, report, roll, share_of: report.share_of(rules, roll), count, circumstances: Circumstances::default() }
 }
 
-fn counted_tie(tie: &Tie) -> Option<TieAccount> {
+fn counted_tie(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<TieAccount> {
     let stake = match tie.purpose {
+        TiePurpose::Election if is_between_wins(tie, outcome) => TieStake::Comparison,
         TiePurpose::Election => TieStake::Precedence,
         TiePurpose::Exclusion => TieStake::Exclusion,
         TiePurpose::Surplus => TieStake::Surplus,
         TiePurpose::Order => return None,
     };
-    let ended_by = match tie.by {
-        TieBreak::Lot => TieEnding::Lot,
-        TieBreak::Order => TieEnding::Order,
-        TieBreak::EarlierRound(_) => TieEnding::EarlierRound,
-        TieBreak::Fails => TieEnding::Nothing,
+    let (ended_by, decided_in) = match tie.by {
+        TieBreak::Lot => (TieEnding::Lot, None),
+        TieBreak::Order => (TieEnding::Order, None),
+        TieBreak::EarlierRound(round) => (TieEnding::EarlierRound, Some(round)),
+        TieBreak::Fails => (TieEnding::Nothing, None),
     };
-    Some(TieAccount { round: tie.round, between: tie.options.clone(), stake, ended_by, picked: tie.picked.clone() })
+    let plain = TieAccount::new(tie.round, tie.options.clone(), stake, ended_by, tie.picked.clone());
+    Some(TieAccount { narrowed_to: narrowed(tie, rules, outcome), decided_in, ..plain })
+}
+
+/// Ranked pairs records a tie between equally strong wins like one for a seat. But in a tie for a seat, no option beats another.
+fn is_between_wins(tie: &Tie, outcome: &Outcome) -> bool {
+    let Some(pairs) = outcome.pairs.as_ref().filter(|pairs| !pairs.locked.is_empty()) else { return false };
+    let prefer = |one: u16, other: u16| pairs.preferences.get(usize::from(one) * outcome.seats.len() + usize::from(other));
+    tie.options.iter().any(|one| tie.options.iter().any(|other| prefer(*one, *other) > prefer(*other, *one)))
+}
+
+fn narrowed(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<Vec<u16>> {
+    // Under STV, the totals of "re-open nominations" include its copies, so they are not the ones that were compared.
+    if rules.seats > 1 && rules.thresholds.reopen().is_some_and(|reopen| tie.options.contains(&reopen)) {
+        return None;
+    }
+    let left = tie.after_earlier_stages(&outcome.rounds, rules.method, &rules.settings());
+    (2..tie.options.len()).contains(&left.len()).then_some(left)
 }
 
 fn report_of(contest: &ContestResult, overvotes: u64) -> ContestReport {
@@ -183,5 +199,6 @@ fn reported_tie(tie: &TieModel) -> Option<TieAccount> {
         "fails" => TieEnding::Nothing,
         _ => return None,
     };
-    Some(TieAccount { round: tie.round, between: tie.options.clone(), stake, ended_by, picked: tie.picked.clone() })
+    let plain = TieAccount::new(tie.round, tie.options.clone(), stake, ended_by, tie.picked.clone());
+    Some(TieAccount { decided_in: tie.decided_in, ..plain })
 }

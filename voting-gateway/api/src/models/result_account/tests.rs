@@ -95,6 +95,31 @@ fn a_ranked_count_is_decided_by_its_last_round() {
     assert_eq!((account.figure, account.options[2].mark), (DecidingFigure::FinalRound, Some(OptionMark::Excluded)));
 }
 
+/// Counts strict rankings of five candidates for one seat, and returns the first tie.
+fn first_tie(method: CountMethodId, ballots: &[(u64, &[u16])]) -> TieAccount {
+    let ranked = |(weight, order): &(u64, &[u16])| (*weight, Selection::Ranking(Ranking::strict(order.iter().copied())));
+    let contest = Contest::new("Chair", method, ["Ada", "Bob", "Cyd", "Dee", "Eve"]);
+    counted(&contest, &ballots.iter().map(ranked).collect::<Vec<_>>()).ties.remove(0)
+}
+
+#[test]
+fn a_tie_says_what_earlier_rounds_did_to_it() {
+    // Eve's exclusion brings Bob level with Cyd.
+    let ended = first_tie(CountMethodId::InstantRunoff, &[(9, &[0]), (4, &[1]), (5, &[2]), (6, &[3]), (1, &[4, 1])]);
+    assert_eq!((ended.ended_by, ended.decided_in, ended.narrowed_to), (TieEnding::EarlierRound, Some(0), None));
+    // It brings both level with Dee.
+    let ballots: [(u64, &[u16]); 6] = [(9, &[0]), (4, &[1]), (4, &[2]), (5, &[3]), (1, &[4, 1]), (1, &[4, 2])];
+    let drawn = first_tie(CountMethodId::InstantRunoff, &ballots);
+    assert_eq!((drawn.between, drawn.narrowed_to, drawn.decided_in), (vec![1, 2, 3], Some(vec![1, 2]), None));
+}
+
+#[test]
+fn a_circle_of_equal_wins_is_no_tie_for_the_seat() {
+    let circle = first_tie(CountMethodId::RankedPairs, &[(3, &[0, 1, 2, 3, 4]), (3, &[1, 2, 0, 3, 4]), (3, &[2, 0, 1, 3, 4])]);
+    let level = first_tie(CountMethodId::RankedPairs, &[(3, &[0, 1, 2, 3, 4]), (3, &[1, 0, 2, 3, 4])]);
+    assert_eq!((circle.stake, level.stake), (TieStake::Comparison, TieStake::Precedence));
+}
+
 #[test]
 fn an_announcement_has_no_order_of_finishing_and_no_tie() {
     let board = counted(&candidates(CountMethodId::Approval, 2, Thresholds::default()), &[marks(1, &[0]), marks(2, &[2])]);

@@ -5013,6 +5013,8 @@ export interface components {
          * @description Result of an election.
          */
         ElectionResult: {
+            /** @description What each contest decided, and why. Omitted by older gateways. */
+            accounts?: components["schemas"]["ResultAccount"][];
             /** @description All candidates, most votes first within each contest. */
             candidates: components["schemas"]["CandidateResult"][];
             /** @description One result per contest. */
@@ -6092,6 +6094,8 @@ export interface components {
          * @description The `tally` event: the running sums of an election.
          */
         LiveTally: {
+            /** @description What each contest decided, and why. Omitted by older gateways. */
+            accounts?: components["schemas"]["ResultAccount"][];
             /** @description Time of the block. */
             at: string;
             /** @description The sums of each contest, in the order of the definition. */
@@ -9480,8 +9484,15 @@ export interface components {
         TieAccount: {
             /** @description Indexes of the tied options. */
             between: number[];
+            /**
+             * Format: uint32
+             * @description The earlier round that ended it, from 0. Omitted if none did.
+             */
+            decided_in?: number;
             /** @description What picked it. */
             ended_by: components["schemas"]["TieEnding"] & unknown;
+            /** @description Indexes of the options that earlier rounds left tied. Omitted unless they left several, and fewer than all. */
+            narrowed_to?: number[];
             /** @description Indexes of the options that were picked. */
             picked: number[];
             /**
@@ -9530,7 +9541,7 @@ export interface components {
          * @description What one of several tied options has to be picked for.
          * @enum {string}
          */
-        TieStake: "precedence" | "exclusion" | "surplus";
+        TieStake: "precedence" | "exclusion" | "surplus" | "comparison";
         /**
          * @description The rule for when an election opens and closes.
          * @enum {string}

@@ -3,7 +3,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { factsOf, hasThresholds } from 'voting-sdk/ballot/form';
 import { useMethodTitle } from '../../i18n/methods';
 import { isMotion } from './answers';
-import { majorityOf, useMajorityWords } from './majority';
+import { majorityOf, type Rule, useMajorityWords } from './majority';
 
 interface RuleLinesProps {
   contest: Contest;
@@ -42,7 +42,7 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
 }
 
 /** Whether "Most votes win" would be untrue, because the question requires more than that. */
-export const needsMoreThanMost = (contest: Contest): boolean => contest.method === 'plurality' && Boolean(contest.motion || majorityOf(contest));
+export const needsMoreThanMost = (contest: Rule): boolean => contest.method === 'plurality' && Boolean(contest.motion || majorityOf(contest));
 
 function MethodLine({ contest }: { contest: Contest }) {
   const t = useTranslations('election');

@@ -19,19 +19,10 @@ export const ANSWERS: readonly (readonly string[])[] = [
   ['ie', 'na', 'nage', 'ydw', 'nac ydw', 'o blaid', 'yn erbyn', 'cytuno', 'anghytuno', 'ymatal'],
 ];
 
-/** The affirmative answers. */
-const YES = new Set([
-  ...['yes', 'aye', 'for', 'in favour', 'in favor', 'approve', 'accept', 'agree', 'ja', 'dafür', 'zustimmung', 'ich stimme zu', 'annehmen'],
-  ...['oui', 'pour', "d'accord", 'sí', 'si', 'a favor', 'de acuerdo', 'sì', 'a favore', 'favorevole', 'ie', 'ydw', 'o blaid', 'cytuno'],
-]);
-
 const ALL_ANSWERS = new Set(ANSWERS.flat());
 const normalize = (name: string): string => name.trim().replace(/[.!]+$/, '').replaceAll('’', "'").toLowerCase();
 
 export const isMotion = (names: readonly string[]): boolean => names.length > 0 && names.every((name) => ALL_ANSWERS.has(normalize(name)));
-
-/** Whether an answer is affirmative. */
-export const isAffirmative = (name: string): boolean => YES.has(normalize(name));
 
 /** Returns the default tie rule for these options. */
 export const defaultTies = (names: readonly string[]): TieRule => (isMotion(names) ? 'fail' : 'lot');

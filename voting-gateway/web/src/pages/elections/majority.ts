@@ -6,9 +6,12 @@ import type { RequiredMajority } from 'voting-sdk/ballot/statutes';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 
-type Ruled = Pick<Contest, 'thresholds' | 'required_majority'>;
+type Ruled = Partial<Pick<Contest, 'thresholds' | 'required_majority'>>;
 
-const NAMED: Partial<Record<Contest['thresholds']['majority'], RequiredMajority>> = {
+/** What decides a question. */
+export type Rule = Ruled & Pick<Contest, 'method' | 'motion'>;
+
+export const NAMED: Partial<Record<Contest['thresholds']['majority'], RequiredMajority>> = {
   simple: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'cast' },
   'two-thirds': { numerator: 2, denominator: 3, comparison: 'at-least', base: 'cast' },
   absolute: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'entitled' },
@@ -16,7 +19,7 @@ const NAMED: Partial<Record<Contest['thresholds']['majority'], RequiredMajority>
 
 /** Returns the majority, whether the API gives it by name or as a fraction. Without one, the most votes win. */
 export const majorityOf = ({ required_majority: required, thresholds }: Ruled): RequiredMajority | undefined =>
-  required ?? NAMED[thresholds.majority];
+  required ?? (thresholds && NAMED[thresholds.majority]);
 
 /** Writes a fraction as a percentage if that is exact. */
 function figureOf({ numerator, denominator }: RequiredMajority, locale: string): string {
@@ -25,7 +28,7 @@ function figureOf({ numerator, denominator }: RequiredMajority, locale: string):
 }
 
 /** Returns a function that describes a question's majority, as in "at least two thirds of the votes cast". */
-export function useMajorityWords(): (contest: Ruled & Pick<Contest, 'method'>) => string | undefined {
+export function useMajorityWords(): (contest: Rule) => string | undefined {
   const t = useTranslations('election.rules');
   const locale = useRegion();
   return (contest) => {

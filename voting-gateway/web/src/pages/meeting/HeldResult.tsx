@@ -43,7 +43,7 @@ function useOutcome(): (verdict: Verdict) => string {
   return ({ outcome, winners }) => {
     const list = (name: (winner: Verdict['winners'][number]) => string): string => formatList(winners.map(name), region);
     const names = list(({ name }) => name);
-    if (outcome === 'answered') return t('held.answer', { name: names });
+    if (outcome === 'answered') return t('sentence.answered', { name: names });
     if (outcome !== 'elected') return t(`sentence.${outcome}`);
     if (winners.every(({ seats }) => seats === 1)) return t('sentence.elected', { count: winners.length, names });
     return t('sentence.seats', { lists: list(({ name, seats }) => t('sentence.list', { name, count: seats })) });

@@ -3,24 +3,19 @@ import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import '../../styles/result.css';
 import '../../styles/voteResult.css';
-import { currentContests } from 'voting-sdk/api/elections';
-import { Scale } from 'voting-sdk/api/scale';
-import type { Contest, ContestResult } from 'voting-sdk/api/types';
-import { formOf } from 'voting-sdk/ballot/form';
 import { Section } from '../../i18n/sections';
 import { Bars } from '../../ui/Bars';
 import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { useVotes } from '../../ui/votes';
-import { DecisionNotice } from '../result/Decision';
-import { placeOf, totalOf } from '../result/explain';
+import { type Account, decidingOf, scaleOf } from '../result/account';
+import { DecisionNotice, reasonIn } from '../result/Decision';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
-import { summarize } from '../result/summary';
 import { UnitsNote } from '../result/UnitsNote';
-import { Unopened, type UnopenedBallots, unopenedIn } from '../result/Unopened';
-import { useRuleName } from '../result/useRuleName';
+import { Unopened } from '../result/Unopened';
+import { useTerms } from '../result/useTerms';
 import { outcomeQuery } from './outcome';
 import { needsSubtitles } from './titles';
 
@@ -39,17 +34,8 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
       <Loaded query={query}>
         {({ election, result }) => (
           <div className="vote-results stack-wide">
-            {result.contests.map((contest, place) => (
-              <Question
-                // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
-                key={place}
-                contest={contest}
-                definition={currentContests(election)[place]}
-                unopened={unopenedIn(result, place)}
-                scale={Scale.of(election, contest)}
-                isNamed={needsSubtitles(election)}
-                mostBars={mostBars}
-              />
+            {result.accounts?.map((account) => (
+              <Question key={account.contest} account={account} isNamed={needsSubtitles(election)} mostBars={mostBars} />
             ))}
             <UnitsNote election={election} />
           </div>
@@ -60,61 +46,49 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
 }
 
 interface QuestionProps {
-  contest: ContestResult;
-  definition: Contest | undefined;
-  unopened: UnopenedBallots | undefined;
-  scale: Scale;
+  account: Account;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ contest, definition, unopened, scale, isNamed, mostBars }: QuestionProps) {
+function Question({ account, isNamed, mostBars }: QuestionProps) {
   const describe = useSentence();
-  const ruleName = useRuleName();
-  const summary = summarize(contest, definition);
+  const { rule } = useTerms()(account);
   // "Nobody is elected" leaves a hall asking why.
-  const givesReason = summary?.kind === 'nobody' && definition && contest.decision !== 'elected';
+  const givesReason = reasonIn(account) && (account.kind === 'candidates' || account.kind === 'lists');
   return (
     <div className="vote-result stack">
-      {isNamed && <p className="vote-result-title">{contest.title}</p>}
+      {isNamed && <p className="vote-result-title">{account.title}</p>}
       <div className="vote-result-sentence" role="status">
-        {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary, scale)}
+        {givesReason ? <DecisionNotice account={account} /> : describe(account)}
       </div>
-      {!contest.withheld && <Chart contest={contest} scale={scale} isMotion={definition?.motion ?? false} mostBars={mostBars} />}
-      {unopened && <Unopened contest={contest} unopened={unopened} />}
-      {definition && <p className="vote-result-rule muted">{ruleName(definition)}</p>}
+      {account.verdict !== 'withheld' && <Chart account={account} mostBars={mostBars} />}
+      <Unopened account={account} />
+      <p className="vote-result-rule muted">{rule}</p>
     </div>
   );
 }
 
-function Chart({
-  contest,
-  scale,
-  isMotion,
-  mostBars,
-}: Pick<QuestionProps, 'contest' | 'scale' | 'mostBars'> & { isMotion: boolean }) {
+function Chart({ account, mostBars }: Omit<QuestionProps, 'isNamed'>) {
   const t = useTranslations('result');
   const locale = useRegion();
-  const { votes: write } = useVotes(scale);
-  const label = t('barsOf', { title: contest.title });
-  if (isMotion) {
-    const answers = [...contest.options].sort((a, b) => placeOf(a) - placeOf(b));
-    const bars = [...answers, { id: 'blank', name: t('abstentions'), votes: contest.blank }].map(({ id, name, votes }) => ({
-      id,
+  const { votes: write } = useVotes(scaleOf(account));
+  const { title, kind, options, blank, weight } = account;
+  const label = t('barsOf', { title });
+  if (kind === 'motion') {
+    const bars = [...options, { option: 'blank', name: t('abstentions'), votes: blank }].map(({ option, name, votes }) => ({
+      id: String(option),
       label: name,
       value: write(votes),
-      part: votes / Math.max(1, contest.weight),
+      part: votes / Math.max(1, weight),
     }));
     return <Bars label={label} bars={bars} />;
   }
-  const showsTotal =
-    formOf(contest.method) === 'ranking' &&
-    contest.options.some(({ total, votes }) => total !== undefined && total !== String(votes));
-  const lengths = lengthsOf(contest, showsTotal);
-  const bars = contest.options.slice(0, mostBars).map(({ id, name, votes, total }, place) => ({
-    id,
-    label: name,
-    value: showsTotal ? formatDecimal(totalOf(contest, total ?? '0', scale), locale) : write(votes),
+  const lengths = lengthsOf(account);
+  const bars = options.slice(0, mostBars).map((option, place) => ({
+    id: String(option.option),
+    label: option.name,
+    value: formatDecimal(decidingOf(option), locale),
     part: lengths[place] ?? 0,
   }));
   return <Bars label={label} bars={bars} />;

@@ -1,160 +1,183 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
-import type { CandidateResult, Contest, ContestResult } from 'voting-sdk/api/types';
+import type { ContestResult } from 'voting-sdk/api/types';
+import { formOf } from 'voting-sdk/ballot/form';
 import { formatDecimal, formatNumber, formatShare } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
-import { formOf, isPartyList, usesScores } from 'voting-sdk/ballot/form';
 import { ScaleContext, useVotes } from '../../ui/votes';
-import { isMotion } from '../elections/answers';
+import { type Account, decidingOf, hasTotals, nameIn, type OptionAccount, scaleOf } from './account';
 import { DecisionFigures, DecisionNotice } from './Decision';
-import { baseOf, placeOf, relevantTies, totalOf } from './explain';
 import { lengthsOf } from './lengths';
 import { Wide } from './More';
 import { PairsView } from './PairsView';
-import { Participation } from './Participation';
 import { RoundsView } from './RoundsView';
 import { TiesView } from './TiesView';
-import { Unopened, type UnopenedBallots } from './Unopened';
-import { useRuleName } from './useRuleName';
-import { useRegion } from '../../ui/hooks';
+import { Unopened } from './Unopened';
+import { useTerms } from './useTerms';
 
 interface ContestViewProps {
-  contest: ContestResult;
-  /** The contest's definition, which gives option names by index. */
-  definition: Contest | undefined;
-  final: boolean;
-  /** The scale of its votes. */
-  scale: Scale;
-  /** The number of invalid ballots. */
-  invalid?: number;
-  unopened?: UnopenedBallots;
+  account: Account;
+  /** The working of the count. */
+  working: Pick<ContestResult, 'rounds' | 'pairs'> | undefined;
 }
 
 /** One question's rule, and its figures unless they are withheld. */
-export function ContestView(props: ContestViewProps) {
+export function ContestView({ account, working }: ContestViewProps) {
   const t = useTranslations();
-  const ruleName = useRuleName();
+  const { rule, remarks } = useTerms()(account);
   const id = useId();
-  const { contest, definition, unopened } = props;
+  const { title, seats, verdict, ballots, unopened } = account;
   return (
     <section className="stack contest-result" aria-labelledby={id}>
       <div className="stack-tight">
-        <h2 id={id}>{contest.title}</h2>
+        <h2 id={id}>{title}</h2>
         <p className="muted small">
-          {definition && ruleName(definition)}
-          {contest.seats > 1 && <> · {t('election.seats', { count: contest.seats })}</>}
+          {rule}
+          {seats > 1 && <> · {t('election.seats', { count: seats })}</>}
         </p>
-        {definition && <Participation contest={contest} definition={definition} />}
+        {remarks.length > 0 && (
+          <ul className="small">
+            {remarks.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        )}
       </div>
-      {unopened && <Unopened contest={contest} unopened={unopened} />}
-      {contest.withheld && !unopened && (
+      <Unopened account={account} />
+      {verdict === 'withheld' && !unopened && (
         <Notice title={t('result.withheldTitle')}>
-          <p>{t('result.withheldBody', { count: contest.ballots })}</p>
+          <p>{t('result.withheldBody', { count: ballots })}</p>
         </Notice>
       )}
-      <ScaleContext.Provider value={props.scale}>{!contest.withheld && <Figures {...props} id={id} />}</ScaleContext.Provider>
+      {verdict !== 'withheld' && (
+        <ScaleContext.Provider value={scaleOf(account)}>
+          <DecisionNotice account={account} />
+          <Figures account={account} id={id} />
+          <ShareNote account={account} />
+          <DecisionFigures account={account} />
+          <Working account={account} working={working} />
+        </ScaleContext.Provider>
+      )}
     </section>
   );
 }
 
-/** The table, with a bar below each name, and then how it was counted. `id` is that of the heading. */
-function Figures({ contest: counted, definition, final, invalid = 0, id }: ContestViewProps & { id: string }) {
-  const t = useTranslations();
-  const locale = useRegion();
-  const { scale, votes } = useVotes();
-  const motion = definition?.motion ?? false;
-  // A motion reads for, then against, whichever leads. Neither of them is a winner.
-  const contest = motion ? { ...counted, options: [...counted.options].sort((a, b) => placeOf(a) - placeOf(b)) } : counted;
-  const showsOutcome = final && !motion;
-  const score = usesScores(contest.method);
-  const ranked = formOf(contest.method) === 'ranking';
-  const lists = isPartyList(contest.method);
-  const votesWord = t(score ? 'result.points' : ranked ? 'result.firstPreferences' : 'result.votes');
-  const base = contest.share_of;
-  const ties = relevantTies(contest, definition);
-  const winner = t(definition && isMotion(definition.options.map(({ name }) => name)) ? 'result.won' : 'result.elected');
-  const showsTotal = final && ranked && contest.options.some((option) => option.total !== undefined && option.total !== String(option.votes));
-  const lengths = lengthsOf(contest, showsTotal);
-  const nameOf = (place: number): string => definition?.options[place]?.name ?? contest.options.find((option) => placeOf(option) === place)?.name ?? '';
-  const markOf = (option: CandidateResult): string => (placeOf(option) === definition?.reopen ? t('result.vacant', { count: option.seats }) : winner);
-  const elected = (option: CandidateResult): string =>
-    lists ? t('result.seatsWon', { count: option.seats }) : option.elected ? markOf(option) : '';
+const SUMS = { marks: 'votes', scores: 'points', ranking: 'firstPreferences' } as const;
 
+/** The table, with a bar below each name. `id` is that of the heading. */
+function Figures({ account, id }: { account: Account; id: string }) {
+  const t = useTranslations('result');
+  const locale = useRegion();
+  const { votes } = useVotes();
+  const { title, kind, verdict, method, options, ballots, weight, blank, invalid } = account;
+  const isMotion = kind === 'motion';
+  const showsOutcome = verdict !== 'pending' && !isMotion;
+  const showsShare = account.share_of !== undefined;
+  const showsTotal = hasTotals(account);
+  const lengths = lengthsOf(account);
   return (
     <>
-      {definition && <DecisionNotice contest={contest} definition={definition} />}
       {/* A <caption> would scroll with the table. */}
       <p id={`${id}-caption`} className="muted small">
-        {t(`result.${motion ? 'motionCaption' : 'caption'}${contest.weight === contest.ballots ? '' : 'Weighed'}`, {
-          count: contest.ballots,
-          ballots: formatNumber(contest.ballots, locale),
-          blank: votes(contest.blank),
-          weight: votes(contest.weight),
+        {t(`${isMotion ? 'motionCaption' : 'caption'}${weight === ballots ? '' : 'Weighed'}`, {
+          count: ballots,
+          ballots: formatNumber(ballots, locale),
+          blank: votes(blank),
+          weight: votes(weight),
         })}
-        {invalid > 0 && t('result.captionInvalid', { count: votes(invalid) })}
+        {invalid > 0 && t('captionInvalid', { count: votes(invalid) })}
       </p>
       <div className="result-grid">
-        <Wide title={t('result.tableOf', { title: contest.title })}>
+        <Wide title={t('tableOf', { title })}>
           <table className="table" aria-labelledby={id} aria-describedby={`${id}-caption`}>
             <thead>
               <tr>
-                <th scope="col">{t('result.option')}</th>
+                <th scope="col">{t('option')}</th>
                 <th scope="col" className="number">
-                  {votesWord}
+                  {t(SUMS[formOf(method)])}
                 </th>
-                {base !== undefined && (
+                {showsShare && (
                   <th scope="col" className="number">
-                    {t('result.share')}
+                    {t('share')}
                   </th>
                 )}
                 {showsTotal && (
                   <th scope="col" className="number">
-                    {t('result.total')}
+                    {t('total')}
                   </th>
                 )}
-                {showsOutcome && <th scope="col">{t('result.outcome')}</th>}
+                {showsOutcome && <th scope="col">{t('outcome')}</th>}
               </tr>
             </thead>
             <tbody>
-              {contest.options.map((option, place) => (
-                <tr key={option.id} className={option.elected && !motion ? 'is-elected' : undefined}>
+              {options.map((option, place) => (
+                <tr key={option.option} className={option.seats > 0 ? 'is-elected' : undefined}>
                   <th scope="row">
                     {option.name}
                     <span className="bar-track" aria-hidden="true">
-                      <span style={{ width: `${Math.min(1, lengths[place] ?? 0) * 100}%` }} />
+                      <span style={{ width: `${(lengths[place] ?? 0) * 100}%` }} />
                     </span>
                   </th>
                   <td className="number">{votes(option.votes)}</td>
-                  {base !== undefined && <td className="number">{option.share ? formatShare(option.share, locale) : '–'}</td>}
-                  {showsTotal && <td className="number">{option.total ? formatDecimal(totalOf(contest, option.total, scale).replace(/\.0+$/, ''), locale) : '–'}</td>}
-                  {showsOutcome && <td>{definition?.withdrawn.includes(placeOf(option)) ? t('vote.withdrawn') : elected(option) && <span className="chip chip-final">{elected(option)}</span>}</td>}
+                  {showsShare && <td className="number">{option.share ? formatShare(option.share, locale) : '–'}</td>}
+                  {showsTotal && <td className="number">{formatDecimal(decidingOf(option), locale)}</td>}
+                  {showsOutcome && (
+                    <td>
+                      <Mark kind={kind} option={option} />
+                    </td>
+                  )}
                 </tr>
               ))}
-              {motion && (
+              {isMotion && (
                 <tr>
-                  <th scope="row">{t('result.abstentions')}</th>
-                  <td className="number">{votes(contest.blank)}</td>
-                  {base !== undefined && <td className="number">–</td>}
+                  <th scope="row">{t('abstentions')}</th>
+                  <td className="number">{votes(blank)}</td>
+                  {showsShare && <td className="number">–</td>}
                 </tr>
               )}
             </tbody>
           </table>
         </Wide>
       </div>
-      {base !== undefined && base > 0 && <ShareNote contest={contest} definition={definition} whole={base} />}
-      {definition && <DecisionFigures contest={contest} definition={definition} />}
-      {ties.length > 0 && <TiesView contest={contest} definition={definition} ties={ties} nameOf={nameOf} />}
-      {contest.rounds.length > 1 && <RoundsView scale={lists ? new Scale() : scale} rounds={contest.rounds} nameOf={nameOf} options={definition?.options.length ?? contest.options.length} />}
-      {contest.pairs && <PairsView pairs={contest.pairs} nameOf={nameOf} />}
     </>
   );
 }
 
+/** What became of an option. */
+function Mark({ kind, option: { mark, seats } }: { kind: Account['kind']; option: OptionAccount }) {
+  const t = useTranslations();
+  const chip = (text: string) => <span className="chip chip-final">{text}</span>;
+  if (mark === 'withdrawn') return t('vote.withdrawn');
+  if (mark === 'vacant') return chip(t('result.vacant', { count: seats }));
+  if (kind === 'lists') return chip(t('result.seatsWon', { count: seats }));
+  return mark === 'won' && chip(t(kind === 'answers' ? 'result.won' : 'result.elected'));
+}
+
+const OF_VOTES = { cast: 'ballots', 'with-abstentions': 'all', entitled: 'roll', present: 'present' } as const;
+const OF_POINTS = { cast: 'points', 'with-abstentions': 'allPoints', entitled: 'rollPoints', present: 'presentPoints' } as const;
+
 /** Explains the base of the shares. */
-function ShareNote({ contest, definition, whole }: Omit<ContestViewProps, 'final' | 'scale'> & { whole: number }) {
-  const t = useTranslations('result');
+function ShareNote({ account: { share_of: whole, majority, kind, figure, ballots, weight, roll } }: { account: Account }) {
+  const t = useTranslations('result.shareOf');
   const { votes } = useVotes();
-  const { base, isWeighed } = baseOf(contest, definition);
-  return <p className="muted small">{t(`shareOf.${base}`, { whole: votes(whole), weighed: String(isWeighed) })}</p>;
+  if (whole === undefined) return null;
+  const key = (figure === 'points' ? OF_POINTS : OF_VOTES)[majority?.rule.base ?? 'cast'];
+  const isWeighed = key === 'roll' ? (roll.weight ?? roll.voters) !== roll.voters : weight !== ballots;
+  const words = { whole: votes(whole), weighed: String(isWeighed) };
+  return <p className="muted small">{t(key === 'ballots' && kind === 'motion' ? 'motion' : key, words)}</p>;
+}
+
+/** How it was counted: ties, rounds and comparisons. */
+function Working({ account, working: { rounds, pairs } = { rounds: [] } }: ContestViewProps) {
+  const nameOf = (place: number): string => nameIn(account, place);
+  const scale = account.kind === 'lists' ? new Scale() : scaleOf(account);
+  return (
+    <>
+      <TiesView account={account} hasSteps={rounds.length > 1} />
+      {rounds.length > 1 && <RoundsView scale={scale} rounds={rounds} nameOf={nameOf} options={account.options.length} />}
+      {pairs && <PairsView pairs={pairs} nameOf={nameOf} />}
+    </>
+  );
 }

@@ -1,62 +1,58 @@
 import { useTranslations } from 'use-intl';
-import type { Contest, ContestResult } from 'voting-sdk/api/types';
+import type { RequiredMajority } from 'voting-sdk/ballot/statutes';
 import { formatList, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { useVotes } from '../../ui/votes';
-import { isMotion } from '../elections/answers';
-import { majorityOf } from '../elections/majority';
-import { isCarried, tiedOptions } from './explain';
+import { NAMED } from '../elections/majority';
+import { type Account, scaleOf } from './account';
 
-interface DecisionViewProps {
-  contest: ContestResult;
-  definition: Contest;
-}
+const REASONS = ['no-quorum', 'no-majority', 'tied', 'no-votes'] as const;
+
+/** The verdict, if it is a reason why nothing has won. */
+export const reasonIn = ({ verdict }: Account) => REASONS.find((reason) => reason === verdict);
 
 /** Explains why a contest has no winner. */
-export function DecisionNotice({ contest, definition }: DecisionViewProps) {
+export function DecisionNotice({ account }: { account: Account }) {
   const t = useTranslations('result.decision');
   const locale = useRegion();
-  const { decision } = contest;
-  if (decision === undefined || decision === 'elected') return null;
-  // A rejected motion needs no explanation beyond its figures.
-  if (definition.motion) return decision === 'no_quorum' && <Notice title={t(decision, { question: 'true' })} />;
-  const words = {
-    names: formatList(tiedOptions(contest).map(({ name }) => name), locale),
-    question: String(isMotion(definition.options.map(({ name }) => name))),
-  };
-  return <Notice title={t(decision, words)} />;
+  const { kind, options, ties } = account;
+  const reason = reasonIn(account);
+  if (reason === undefined) return null;
+  const tied = options.filter(({ option }) => ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option)));
+  const words = { names: formatList(tied.map(({ name }) => name), locale), question: String(kind === 'motion' || kind === 'answers') };
+  return <Notice title={t(reason, words)} />;
 }
 
-/** Shows the turnout quorum and, if it was reached, the majority. */
-export function DecisionFigures({ contest, definition }: DecisionViewProps) {
+const NAMES = ['simple', 'two-thirds', 'absolute'] as const;
+const PARTS = ['numerator', 'denominator', 'comparison', 'base'] as const;
+
+const nameOf = (rule: RequiredMajority) => NAMES.find((name) => PARTS.every((part) => NAMED[name]?.[part] === rule[part])) ?? 'other';
+
+/** Shows the turnout quorum and, if it settled the contest, the majority. */
+export function DecisionFigures({ account }: { account: Account }) {
   const t = useTranslations('result.decision');
   const locale = useRegion();
-  const { votes } = useVotes();
-  const { decision, roll, verdict } = contest;
-  if (verdict === undefined || decision === undefined) return null;
-  const { majority, quorum_percent: percent, quorum_of: of } = definition.thresholds;
-  const turnout = (value: number): string => (of === 'weight' ? votes(value) : formatNumber(value, locale));
-  const [needed, cast] = [verdict.quorum, verdict.cast].map(turnout) as [string, string];
-  const isReached = definition.motion ? isCarried(contest) : decision === 'elected';
-  const isJudged = definition.motion ? decision !== 'no_quorum' : isReached || decision === 'no_majority';
-  const rule = t(`rules.${majority === 'most-votes' ? 'other' : majority}`);
-  const whole = of === 'weight' ? roll.weight : roll.voters;
+  const { votes } = useVotes(scaleOf(account));
+  const { quorum, majority, roll } = account;
+  const ending = (isReached: boolean): string => t(isReached ? 'reached' : 'missed');
+  const lines = [];
+  if (quorum?.percent) {
+    const { of, percent, needed, cast, reached } = quorum;
+    const turnout = (value?: number): string => (value === undefined ? '–' : of === 'weight' ? votes(value) : formatNumber(value, locale));
+    lines.push(`${t(`quorumOf.${of}`, { percent, needed: turnout(needed), cast: turnout(cast), roll: turnout(roll[of]) })} ${ending(reached)}`);
+  }
+  if (majority?.reached !== undefined) {
+    const { needed, reached } = majority;
+    const rule = t(`rules.${nameOf(majority.rule)}`);
+    lines.push(needed === undefined ? t('unreachable', { rule }) : `${t('needed', { rule, needed: votes(needed) })} ${ending(reached)}`);
+  }
+  if (lines.length === 0) return null;
   return (
     <ul className="stack-tight">
-      {percent > 0 && (
-        <li>
-          {t(`quorumOf.${of}`, { percent, needed, cast, roll: whole === undefined ? '–' : turnout(whole) })}{' '}
-          {t(decision === 'no_quorum' ? 'missed' : 'reached')}
-        </li>
-      )}
-      {majorityOf(definition) && isJudged && (
-        <li>
-          {typeof verdict.needed !== 'number'
-            ? t('unreachable', { rule })
-            : `${t('needed', { rule, needed: votes(verdict.needed) })} ${t(isReached ? 'reached' : 'missed')}`}
-        </li>
-      )}
+      {lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
     </ul>
   );
 }

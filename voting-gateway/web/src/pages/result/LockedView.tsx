@@ -1,7 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Pairs } from 'voting-sdk/api/types';
 import { useVotes } from '../../ui/votes';
-import { skippedPairs, lockedPairs, type Pair } from './explain';
+import { skippedPairs, lockedPairs, type Pair } from './pairs';
 import { More } from './More';
 
 /** Ranked pairs: the locked pairs in order, and the skipped ones. */

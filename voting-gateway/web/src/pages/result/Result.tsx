@@ -2,7 +2,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
-import { Scale } from 'voting-sdk/api/scale';
 import { Link, useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/result.css';
@@ -12,7 +11,6 @@ import type { Election, ElectionResult } from 'voting-sdk/api/types';
 import { LiveNote } from '../../app/LiveNote';
 import { useLive } from '../../app/live';
 import { useRefetchOnChange } from '../../app/electionUpdates';
-import { currentContests } from 'voting-sdk/api/elections';
 import { electionQuery } from '../../services/elections';
 import { reduceResult } from '../../services/live';
 import { resultsQuery } from '../../services/results';
@@ -32,15 +30,13 @@ import { useTranslated } from '../elections/useTranslated';
 import { PaperWait } from '../paper';
 import { ResultNote, SealingCard } from '../sealed';
 import { isHidden, pollInterval } from '../sealed/sealing';
+import { withTextsOf } from './account';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { MinutesButton } from './MinutesButton';
 import { Sentences } from './Sentences';
 import { SheetButton } from './SheetButton';
 import { UnitsNote } from './UnitsNote';
-import { unopenedIn } from './Unopened';
-import { useInvalid } from './useInvalid';
-import { useTranslatedResult } from './useTranslatedResult';
 
 /** How often figures are fetched when the live connection is down, or the result is not final yet. */
 const POLL_MS = 10_000;
@@ -115,7 +111,7 @@ function useAnnounceVotes(count: number | undefined): void {
 
 function Figures({ election }: { election: Election }) {
   const t = useTranslations();
-  const live = useLive(`election:${election.id}:results`, reduceResult(currentContests(election)));
+  const live = useLive<ElectionResult | undefined>(`election:${election.id}:results`, reduceResult);
   const query = useQuery({
     ...resultsQuery(election.id),
     refetchInterval: (current) => ((live.lost || live.data === undefined) && current.state.data?.final !== true && !current.state.error ? POLL_MS : false),
@@ -173,14 +169,13 @@ function Hidden({ election }: { election: Election }) {
   );
 }
 
-function Body(counted: { election: Election; result: ElectionResult }) {
+function Body({ election: given, result }: { election: Election; result: ElectionResult }) {
   const t = useTranslations('result');
-  const { election, result } = useTranslatedResult(counted);
-  const contests = currentContests(election);
-  const invalid = useInvalid(counted.election, counted.result);
+  const election = useTranslated(given);
+  const accounts = result.accounts?.map((account) => withTextsOf(election, account)) ?? [];
   return (
     <>
-      <Sentences election={election} result={result} />
+      <Sentences accounts={accounts} />
       <UnitsNote election={election} />
       <Restores election={election} />
       {election.withdrawals.length > 0 && (
@@ -191,8 +186,8 @@ function Body(counted: { election: Election; result: ElectionResult }) {
       <div className="card">
         <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} />
       </div>
-      {result.contests.map((contest, place) => (
-        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} scale={Scale.of(election, contest)} invalid={invalid[place]} unopened={unopenedIn(result, place)} />
+      {accounts.map((account) => (
+        <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />
       ))}
       <p className="small muted">
         <Level election={election} />
@@ -204,7 +199,7 @@ function Body(counted: { election: Election; result: ElectionResult }) {
       </div>
       {result.final && (
         <p className="no-print">
-          <SheetButton election={election} result={result} />
+          <SheetButton election={election} accounts={accounts} />
         </p>
       )}
       <Details>

@@ -1,58 +1,62 @@
 import { useTranslations } from 'use-intl';
-import { Scale } from 'voting-sdk/api/scale';
-import type { Election, ElectionResult } from 'voting-sdk/api/types';
 import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { summarize, type ContestSummary } from './summary';
+import { type Account, scaleOf } from './account';
 
-/** Returns a function that puts an outcome into words. */
-export function useSentence(): (summary: ContestSummary, scale: Scale) => string {
+/** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
+export function useSentence(isBrief = false): (account: Account) => string {
   const t = useTranslations('result.sentence');
   const locale = useRegion();
-  return (summary, scale) => {
-    switch (summary.kind) {
-      case 'elected': {
-        const { names, reopened, unfilled } = summary;
+  return (account) => {
+    const { verdict, kind, options, blank, vacant_seats: vacant, unfilled_seats: unfilled } = account;
+    const winners = options.filter(({ mark }) => mark === 'won');
+    const names = formatList(winners.map(({ name }) => name), locale);
+    switch (verdict) {
+      case 'pending':
+        return '';
+      case 'withheld':
+        return t('withheld');
+      case 'answered':
+        return t('answered', { name: names });
+      case 'carried':
+      case 'rejected': {
+        if (isBrief) return t(verdict);
+        const scale = scaleOf(account);
+        const votes = (units = 0): string => formatDecimal(scale.text(units), locale);
+        const figures = { inFavour: votes(options[0]?.votes), against: votes(options[1]?.votes), votes: votes(blank) };
+        return t('motion', { carried: String(verdict === 'carried'), count: blank / scale.one, ...figures });
+      }
+      case 'elected':
+      case 'vacant':
+        if (kind === 'lists') return t('seats', { lists: formatList(winners.map(({ name, seats }) => t('list', { name, count: seats })), locale) });
         return [
-          names.length > 0 ? t('elected', { count: names.length, names: formatList(names, locale) }) : t('nobody'),
-          reopened > 0 && t('reopened', { count: reopened }),
+          verdict === 'elected' ? t('elected', { count: winners.length, names }) : t('nobody'),
+          vacant > 0 && t('reopened', { count: vacant }),
           unfilled > 0 && t('unfilled', { count: unfilled }),
         ]
           .filter(Boolean)
           .join(' ');
-      }
-      case 'seats':
-        return t('seats', { lists: formatList(summary.lists.map(({ name, seats }) => t('list', { name, count: seats })), locale) });
-      case 'motion': {
-        const { carried, inFavour, against, abstentions } = summary;
-        const votes = (units: number): string => formatDecimal(scale.text(units), locale);
-        return t('motion', { carried: String(carried), inFavour: votes(inFavour), against: votes(against), count: abstentions / scale.one, votes: votes(abstentions) });
-      }
       default:
-        return t(summary.kind);
+        if (kind === 'candidates' || kind === 'lists') return t('nobody');
+        return t(verdict === 'no-quorum' || verdict === 'no-votes' ? 'undecided' : 'rejected');
     }
   };
 }
 
 /** The result in a sentence for each question, before any figure. */
-export function Sentences({ election, result }: { election: Election; result: ElectionResult }) {
+export function Sentences({ accounts }: { accounts: Account[] }) {
   const t = useTranslations('result.sentence');
-  const inFull = useSentence();
   // A motion's figures are in its table.
-  const describe = (summary: ContestSummary): string =>
-    summary.kind === 'motion' ? t(summary.carried ? 'carried' : 'rejected') : inFull(summary, new Scale());
-  const summaries = result.contests.map((contest, place) => ({ title: contest.title, summary: summarize(contest, election.contests[place]) }));
-  if (summaries.every(({ summary }) => summary === null)) return null;
+  const describe = useSentence(true);
+  const decided = accounts.filter(({ verdict }) => verdict !== 'pending');
+  if (decided.length === 0) return null;
   return (
     <ul className="stack-tight">
-      {summaries.map(
-        ({ title, summary }, place) =>
-          summary && (
-            <li key={place}>
-              {/[?!.:…]$/.test(title) ? title : t('question', { title })} <strong>{describe(summary)}</strong>
-            </li>
-          ),
-      )}
+      {decided.map((account) => (
+        <li key={account.contest}>
+          {/[?!.:…]$/.test(account.title) ? account.title : t('question', { title: account.title })} <strong>{describe(account)}</strong>
+        </li>
+      ))}
     </ul>
   );
 }

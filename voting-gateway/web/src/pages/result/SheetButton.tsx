@@ -1,43 +1,32 @@
 import { useTranslations } from 'use-intl';
-import { currentContests } from 'voting-sdk/api/elections';
-import { Scale } from 'voting-sdk/api/scale';
-import type { Election, ElectionResult } from 'voting-sdk/api/types';
+import type { Election } from 'voting-sdk/api/types';
 import { decimalSign, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { saveFile } from '../../ui/saveFile';
+import { type Account, scaleOf } from './account';
 import { useSentence } from './Sentences';
 import { type QuestionFacts, sheetOf } from './sheet';
-import { summarize } from './summary';
-import { unopenedIn } from './Unopened';
-import { useInvalid } from './useInvalid';
-import { useRuleName } from './useRuleName';
+import { useTerms } from './useTerms';
 
 /** The figures as a file for spreadsheets. */
-export function SheetButton({ election, result }: { election: Election; result: ElectionResult }) {
+export function SheetButton({ election, accounts }: { election: Election; accounts: Account[] }) {
   const t = useTranslations('result');
   const region = useRegion();
-  const invalid = useInvalid(election, result);
-  const ruleName = useRuleName();
+  const termsOf = useTerms();
   const describe = useSentence();
 
-  const factsOf = (place: number): QuestionFacts => {
-    const [contest, definition] = [result.contests[place], currentContests(election)[place]];
-    if (!contest || !definition) return [];
-    const summary = summarize(contest, definition);
-    const scale = Scale.of(election, contest);
-    const { quorum_percent: percent, quorum_of: of } = definition.thresholds;
-    const unopened = unopenedIn(result, place);
-    const quorum = percent > 0 ? contest.verdict?.quorum : undefined;
+  const factsOf = (account: Account): QuestionFacts => {
+    const { audience, entitled, ballots, quorum, paper, unopened } = account;
     return [
-      [t('columns.rule'), [ruleName(definition), definition.by_head && t('columns.byHead')].filter(Boolean).join(' · ')],
-      [t('columns.result'), summary ? describe(summary, scale) : undefined],
-      [t('columns.group'), definition.audience?.name],
-      [t('columns.entitled'), contest.roll.voters],
-      [t('columns.ballots'), contest.ballots],
-      [t('columns.quorum'), of === 'voters' ? quorum : undefined],
-      [t('columns.quorumWeight'), of === 'weight' && quorum !== undefined ? scale.text(quorum, decimalSign(region)) : undefined],
-      [t('columns.paper'), contest.paper?.ballots],
-      [t('columns.tellers'), contest.paper ? formatList(contest.paper.tellers, region) : undefined],
+      [t('columns.rule'), termsOf(account).ruleInFull],
+      [t('columns.result'), describe(account)],
+      [t('columns.group'), audience],
+      [t('columns.entitled'), entitled.voters],
+      [t('columns.ballots'), ballots],
+      [t('columns.quorum'), quorum?.of === 'voters' ? quorum.needed : undefined],
+      [t('columns.quorumWeight'), quorum?.of === 'weight' ? scaleOf(account).text(quorum.needed, decimalSign(region)) : undefined],
+      [t('columns.paper'), paper?.ballots],
+      [t('columns.tellers'), paper && formatList(paper.tellers, region)],
       [
         t('columns.unopened'),
         unopened?.effect && `${t('unopened.count', { count: unopened.ballots })} ${t(`unopened.${unopened.effect}`)}`,
@@ -59,7 +48,7 @@ export function SheetButton({ election, result }: { election: Election; result: 
       won: (seats: number) => (seats > 1 ? t('seatsWon', { count: seats }) : t('won')),
       vacant: (seats: number) => t('vacant', { count: seats }),
     };
-    const text = sheetOf({ ...result, weight_decimals: election.weight_decimals }, words, decimalSign(region), invalid, factsOf);
+    const text = sheetOf(accounts, words, decimalSign(region), factsOf);
     saveFile(new Blob([text], { type: 'text/csv;charset=utf-8' }), `result-${election.id.slice(0, 8)}.csv`);
   };
   return (

@@ -1,42 +1,33 @@
 import { useTranslations } from 'use-intl';
-import type { Contest, ContestResult, Tie } from 'voting-sdk/api/types';
 import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { drawnBetween, kindOf, pickedIn, roundOf } from './explain';
+import { type Account, nameIn } from './account';
 import { More } from './More';
 
 /** Lists of more ties than this are folded up. */
 const TIES_OPEN = 6;
 
-interface TiesViewProps {
-  contest: ContestResult;
-  definition: Contest | undefined;
-  ties: Tie[];
-  nameOf: (place: number) => string;
-}
-
-/** Lists each tie: its options, its purpose and how it was decided. */
-export function TiesView({ contest, definition, ties, nameOf }: TiesViewProps) {
+/** Lists each tie: its options, what was at stake and what ended it. `hasSteps` if the count has several. */
+export function TiesView({ account, hasSteps }: { account: Account; hasSteps: boolean }) {
   const t = useTranslations('result.ties');
   const locale = useRegion();
-  const names = (places: number[]): string => formatList(places.map(nameOf), locale);
-  const words = (tie: Tie): string => {
-    const left = drawnBetween(contest, definition, tie);
-    const narrowed = left.length > 1 && left.length < tie.options.length ? [t('narrowed', { names: names(left) })] : [];
-    if (tie.by === 'fails') return [t('fails', { names: names(tie.options) }), ...narrowed].join(' ');
-    const round = roundOf(contest, tie);
-    const picked = pickedIn(contest, tie);
-    return [
-      ...(round === null ? [] : [t('round', { round })]),
-      t(kindOf(contest, tie), { names: names(tie.options), picked: names(picked), count: picked.length }),
-      ...narrowed,
-      tie.by === 'earlier-round' ? t('byRound', { round: (tie.decided_in ?? 0) + 1 }) : t(tie.by === 'more-votes' ? 'byVotes' : tie.by === 'order' ? 'byOrder' : 'byLot'),
-    ].join(' ');
+  // The verdict already tells of a tie that left nobody elected.
+  const ties = account.ties.filter(({ ended_by: by }) => by !== 'nothing' || account.verdict !== 'tied');
+  if (ties.length === 0) return null;
+  const names = (places: number[]): string => formatList(places.map((place) => nameIn(account, place)), locale);
+  const words = ({ round, between, stake, ended_by: by, picked, narrowed_to: left, decided_in: earlier = 0 }: Account['ties'][number]): string => {
+    const narrowed = left && t('narrowed', { names: names(left) });
+    const what = stake === 'precedence' && account.kind === 'lists' ? 'seat' : stake;
+    const sentences =
+      by === 'nothing'
+        ? [t('fails', { names: names(between) }), narrowed]
+        : [hasSteps && t('round', { round: round + 1 }), t(what, { names: names(between), picked: names(picked) }), narrowed, t(`by.${by}`, { round: earlier + 1 })];
+    return sentences.filter(Boolean).join(' ');
   };
   return (
     <More title={t('title', { count: ties.length })} open={ties.length <= TIES_OPEN}>
       <ul className="bulleted">
-        {[...ties].sort((one, other) => one.round - other.round).map((tie, index) => (
+        {ties.sort((one, other) => one.round - other.round).map((tie, index) => (
           <li key={index}>{words(tie)}</li>
         ))}
       </ul>

@@ -1,26 +1,22 @@
-/** Online ballots that stay sealed while the paper is counted, and what they could have changed. */
 import { useTranslations } from 'use-intl';
-import type { ContestResult, ElectionResult, Schemas } from 'voting-sdk/api/types';
-import { formatNumber } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { useVotes } from '../../ui/votes';
+import { type Account, scaleOf } from './account';
 
-export type UnopenedBallots = Schemas['UnopenedBallots'];
-
-export const unopenedIn = ({ unopened }: ElectionResult, place: number): UnopenedBallots | undefined =>
-  unopened?.find(({ contest }) => contest === place);
-
-export function Unopened({ contest, unopened: { ballots, effect } }: { contest: ContestResult; unopened: UnopenedBallots }) {
+/** Online ballots that stay sealed while the paper is counted, and what they could have changed. */
+export function Unopened({ account }: { account: Account }) {
   const t = useTranslations('result.unopened');
-  const locale = useRegion();
-  const figures = contest.options.map(({ name, votes }) => `${name} ${formatNumber(votes, locale)}`).join(' · ');
+  const { votes: write } = useVotes(scaleOf(account));
+  if (!account.unopened) return null;
+  const { ballots, effect } = account.unopened;
+  const figures = account.options.map(({ name, votes }) => `${name} ${write(votes)}`).join(' · ');
   return (
     <Notice tone={effect === 'harmless' ? 'info' : 'warning'}>
       <p>
         {t('count', { count: ballots })} {effect && t(effect)}
       </p>
       {/* A withheld question has no table. */}
-      {contest.withheld && <p>{t('paper', { figures })}</p>}
+      {account.verdict === 'withheld' && <p>{t('paper', { figures })}</p>}
     </Notice>
   );
 }

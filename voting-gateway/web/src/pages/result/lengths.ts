@@ -1,12 +1,16 @@
 /** Computes the bar lengths of a result. */
-import type { ContestResult } from 'voting-sdk/api/types';
+import { type Account, scaleOf } from './account';
+
+type Figures = Pick<Account, 'options' | 'figure' | 'decimals' | 'share_of' | 'weight' | 'blank'>;
 
 /**
- * Returns lengths from 0 to 1, relative to the base of the shares, or else to the non-blank ballots or the highest value,
- * whichever is larger. `inTheEnd` selects the totals of the last round.
+ * Returns the lengths of the deciding figures from 0 to 1. They are relative to the base of the shares, or else to the non-blank
+ * ballots or the highest figure, whichever is larger. Victories are relative to the number of opponents.
  */
-export function lengthsOf({ options, share_of: base, weight, blank }: Pick<ContestResult, 'options' | 'share_of' | 'weight' | 'blank'>, inTheEnd: boolean): number[] {
-  const values = options.map(({ votes, total }) => (inTheEnd ? Number(total ?? 0) : votes));
-  const whole = Math.max(1, base ?? Math.max(weight - blank, ...values));
-  return values.map((value) => value / whole);
+export function lengthsOf(account: Figures): number[] {
+  const { options, figure, share_of: base, weight, blank } = account;
+  const values = options.map(({ deciding }) => Number(deciding));
+  const whole = figure === 'victories' ? options.length - 1 : (base ?? weight - blank) / scaleOf(account).one;
+  const longest = Math.max(whole, ...values) || 1;
+  return values.map((value) => value / longest);
 }

@@ -1,17 +1,16 @@
 import { expect, it } from 'vitest';
-import type { ElectionResult } from 'voting-sdk/api/types';
+import type { Account } from './account';
 import { cell, sheetOf } from './sheet';
+import { accountOf } from './testing';
 
 const WORDS = { question: 'Question', option: 'Option', votes: 'Votes', share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant' };
-const result = {
-  contests: [{ title: 'Who, or what?', blank: 2, options: [{ id: '0-0', name: '=HYPERLINK("x")', votes: 5, share: '62.5', elected: true, seats: 1 }, { id: '0-1', name: 'Ann; Lee', votes: 3, elected: false, seats: 0 }] }],
-} as unknown as ElectionResult;
+const account = accountOf([{ name: '=HYPERLINK("x")', votes: 5, share: '62.5', mark: 'won', seats: 1 }, { name: 'Ann; Lee', votes: 3 }], { title: 'Who, or what?', blank: 2 });
 
 it('keeps text text, whatever a spreadsheet makes of it', () => {
   expect(cell('=1+1', ',')).toBe("'=1+1");
   expect(cell('-2', ',')).toBe("'-2");
   expect(cell('a\n"b"', ',')).toBe('"a\n""b"""');
-  expect(sheetOf(result, WORDS, '.').split('\r\n')).toEqual([
+  expect(sheetOf([account], WORDS, '.').split('\r\n')).toEqual([
     '\uFEFFQuestion,Option,Votes,Share,Outcome',
     `"Who, or what?","'=HYPERLINK(""x"")",5,62.5 %,Elected`,
     '"Who, or what?",Ann; Lee,3,,',
@@ -20,26 +19,25 @@ it('keeps text text, whatever a spreadsheet makes of it', () => {
   ]);
 });
 
-it('has a row for invalid ballots if there are any', () => {
-  expect(sheetOf(result, WORDS, '.', [4])).toContain('"Who, or what?",Invalid,4,,');
-  expect(sheetOf(result, WORDS, '.', [0])).not.toContain('Invalid');
+it('has a row for invalid ballots if there are any, in the question’s decimals', () => {
+  expect(sheetOf([{ ...account, invalid: 4, decimals: 1 }], WORDS, '.')).toContain('"Who, or what?",Invalid,0.4,,');
 });
 
 it('is separated as spreadsheets of the reader expect it', () => {
-  const [, first, second] = sheetOf(result, WORDS, ',').split('\r\n');
+  const [, first, second] = sheetOf([account], WORDS, ',').split('\r\n');
   expect(first).toBe(`Who, or what?;"'=HYPERLINK(""x"")";5;62,5 %;Elected`);
   expect(second).toBe('Who, or what?;"Ann; Lee";3;;');
 });
 
 it('names abstentions and vacant seats, has no figures for a withheld question, and adds the facts that any question has', () => {
-  const options = [{ id: '0-0', name: 'A', votes: 5, elected: true, seats: 1 }];
-  const contests = [
-    { title: 'Motion', motion: true, blank: 2, options },
-    { title: 'Seat', reopen: 0, blank: 0, options },
-    { title: 'Youth', withheld: true, blank: 0, options },
+  const option = { name: 'A', votes: 5 };
+  const accounts = [
+    accountOf([option], { title: 'Motion', kind: 'motion', blank: 2 }),
+    accountOf([{ ...option, mark: 'vacant' }], { title: 'Seat' }),
+    accountOf([option], { title: 'Youth', verdict: 'withheld', audience: '=Youth' }),
   ];
-  const factsOf = (place: number) => [['Group', place === 2 ? '=Youth' : undefined], ['Tellers', undefined], ['Ballots', 7]] as const;
-  expect(sheetOf({ contests } as unknown as ElectionResult, WORDS, '.', [], factsOf).trim().split('\r\n')).toEqual([
+  const factsOf = ({ audience }: Account) => [['Group', audience], ['Tellers', undefined], ['Ballots', 7]] as const;
+  expect(sheetOf(accounts, WORDS, '.', factsOf).trim().split('\r\n')).toEqual([
     'Question,Option,Votes,Share,Outcome,Group,Ballots',
     'Motion,A,5,,,,7',
     'Motion,Abstentions,2,,,,7',

@@ -1,7 +1,5 @@
 /** Exports a result as CSV. */
-import { Scale } from 'voting-sdk/api/scale';
-import type { ContestResult, ElectionResult } from 'voting-sdk/api/types';
-import { placeOf } from './explain';
+import { type Account, scaleOf } from './account';
 
 interface SheetWords {
   question: string;
@@ -36,35 +34,32 @@ export function csvOf(rows: readonly (readonly (string | number)[])[], decimal: 
 }
 
 /** Returns a question's rows, each with an option, its votes, its share and its outcome. */
-function rowsOf(contest: ContestResult, words: SheetWords, decimal: string, scale: Scale, invalid = 0): (string | number)[][] {
-  if (contest.withheld) return [['', '', '', '']];
-  const rows = contest.options.map((option) => {
-    const { name, votes, share, elected, seats } = option;
-    const label = contest.reopen === placeOf(option) ? words.vacant : words.won;
-    return [name, scale.text(votes, decimal), share ? `${share.replace('.', decimal)} %` : '', elected && !contest.motion ? label(seats) : ''];
-  });
-  rows.push([contest.motion ? words.abstentions : words.blank, scale.text(contest.blank, decimal), '', '']);
-  if (invalid > 0) rows.push([words.invalid, scale.text(invalid, decimal), '', '']);
+function rowsOf(account: Account, words: SheetWords, decimal: string): string[][] {
+  const { verdict, kind, options, blank, invalid } = account;
+  if (verdict === 'withheld') return [['', '', '', '']];
+  const write = (units: number): string => scaleOf(account).text(units, decimal);
+  const rows = options.map(({ name, votes, share, mark, seats }) => [
+    name,
+    write(votes),
+    share ? `${share.replace('.', decimal)} %` : '',
+    mark === 'won' || mark === 'vacant' ? words[mark](seats) : '',
+  ]);
+  rows.push([kind === 'motion' ? words.abstentions : words.blank, write(blank), '', '']);
+  if (invalid > 0) rows.push([words.invalid, write(invalid), '', '']);
   return rows;
 }
 
 /**
- * Formats a result as CSV, with the user's decimal separator. `invalid` has each contest's invalid ballots. A question's facts are
- * repeated on each of its rows, so that they survive sorting and filtering. Facts that no question has get no column.
+ * Formats a result as CSV, with the user's decimal separator. A question's facts are repeated on each of its rows, so that they
+ * survive sorting and filtering. Facts that no question has get no column.
  */
-export function sheetOf(
-  result: ElectionResult,
-  words: SheetWords,
-  decimal: string,
-  invalid: readonly number[] = [],
-  factsOf: (place: number) => QuestionFacts = () => [],
-): string {
-  const facts = result.contests.map((_, place) => factsOf(place));
+export function sheetOf(accounts: readonly Account[], words: SheetWords, decimal: string, factsOf: (account: Account) => QuestionFacts = () => []): string {
+  const facts = accounts.map(factsOf);
   const inUse = (of: QuestionFacts = []): QuestionFacts => of.filter((_, column) => facts.some((other) => other[column]?.[1] !== undefined));
   const headings = [words.question, words.option, words.votes, words.share, words.outcome, ...inUse(facts[0]).map(([heading]) => heading)];
-  const rows = result.contests.flatMap((contest, place) => {
+  const rows = accounts.flatMap((account, place) => {
     const values = inUse(facts[place]).map(([, value = '']) => value);
-    return rowsOf(contest, words, decimal, Scale.of(result, contest), invalid[place]).map((row) => [contest.title, ...row, ...values]);
+    return rowsOf(account, words, decimal).map((row) => [account.title, ...row, ...values]);
   });
   return csvOf([headings, ...rows], decimal);
 }

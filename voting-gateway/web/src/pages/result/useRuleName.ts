@@ -1,11 +1,10 @@
 import { useTranslations } from 'use-intl';
-import type { Contest } from 'voting-sdk/api/types';
 import { useMethodTitle } from '../../i18n/methods';
-import { useMajorityWords } from '../elections/majority';
+import { type Rule, useMajorityWords } from '../elections/majority';
 import { needsMoreThanMost } from '../elections/RuleLines';
 
 /** Returns a function that names the rule by which a question is decided. */
-export function useRuleName(): (contest: Contest) => string {
+export function useRuleName(): (contest: Rule) => string {
   const t = useTranslations('result');
   const titleOf = useMethodTitle();
   const majorityWords = useMajorityWords();

@@ -1,0 +1,28 @@
+/** Accounts for tests. */
+import type { Account, OptionAccount } from './account';
+
+/** An election for one seat, unless `fields` say otherwise. */
+export const accountOf = (options: Partial<OptionAccount>[], fields: Partial<Account> = {}): Account => ({
+  contest: 0,
+  title: 'Chair',
+  kind: 'candidates',
+  verdict: 'elected',
+  method: 'plurality',
+  seats: 1,
+  vacant_seats: 0,
+  unfilled_seats: 0,
+  decimals: 0,
+  figure: 'votes',
+  options: options.map((given, option) => ({ option, name: '', votes: 0, deciding: String(given.votes ?? 0), seats: 0, ...given })),
+  ballots: 0,
+  weight: 0,
+  blank: 0,
+  invalid: 0,
+  entitled: { voters: 0 },
+  roll: { voters: 0 },
+  by_head: false,
+  ties: [],
+  withdrawals: [],
+  restores: [],
+  ...fields,
+});

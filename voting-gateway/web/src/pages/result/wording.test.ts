@@ -1,0 +1,45 @@
+import { createElement, type ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { IntlProvider } from 'use-intl';
+import { expect, it } from 'vitest';
+import result from '../../locales/en/result.json';
+import type { Account } from './account';
+import { useSentence } from './Sentences';
+import { TiesView } from './TiesView';
+import { accountOf } from './testing';
+import { Unopened } from './Unopened';
+
+function textOf(node: ReactNode): string {
+  const box = document.createElement('div');
+  box.innerHTML = renderToStaticMarkup(createElement(IntlProvider, { locale: 'en', messages: { result }, timeZone: 'UTC' } as never, node));
+  return box.textContent;
+}
+
+const Sentence = ({ account }: { account: Account }): string => useSentence()(account);
+const ADA = { name: 'Ada', votes: 25, mark: 'won', seats: 1 } as const;
+
+it.each<[Partial<Account>, string]>([
+  [{ vacant_seats: 2, unfilled_seats: 1 }, 'Ada is elected. 2 seats stay vacant, and nominations re-open. 1 seat is not filled.'],
+  [{ kind: 'lists' }, 'Ada: 1 seat.'],
+  [{ verdict: 'no-majority' }, 'Nobody is elected.'],
+  [{ kind: 'answers', verdict: 'answered' }, 'The answer is Ada.'],
+  [{ kind: 'answers', verdict: 'tied' }, 'Rejected.'],
+  [{ kind: 'motion', verdict: 'no-quorum' }, 'No decision, because too few people voted.'],
+  [{ kind: 'motion', verdict: 'rejected', decimals: 1, blank: 10 }, 'Rejected: 2.5 for, 0.3 against, 1 abstention.'],
+])('says the verdict, whatever the figures suggest: %j', (fields, sentence) => {
+  expect(textOf(createElement(Sentence, { account: accountOf([ADA, { votes: 3 }], fields) }))).toBe(sentence);
+});
+
+it('says between whom a lot was drawn', () => {
+  const ties: Account['ties'] = [{ round: 1, between: [0, 1, 2], narrowed_to: [1, 2], stake: 'exclusion', ended_by: 'lot', picked: [2] }];
+  const account = accountOf([ADA, { name: 'Ben' }, { name: 'Cleo' }], { ties });
+  expect(textOf(createElement(TiesView, { account, hasSteps: true }))).toMatch(
+    /Step 2: .* Excluded: Cleo\. Earlier steps had narrowed the tie to Ben and Cleo\. This was decided by lot/,
+  );
+});
+
+it('gives the paper figures of a withheld question in the roll’s decimals', () => {
+  const unopened = { contest: 0, ballots: 1, weight: 30, effect: 'decisive' } as const;
+  const account = accountOf([ADA], { verdict: 'withheld', decimals: 1, unopened });
+  expect(textOf(createElement(Unopened, { account }))).toContain('On paper: Ada 2.5');
+});
