@@ -9,6 +9,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
+use voting_api::Scale;
 use voting_api::full::{ContestResult, ElectionResult, Event, Events};
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
@@ -57,7 +58,9 @@ impl ResultsApi {
         refuse_meeting(&*self.0.ledgers.election(&id, false)?)?;
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
-        let mut result = result_model(&election);
+        let units = self.0.rolls.units(&election).await;
+        let mut result = result_model(&election, units.scale());
+        result.units = units;
         let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
         if limit > 0 {
             let meeting = self.0.ledgers.meeting_of(&election);
@@ -69,8 +72,6 @@ impl ResultsApi {
             result.votes = scan.found.into_iter().flatten().collect();
             result.votes_next = Some(cursor::format(scan.until));
         }
-        result.units = self.0.rolls.units(&election).await;
-        result.accounts = ResultAccount::of_election(&election, result.units.scale());
         Ok(Json(result))
     }
 
@@ -236,8 +237,8 @@ fn vote_records(
     Some(votes.collect())
 }
 
-/// Describes an election's certified result, or else its running tally.
-pub(crate) fn result_model(election: &ElectionState) -> ElectionResult {
+/// Describes an election's certified result, or else its running tally. `scale` is that of its roll.
+pub(crate) fn result_model(election: &ElectionState, scale: Scale) -> ElectionResult {
     let certified = election.report().filter(|_| is_counted(election.phase()));
     let contests: Vec<ContestResult> = match certified {
         Some(report) => {
@@ -272,6 +273,7 @@ pub(crate) fn result_model(election: &ElectionState) -> ElectionResult {
     result.contests = contests;
     result.withdrawals = WithdrawalModel::all(election);
     result.unopened = UnopenedBallots::all(election);
+    result.accounts = ResultAccount::of_election(election, scale);
     result
 }
 

@@ -10,9 +10,11 @@ pub(crate) fn schemas() -> Registry {
     LiveSnapshot::register(&mut registry);
     LiveEvent::register(&mut registry);
     // The released payloads name views, but the frames have the complete models, which the operations describe.
-    for view in ["BallotEvent", "ContestResult", "ElectionResult"] {
+    for view in ["BallotEvent", "ContestResult", "ElectionResult", "LiveTally"] {
         registry.schemas.remove(view);
     }
+    // No operation has this one.
+    voting_api::full::LiveTally::register(&mut registry);
     registry
 }
 

@@ -2,6 +2,8 @@
 
 use poem_openapi::types::ToJSON;
 use serde_json::Value;
+use voting_api::full::LiveTally;
+use voting_api::{ResultAccount, Scale};
 use voting_core::election::Phase;
 use voting_core::ids::BallotHash;
 use voting_core::state::{ElectionState, Position};
@@ -10,7 +12,7 @@ use voting_core::time::Timestamp;
 
 use super::models::{
     LiveBallots, LiveBoard, LiveCertified, LiveContestTally, LiveElection, LiveElections, LiveOwnVote, LiveOwnVotes, LivePhase,
-    LiveStatus, LiveTally, LiveTurnout,
+    LiveStatus, LiveTurnout,
 };
 use crate::access::settings::Settings;
 use crate::access::viewer::Viewer;
@@ -80,7 +82,7 @@ pub(super) fn turnout(election: &ElectionState, at: Timestamp) -> Value {
 }
 
 /// The running tally. The ledger maintains the sums, so the cost does not depend on the number of ballots.
-pub(super) fn tally(election: &ElectionState, at: Timestamp) -> Value {
+pub(super) fn tally(election: &ElectionState, scale: Scale, at: Timestamp) -> Value {
     let contest = |tally: &ContestTally| LiveContestTally {
         ballots: tally.ballots,
         weight: tally.weight,
@@ -88,12 +90,16 @@ pub(super) fn tally(election: &ElectionState, at: Timestamp) -> Value {
         undervotes: tally.undervotes,
         votes: tally.options.clone(),
     };
-    let contests = election.tally().into_iter().flat_map(|tally| &tally.0).map(contest).collect();
-    json(&LiveTally { at: at.to_string(), total_votes: counted_voters(election), contests })
+    let mut model = LiveTally::default();
+    model.at = at.to_string();
+    model.total_votes = counted_voters(election);
+    model.contests = election.tally().into_iter().flat_map(|tally| &tally.0).map(contest).collect();
+    model.accounts = ResultAccount::of_election(election, scale);
+    json(&model)
 }
 
-pub(super) fn result(election: &ElectionState) -> Value {
-    json(&result_model(election))
+pub(super) fn result(election: &ElectionState, scale: Scale) -> Value {
+    json(&result_model(election, scale))
 }
 
 /// The election entered a phase.

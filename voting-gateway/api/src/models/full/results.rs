@@ -6,6 +6,7 @@ use voting_core::count::Verdict;
 use voting_core::election::Phase;
 use voting_core::{Digest, ElectionId};
 
+use crate::live::LiveContestTally;
 use crate::models::fields::{InvalidField, invalid_as_default, is_default, parse, sorted_keys, valid, valid_option};
 use crate::models::{
     CandidateResult, Decision, MajorityModel, Method, PairsModel, PaperShare, ResultAccount, RollModel, RollUnits, RoundModel,
@@ -55,7 +56,7 @@ pub struct ElectionResult {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unopened: Vec<UnopenedBallots>,
-    /// What each contest decided, and why. Omitted by older gateways, and in live frames.
+    /// What each contest decided, and why. Omitted by older gateways.
     // It is read as empty if it has a word that this version does not know. A client then works the accounts out itself.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, deserialize_with = "invalid_as_default")]
@@ -76,6 +77,23 @@ impl ElectionResult {
     pub fn lot_seed(&self) -> Result<Option<Digest>, InvalidField> {
         parse("lot_seed", &self.lot_seed)
     }
+}
+
+/// The `tally` event: the running sums of an election.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct LiveTally {
+    /// Time of the block.
+    pub at: String,
+    /// Number of voters whose ballot counts.
+    pub total_votes: u64,
+    /// The sums of each contest, in the order of the definition.
+    pub contests: Vec<LiveContestTally>,
+    /// How each contest stands. Omitted by older gateways.
+    #[cfg_attr(feature = "openapi", oai(default))]
+    #[serde(default, deserialize_with = "invalid_as_default")]
+    pub accounts: Vec<ResultAccount>,
 }
 
 /// Result of one contest.

@@ -6094,7 +6094,7 @@ export interface components {
          * @description The `tally` event: the running sums of an election.
          */
         LiveTally: {
-            /** @description What each contest decided, and why. Omitted by older gateways. */
+            /** @description How each contest stands. Omitted by older gateways. */
             accounts?: components["schemas"]["ResultAccount"][];
             /** @description Time of the block. */
             at: string;
