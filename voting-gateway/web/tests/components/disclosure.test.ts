@@ -1,7 +1,23 @@
 // What the chair and the projector see of a secret vote that would show how members voted.
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
-import { allByText, api, fill, find, follow, gone, press, sees, shownText, signIn, signOut, tick, toggle, visit, voting } from './kit';
+import {
+  allByText,
+  api,
+  fill,
+  find,
+  follow,
+  gone,
+  press,
+  sees,
+  shownText,
+  signIn,
+  signOut,
+  tick,
+  toggle,
+  visit,
+  voting,
+} from './kit';
 
 const labelOf = (member: number): string => `owner${member}@example.org`;
 

@@ -44,15 +44,17 @@ it('tells ties about surpluses and exclusions apart, and leaves out those about 
   // Ada and Ben reach the quota with equal surpluses. Cleo and Dan then tie for last place.
   const { ties = [] } = await openResult('scottish-stv', { candidates: 5, seats: 3 }, ['6 1 5', '6 2 5', '2 3', '2 4', '3 5']);
   expect(new Set(ties.map(({ purpose }) => purpose))).toEqual(new Set(['exclusion', 'surplus', 'order']));
-  const expected = ties.filter(({ purpose }) => purpose !== 'order').map((tie) => {
-    const [tied, picked] = [namesOf(tie.options), namesOf(tie.picked)];
-    const said: Record<string, string> = {
-      exclusion: `${tied} were tied for last place. Excluded: ${picked}.`,
-      surplus: `${tied} had equal surpluses. The surplus of ${picked} was transferred first.`,
-    };
-    const how = tie.by === 'lot' ? BY_LOT : `This was decided by their totals in step ${Number(tie.decided_in) + 1}.`;
-    return `Step ${Number(tie.round) + 1}: ${said[tie.purpose]} ${how}`;
-  });
+  const expected = ties
+    .filter(({ purpose }) => purpose !== 'order')
+    .map((tie) => {
+      const [tied, picked] = [namesOf(tie.options), namesOf(tie.picked)];
+      const said: Record<string, string> = {
+        exclusion: `${tied} were tied for last place. Excluded: ${picked}.`,
+        surplus: `${tied} had equal surpluses. The surplus of ${picked} was transferred first.`,
+      };
+      const how = tie.by === 'lot' ? BY_LOT : `This was decided by their totals in step ${Number(tie.decided_in) + 1}.`;
+      return `Step ${Number(tie.round) + 1}: ${said[tie.purpose]} ${how}`;
+    });
   expect(await linesOf('ties were broken')).toEqual(expected);
 });
 

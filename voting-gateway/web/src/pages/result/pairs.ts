@@ -7,7 +7,8 @@ export type Pair = readonly [winner: number, loser: number];
 const wins = (pairs: Pairs, a: number, b: number): boolean => (pairs.preferences[a]?.[b] ?? 0) > (pairs.preferences[b]?.[a] ?? 0);
 
 /** Returns the locked pairs, in order. */
-export const lockedPairs = (pairs: Pairs): Pair[] => pairs.locked.flatMap(([winner, loser]) => (winner === undefined || loser === undefined ? [] : [[winner, loser] as const]));
+export const lockedPairs = (pairs: Pairs): Pair[] =>
+  pairs.locked.flatMap(([winner, loser]) => (winner === undefined || loser === undefined ? [] : [[winner, loser] as const]));
 
 /** Returns the wins that were skipped because they would form a cycle. */
 export function skippedPairs(pairs: Pairs): Pair[] {

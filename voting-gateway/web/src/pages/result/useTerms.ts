@@ -21,11 +21,16 @@ export function useTerms(): (account: Account) => Terms {
   return ({ method, kind, majority, audience, ballots, entitled: { voters }, paper, by_head: isByHead }) => {
     const rule = ruleName({ method, motion: kind === 'motion', required_majority: majority?.rule });
     const remarks = [
-      audience !== undefined && t('group', { name: audience, count: ballots, roll: voters, share: formatShare(shareOf(ballots, voters), locale) }),
+      audience !== undefined &&
+        t('group', { name: audience, count: ballots, roll: voters, share: formatShare(shareOf(ballots, voters), locale) }),
       isByHead && t('byHead'),
       // Only their number: the votes of a few paper ballots, shown apart, could give voters away.
       paper !== undefined && t('paper', { count: paper.ballots, tellers: formatList(paper.tellers, locale) }),
     ];
-    return { rule, ruleInFull: isByHead ? `${rule} · ${t('columns.byHead')}` : rule, remarks: remarks.filter((line) => line !== false) };
+    return {
+      rule,
+      ruleInFull: isByHead ? `${rule} · ${t('columns.byHead')}` : rule,
+      remarks: remarks.filter((line) => line !== false),
+    };
   };
 }

@@ -11,7 +11,9 @@ import { Unopened } from './Unopened';
 
 function textOf(node: ReactNode): string {
   const box = document.createElement('div');
-  box.innerHTML = renderToStaticMarkup(createElement(IntlProvider, { locale: 'en', messages: { result }, timeZone: 'UTC' } as never, node));
+  box.innerHTML = renderToStaticMarkup(
+    createElement(IntlProvider, { locale: 'en', messages: { result }, timeZone: 'UTC' } as never, node),
+  );
   return box.textContent;
 }
 
@@ -31,7 +33,9 @@ it.each<[Partial<Account>, string]>([
 });
 
 it('says between whom a lot was drawn', () => {
-  const ties: Account['ties'] = [{ round: 1, between: [0, 1, 2], narrowed_to: [1, 2], stake: 'exclusion', ended_by: 'lot', picked: [2] }];
+  const ties: Account['ties'] = [
+    { round: 1, between: [0, 1, 2], narrowed_to: [1, 2], stake: 'exclusion', ended_by: 'lot', picked: [2] },
+  ];
   const account = accountOf([ADA, { name: 'Ben' }, { name: 'Cleo' }], { ties });
   expect(textOf(createElement(TiesView, { account, hasSteps: true }))).toMatch(
     /Step 2: .* Excluded: Cleo\. Earlier steps had narrowed the tie to Ben and Cleo\. This was decided by lot/,
