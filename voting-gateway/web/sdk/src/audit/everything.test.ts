@@ -232,6 +232,13 @@ describe('what is shown beside', () => {
     expect((await faultOf({ [RESULTS]: shown(({ contests }) => ((contests[0]?.options[0] as { votes: number }).votes = 3)) })).code).toBe('shown_sum');
     expect((await faultOf({ [RESULTS]: shown(({ contests }) => ((contests[0] as { blank: number }).blank = 0)) })).code).toBe('shown_counts');
     expect((await faultOf({ [RESULTS]: shown((published) => (published.report = '00'.repeat(32))) })).code).toBe('shown_report');
+    const withAccount = (more: number) =>
+      shown((published) => {
+        const options = published.contests[0]?.options.map(({ id, votes }) => ({ option: Number(id.split('-')[1]), votes: votes + more }));
+        Object.assign(published, { accounts: [{ ...published.contests[0], contest: 0, options }] });
+      });
+    expect((await faultOf({ [RESULTS]: withAccount(1) })).code).toBe('shown_sum');
+    await expect(faultOf({ [RESULTS]: withAccount(0) }), 'a true account is no fault').rejects.toThrow('nothing was wrong');
     expect((await faultOf({ [RESULTS]: text('{') })).code).toBe('shown_report');
   });
 });

@@ -10,7 +10,7 @@ import { require } from './fault.js';
 import { type Sums, undervotesIn } from './selection.js';
 
 /** The part of `GET /elections/ID/results` that is compared. */
-export type PublishedResult = Pick<ElectionResult, 'report' | 'contests'>;
+export type PublishedResult = Pick<ElectionResult, 'report' | 'contests' | 'accounts'>;
 
 /** Checks that the certified report belongs to this election and has the locally computed sums. */
 export function compareReport(report: Report, replay: ElectionReplay, definition: Definition, sums: readonly Sums[]): void {
@@ -74,14 +74,27 @@ export function compareDecision(claimed: ContestReport, computed: Decision): voi
 export function comparePublished(published: PublishedResult, replay: ElectionReplay, definition: Definition, sums: readonly Sums[]): void {
   require(published.report === replay.report && published.contests.length === sums.length, 'result', 'shown_report');
   for (const [contest, computed] of sums.entries()) {
+    const names = definition.contests[contest]?.options.map(({ name }) => name) ?? [];
     const claimed = published.contests[contest];
-    const lines = new Map(claimed?.options.map(({ id, votes }) => [id, votes]));
-    for (const [option, votes] of computed.options.entries()) {
-      const shown = lines.get(`${contest}-${option}`);
-      const name = definition.contests[contest]?.options[option]?.name ?? '';
-      require(shown !== undefined && BigInt(shown) === votes, 'result', 'shown_sum', { detail: `${name}: ${shown}, ${votes}` });
+    compareShown(claimed, (option) => claimed?.options.find(({ id }) => id === `${contest}-${option}`)?.votes, computed, names);
+    // Pages show the accounts, which older gateways omit. That of a withheld contest need not list its options.
+    for (const account of published.accounts?.filter((one) => one.contest === contest) ?? []) {
+      const unlisted = computed.isWithheld ? 0 : undefined;
+      compareShown(account, (option) => account.options.find((line) => line.option === option)?.votes ?? unlisted, computed, names);
     }
-    const same = claimed && BigInt(claimed.ballots) === computed.ballots && BigInt(claimed.weight) === computed.weight && BigInt(claimed.blank) === computed.blank;
-    require(same === true, 'result', 'shown_counts');
   }
+}
+
+function compareShown(
+  claimed: Record<'ballots' | 'weight' | 'blank', number> | undefined,
+  votesOf: (option: number) => number | undefined,
+  computed: Sums,
+  names: readonly string[],
+): void {
+  for (const [option, votes] of computed.options.entries()) {
+    const shown = votesOf(option);
+    require(shown !== undefined && BigInt(shown) === votes, 'result', 'shown_sum', { detail: `${names[option] ?? ''}: ${shown}, ${votes}` });
+  }
+  const same = claimed && BigInt(claimed.ballots) === computed.ballots && BigInt(claimed.weight) === computed.weight && BigInt(claimed.blank) === computed.blank;
+  require(same === true, 'result', 'shown_counts');
 }

@@ -9,7 +9,7 @@ import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { useVotes } from '../../ui/votes';
-import { type Account, decidingOf, scaleOf } from '../result/account';
+import { type Account, decidingOf, hasTotals, scaleOf } from '../result/account';
 import { DecisionNotice, reasonIn } from '../result/Decision';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
@@ -88,7 +88,7 @@ function Chart({ account, mostBars }: Omit<QuestionProps, 'isNamed'>) {
   const bars = options.slice(0, mostBars).map((option, place) => ({
     id: String(option.option),
     label: option.name,
-    value: formatDecimal(decidingOf(option), locale),
+    value: hasTotals(account) ? formatDecimal(decidingOf(option), locale) : write(option.votes),
     part: lengths[place] ?? 0,
   }));
   return <Bars label={label} bars={bars} />;
