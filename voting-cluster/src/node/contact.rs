@@ -1,4 +1,4 @@
-//! Tells whether this authority's state is recent enough to judge entries by: from their heights, or else from the heartbeats.
+//! Tells whether this authority's state is recent enough to judge entries by: from their heights, and from the heartbeats.
 //!
 //! An authority that is cut off from its peers may still reach the queue. It would refuse every ballot of an election or a voter that
 //! it has not heard of. None of those counts as work, so it would not notice a stall either.
@@ -29,17 +29,25 @@ impl Shared {
             (mempool.finalized(finalized, tip, self.clock.monotonic()), mempool.take_undecided())
         };
         let (refused, too_new): (Vec<_>, Vec<_>) =
-            refused.into_iter().partition(|(hash, _)| self.may_refuse(hash, tip.state.height()));
+            refused.into_iter().partition(|(hash, refusal)| self.may_refuse(hash, refusal, tip.state.height()));
         self.taken.remove(undecided.into_iter().chain(too_new.into_iter().map(|(hash, _)| hash)));
         refused
     }
 
-    /// Whether `height` is at least what an entry's sender had seen. If that is not known, a quorum must have reported, within the
-    /// time for which an entry is held, that it has no later block.
-    fn may_refuse(&self, entry: &EntryHash, height: Height) -> bool {
-        if let Some(seen) = self.taken.height_of(entry) {
-            return height >= seen;
+    /// Whether the state at `height` is recent enough for this refusal.
+    ///
+    /// The sender's height is enough only if no later block can help. A first ballot, for one, needs a certification that its sender
+    /// has not seen recorded, and that another authority may have taken.
+    fn may_refuse(&self, entry: &EntryHash, refusal: &Refusal, height: Height) -> bool {
+        match self.taken.height_of(entry) {
+            Some(seen) if height < seen => false,
+            Some(_) if refusal.is_permanent() => true,
+            _ => self.is_newest(height),
         }
+    }
+
+    /// Whether a quorum has reported, within the time for which an entry is held, that it has no block above `height`.
+    fn is_newest(&self, height: Height) -> bool {
         self.has_quorum_of(|member| {
             member.silent_for().is_some_and(|silence| silence < MAX_HOLD_TIME)
                 && member.heartbeat.as_ref().is_some_and(|heartbeat| heartbeat.height <= height)

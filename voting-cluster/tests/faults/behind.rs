@@ -70,13 +70,24 @@ async fn left_undecided(cluster: &Cluster, queue: &MemoryQueue, entry: &Entry, h
 
 #[tokio::test(start_paused = true)]
 async fn an_authority_that_is_cut_off_leaves_the_entries_to_the_others() {
+    cut_off_with(|_| Height(0)).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_authority_that_is_cut_off_leaves_an_early_entry_although_it_has_the_senders_height() {
+    cut_off_with(|own| own).await;
+}
+
+/// Cuts the authority off, and gives it ballots that need later blocks. `named` turns its own height into theirs.
+async fn cut_off_with(named: fn(Height) -> Height) {
     let mut cluster = start().await;
+    let height = named(cluster.node(BEHIND).replica().state().height());
     let clock = Arc::clone(&cluster.clock);
     let queue = restart_apart(&mut cluster, clock).await;
     cluster.network.isolate(&cluster.name(BEHIND));
     let ballots = ballots_of_a_new_election(&mut cluster).await;
-    assert_eq!(left_undecided(&cluster, &queue, &ballots[0], Height(0)).await, (0, 1), "it takes one before it misses its peers");
-    assert_eq!(left_undecided(&cluster, &queue, &ballots[1], Height(0)).await, (1, 1), "and none afterwards");
+    assert_eq!(left_undecided(&cluster, &queue, &ballots[0], height).await, (0, 1), "it takes one before it misses its peers");
+    assert_eq!(left_undecided(&cluster, &queue, &ballots[1], height).await, (1, 1), "and none afterwards");
 
     // Nobody sends the ballots again. Another authority finds them in that queue.
     let waiters: Vec<_> = ballots.iter().map(|ballot| cluster.node(0).replica().watch(ballot.to_bytes().hash())).collect();
@@ -97,7 +108,9 @@ async fn an_authority_that_hears_of_newer_blocks_leaves_the_entries_to_the_other
     let queue = restart_apart(&mut cluster, Arc::new(ManualClock::new(TestChain::FOUNDED))).await;
     let ballots = ballots_of_a_new_election(&mut cluster).await;
     assert_eq!(left_undecided(&cluster, &queue, &ballots[0], Height(0)).await, (0, 1));
-    assert_eq!(cluster.voted(0), 1);
+    let own = cluster.node(BEHIND).replica().state().height();
+    assert_eq!(left_undecided(&cluster, &queue, &ballots[1], own).await, (0, 2));
+    assert_eq!(cluster.voted(0), 2);
 }
 
 #[tokio::test(start_paused = true)]
