@@ -119,10 +119,14 @@ impl EntryTracker {
 
     /// Wakes an entry's waiters with its outcome, and remembers it.
     fn decide(&mut self, hash: EntryHash, status: EntryStatus, refused_at: Option<Height>) {
+        self.wake(hash, &status);
+        self.remember(hash, status, refused_at);
+    }
+
+    fn wake(&mut self, hash: EntryHash, status: &EntryStatus) {
         for waiter in self.waiting.remove(&hash).unwrap_or_default() {
             let _ = waiter.send(status.clone()); // the waiter may have given up
         }
-        self.remember(hash, status, refused_at);
     }
 }
 
@@ -277,12 +281,22 @@ impl Replica {
         self.entries.lock().decide(hash, EntryStatus::Refused { code: code.into(), reason }, None);
     }
 
-    /// Like [`Replica::note_refused`], for an authority that has judged the entry on its final state at `height`.
+    /// Like [`Replica::note_refused`], for an authority that has announced its refusal on the final state at `height`.
     pub fn note_refused_at(&self, hash: EntryHash, height: Height, code: impl Into<Cow<'static, str>>, reason: String) {
         self.entries.lock().decide(hash, EntryStatus::Refused { code: code.into(), reason }, Some(height));
     }
 
-    /// Returns the height at which an entry was judged, while its status is `Refused`. Authorities up to 0.1.2 do not report it.
+    /// Like [`Replica::note_refused`], for a refusal that this node does not announce to its peers. One that was announced is kept.
+    pub(crate) fn note_refused_here(&self, hash: EntryHash, code: String, reason: String) {
+        let status = EntryStatus::Refused { code: code.into(), reason };
+        let mut entries = self.entries.lock();
+        entries.wake(hash, &status);
+        if entries.statuses.peek(&hash).is_none_or(|record| record.refused_at.is_none()) {
+            entries.remember(hash, status, None);
+        }
+    }
+
+    /// Returns the height with which an entry's refusal was announced, while its status is `Refused`. Authorities up to 0.1.2 name none.
     #[must_use]
     pub fn refused_at(&self, hash: &EntryHash) -> Option<Height> {
         self.entries.lock().statuses.peek(hash).and_then(|record| record.refused_at)
@@ -443,6 +457,8 @@ mod tests {
         replica.note_refused_at(hash, Height(7), "inquorate", "too few".to_owned());
         replica.note_queued(hash);
         assert_eq!(replica.refused_at(&hash), Some(Height(7)), "the refusal overtook the queue's answer");
+        replica.note_refused_here(hash, "inquorate".to_owned(), "too few".to_owned());
+        assert_eq!(replica.refused_at(&hash), Some(Height(7)), "this node has refused its own copy since");
 
         let _second = replica.watch(hash);
         replica.note_queued(hash);

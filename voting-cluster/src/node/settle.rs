@@ -56,17 +56,19 @@ pub(super) fn named_height(taken: &DeliveryAt) -> Option<Height> {
 
 /// Reports entries that the ledger's rules refuse in the final state at `height`.
 pub(super) async fn refuse(shared: &Shared, height: Height, refused: Vec<(EntryHash, Refusal)>) {
-    let refused = refused.into_iter().map(|(hash, refusal)| note(shared, height, hash, refusal.code(), refusal.to_string()));
+    let refused = refused.into_iter().map(|(hash, refusal)| note(shared, hash, refusal.code(), refusal.to_string()));
     announce(shared, height, refused.collect()).await;
 }
 
 /// Reports an entry that is invalid at every height.
 pub(super) async fn refuse_invalid(shared: &Shared, hash: EntryHash, code: &'static str, reason: String) {
-    announce(shared, Height(0), vec![note(shared, Height(0), hash, code, reason)]).await;
+    announce(shared, Height(0), vec![note(shared, hash, code, reason)]).await;
 }
 
 /// Repeats the refusal of an entry that is handed out again because its acknowledgement was lost, and returns whether there was one.
 /// The entry may have become valid since, but its sender has been told that it is refused.
+///
+/// Only a refusal that was announced has a height in the replica. Of any other, the sender knows nothing.
 pub(super) async fn repeat_refusal(shared: &Shared, taken: &DeliveryAt) -> bool {
     let (entry, replica) = (taken.delivery.hash, &shared.replica);
     let Some(seen) = named_height(taken).filter(|_| taken.delivery.attempt > 1) else { return false };
@@ -76,22 +78,28 @@ pub(super) async fn repeat_refusal(shared: &Shared, taken: &DeliveryAt) -> bool 
     true
 }
 
-/// Tells this node's hooks and waiters of a refusal.
-fn note(shared: &Shared, height: Height, entry: EntryHash, code: &'static str, reason: String) -> RefusedEntry {
+/// Tells this node's hooks of a refusal.
+fn note(shared: &Shared, entry: EntryHash, code: &'static str, reason: String) -> RefusedEntry {
     shared.hooks.refused(entry, code, &reason);
-    shared.replica.note_refused_at(entry, height, code, reason.clone());
     RefusedEntry { entry, code: code.to_owned(), reason }
 }
 
-/// Tells followers and peers of refused entries, and acknowledges them. Only the authority that took an entry does so.
+/// Tells this node's waiters of refused entries. The authority that took one also tells followers and peers, and acknowledges it.
 ///
 /// An entry that came without a height may have been judged on too old a state. Its refusal goes out without a height too, and peers
 /// ignore it: they have been sent the entry, and judge it themselves.
 async fn announce(shared: &Shared, height: Height, refused: Vec<RefusedEntry>) {
     let (mut mine, mut named, mut unnamed) = (Vec::new(), Vec::new(), Vec::new());
     for refusal in refused {
-        let Some(seen) = shared.taken.0.lock().remove(&refusal.entry) else { continue };
-        mine.push(refusal.entry);
+        let RefusedEntry { entry, code, reason } = refusal.clone();
+        let taken = shared.taken.0.lock().remove(&entry);
+        if taken.flatten().is_some() {
+            shared.replica.note_refused_at(entry, height, code, reason);
+        } else {
+            shared.replica.note_refused_here(entry, code, reason);
+        }
+        let Some(seen) = taken else { continue };
+        mine.push(entry);
         if seen.is_some() { named.push(refusal) } else { unnamed.push(refusal) }
     }
     let named = (!named.is_empty()).then(|| RefusedEntries::judged_at(height, named));

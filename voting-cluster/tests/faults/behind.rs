@@ -155,6 +155,28 @@ async fn an_entry_stays_refused_if_its_acknowledgement_is_lost() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_refusal_that_nobody_announced_is_not_repeated() {
+    let mut cluster = start().await;
+    cluster.election.id = ElectionId([9; 16]);
+    let (ballot, height) = (cluster.votes(0..1).remove(0).to_bytes(), cluster.node(0).replica().state().height());
+    // The test plays an authority that takes an early ballot, shares it, and dies.
+    cluster.queue.submit_at(ballot.clone(), height).await.unwrap();
+    assert_eq!(cluster.queue.take("test", 1, Duration::ZERO).await.unwrap().len(), 1);
+    let waiters: Vec<_> = (0..4).map(|index| cluster.node(index).replica().watch(ballot.hash())).collect();
+    let (peer, shared) = (cluster.network.join(NodeName::from("peer")), borsh::to_vec(&vec![ballot.clone()]).unwrap());
+    peer.broadcast(MessageKind::Entries, shared.into()).await.unwrap();
+    for waiter in waiters {
+        let outcome = waiter.wait(PATIENCE).await;
+        assert!(matches!(outcome, EntryStatus::Refused { .. }), "{outcome:?}");
+    }
+
+    let waiter = cluster.node(0).replica().watch(ballot.hash());
+    cluster.open(1).await;
+    let outcome = waiter.wait(PATIENCE).await;
+    assert!(matches!(outcome, EntryStatus::Final(_)), "{outcome:?}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_authority_that_catches_up_judges_by_the_last_block() {
     let mut cluster = start().await;
     cluster.ledgers[BEHIND].disk.send_replace(Disk::Hangs);
