@@ -12,6 +12,10 @@ use crate::replica::Replica;
 
 /// Marks the item whose `reason` is the height, in decimal.
 const NO_ENTRY: EntryHash = EntryHash([0; 32]);
+/// The part of a code that is kept. A replica remembers many refusals, and a faulty authority could fill a whole message with each.
+const MAX_CODE_BYTES: usize = 64;
+/// Likewise for a reason, which is one sentence.
+const MAX_REASON_BYTES: usize = 512;
 
 /// Entries that were refused, reported by the authority that took them from the queue.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -46,6 +50,7 @@ impl RefusedEntries {
     pub(crate) fn note_in(self, replica: &Replica) {
         let (height, refusals) = self.into_parts();
         for RefusedEntry { entry, code, reason } in refusals {
+            let (code, reason) = (shortened(code, MAX_CODE_BYTES), shortened(reason, MAX_REASON_BYTES));
             match height {
                 Some(height) => replica.note_refused_at(entry, height, code, reason),
                 None => replica.note_refused(entry, code, reason),
@@ -60,9 +65,30 @@ impl RefusedEntries {
     }
 }
 
+/// Cuts a text to at most `max_bytes`, and frees the rest.
+fn shortened(mut text: String, max_bytes: usize) -> String {
+    text.truncate(text.floor_char_boundary(max_bytes));
+    text.shrink_to_fit();
+    text
+}
+
 #[cfg(test)]
 mod tests {
+    use voting_core::testing::TestChain;
+
     use super::*;
+    use crate::boards::Boards;
+    use crate::replica::EntryStatus;
+
+    #[test]
+    fn a_replica_keeps_only_the_beginning_of_a_long_refusal() {
+        let (chain, entry) = (TestChain::new(4), EntryHash([4; 32]));
+        let replica = Replica::new(chain.state.clone(), None, Boards::new(chain.chain()));
+        let refusal = RefusedEntry { entry, code: "c".repeat(1_000), reason: "€".repeat(1_000) };
+        RefusedEntries::judged_at(Height(7), vec![refusal]).note_in(&replica);
+        let (code, reason) = ("c".repeat(MAX_CODE_BYTES), "€".repeat(MAX_REASON_BYTES / "€".len()));
+        assert_eq!(replica.status(&entry), EntryStatus::Refused { code: code.into(), reason });
+    }
 
     #[test]
     fn released_and_new_processes_read_each_others_refusals() {

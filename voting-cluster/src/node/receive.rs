@@ -83,8 +83,16 @@ impl<D: Fn(NodeName, Message)> Router<'_, D> {
         }
     }
 
+    /// Whether a sender is an authority of the current epoch.
+    fn is_authority(&self, sender: &NodeName) -> bool {
+        self.shared.seat().epoch.authorities.iter().any(|authority| authority.name == sender.0)
+    }
+
     /// Notes a peer's refusals. It has not shared those entries, and somebody in this process may wait for them.
     fn refusals(&self, Envelope { from, bytes, .. }: &Envelope) {
+        if !self.is_authority(from) {
+            return;
+        }
         match RefusedEntries::from_canonical(bytes) {
             Ok(refused) if refused.has_height() => refused.note_in(&self.shared.replica),
             Ok(_) => {}
@@ -104,7 +112,7 @@ impl<D: Fn(NodeName, Message)> Router<'_, D> {
 
     fn short(&self, from: NodeName, message: ShortMessage) {
         // Each sender takes memory. A leader of the next epoch gets no answer, so it sends its proposals whole.
-        if self.shared.seat().epoch.authorities.iter().all(|authority| authority.name != from.0) {
+        if !self.is_authority(&from) {
             return;
         }
         let mut short = self.shared.short.lock();
@@ -149,10 +157,12 @@ mod tests {
     use std::time::Duration;
 
     use voting_core::entry::{Act, Entry, OfficerAct};
+    use voting_core::ids::{EntryHash, Height};
     use voting_core::seams::Transport as _;
     use voting_core::testing::definition;
 
     use super::*;
+    use crate::follow::RefusedEntry;
     use crate::membership::SignedHeartbeat;
     use crate::{Embedded, EmbeddedConfig, EntryStatus};
 
@@ -178,6 +188,19 @@ mod tests {
             let status = waiter.wait(PATIENCE).await;
             assert!(matches!(status, EntryStatus::Final(_)), "{status:?}");
         }
+        network.shutdown().await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn an_authority_ignores_refusals_from_outside_its_epoch() {
+        let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+        let (peer, entry) = (network.network().join("peer".into()), EntryHash([4; 32]));
+        let refusal = RefusedEntry { entry, code: "inquorate".to_owned(), reason: "too few".to_owned() };
+        let message = RefusedEntries::judged_at(Height(1), vec![refusal]);
+        peer.broadcast(MessageKind::Status, message.to_canonical().into()).await.unwrap();
+        // Messages are read in order, so a later block shows that this one has been read.
+        network.submit(&new_election(&network, 1), PATIENCE).await.unwrap();
+        assert_eq!(network.replica().status(&entry), EntryStatus::Unknown);
         network.shutdown().await.unwrap();
     }
 
