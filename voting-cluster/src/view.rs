@@ -58,7 +58,7 @@ impl Chain {
     }
 
     /// Asks the authorities for their final heights, and waits until the replica has those blocks. Returns false if it is still behind
-    /// after `patience`. Authorities that do not answer within half a second are not waited for.
+    /// after `patience`. Authorities that do not answer delay it by up to a second: half for the inquiry that is under way, and half for its own.
     pub async fn catch_up(&self, patience: Duration) -> bool {
         let epoch = Arc::clone(self.replica.state().epoch());
         let quorum = usize::from(epoch.quorum);
