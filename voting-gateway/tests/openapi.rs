@@ -78,6 +78,18 @@ async fn a_response_that_differs_from_the_description_is_noticed() {
     gateway.stop().await;
 }
 
+/// Client generators take a field with a default for one that is always there.
+#[test]
+fn what_older_gateways_omit_has_no_default() {
+    let spec: Value = serde_json::from_str(include_str!("../openapi.json")).unwrap();
+    for (model, schema) in spec["components"]["schemas"].as_object().unwrap() {
+        for (name, field) in schema["properties"].as_object().into_iter().flatten() {
+            let is_later = field["description"].as_str().is_some_and(|text| text.contains("older gateways"));
+            assert!(!is_later || field.get("default").is_none(), "{model}.{name}: add the model to WITH_LATER_FIELDS");
+        }
+    }
+}
+
 #[test]
 fn every_field_has_a_type() {
     let spec: Value = serde_json::from_str(include_str!("../openapi.json")).unwrap();

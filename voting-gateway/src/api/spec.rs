@@ -120,6 +120,7 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "Election",
     "ElectionResult",
     "ErasureStatus",
+    "LiveTally",
     "MeetingMember",
     "MeetingMembers",
     "MemberErased",
