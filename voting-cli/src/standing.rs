@@ -9,8 +9,7 @@ pub(crate) fn describe(standing: &VoterStanding, reason: Option<&str>) -> Vec<St
     let cannot = || format!("You cannot vote: {}.", reason.map_or(standing.status.explanation(), explain_reason));
     let first = match (standing.status, standing.voted) {
         (VotingStatus::Cancelled, Some(_)) => Some("The election was cancelled, so your ballot does not count.".to_owned()),
-        (_, Some(VotedBy::Voter)) => Some(own_ballot(standing).to_owned()),
-        (_, Some(VotedBy::Proxy)) => Some("Your proxy has voted for you.".to_owned()),
+        (_, Some(by)) => Some(ballot(by, standing.paper).to_owned()),
         (VotingStatus::CanVote, _) if reason.is_none() => {
             standing.represented.then(|| "Another member holds your proxy.".to_owned())
         }
@@ -43,12 +42,13 @@ pub(crate) fn proxies_left(standing: &VoterStanding) -> Option<String> {
     Some(format!("You have yet to vote for {whom} whom you represent: use `voting vote` with --for NAME or --for-all."))
 }
 
-const fn own_ballot(standing: &VoterStanding) -> &'static str {
-    match standing.paper {
-        Some(PaperStanding::ReplacesOnline) => "You have voted on paper, and that ballot replaces your online one.",
-        Some(PaperStanding::SetAside) => "You have voted. Your online ballot counts, and your paper ballot is set aside.",
-        Some(_) => "You have voted on paper.",
-        None => "You have voted.",
+const fn ballot(by: VotedBy, paper: Option<PaperStanding>) -> &'static str {
+    match (paper, by) {
+        (Some(PaperStanding::ReplacesOnline), _) => "Your paper ballot replaces the online ballot cast in your name.",
+        (Some(PaperStanding::SetAside), _) => "The online ballot cast in your name counts, and your paper ballot is set aside.",
+        (Some(_), _) => "You have voted on paper.",
+        (None, VotedBy::Proxy) => "Your proxy has voted for you.",
+        (None, _) => "You have voted.",
     }
 }
 
@@ -68,6 +68,16 @@ mod tests {
         holder.proxies_left = 2;
         assert!(describe(&holder, Some("already_voted")).join(" ").contains("yet to vote for 2 members"));
         assert_eq!(in_brief(&holder), "proxies to cast");
+    }
+
+    #[test]
+    fn a_proxys_online_ballot_is_not_called_the_members_own() {
+        let mut standing = VoterStanding::of_older_gateway(Phase::Closed, Some("closed"), true, false);
+        (standing.voted, standing.paper) = (Some(VotedBy::Voter), Some(PaperStanding::ReplacesOnline));
+        assert_eq!(describe(&standing, None), ["Your paper ballot replaces the online ballot cast in your name."]);
+        (standing.voted, standing.paper) = (Some(VotedBy::Proxy), Some(PaperStanding::SetAside));
+        assert_eq!(describe(&standing, None), ["The online ballot cast in your name counts, and your paper ballot is set aside."]);
+        assert_eq!(in_brief(&standing), "voted by proxy");
     }
 
     #[test]

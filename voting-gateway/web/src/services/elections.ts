@@ -41,7 +41,7 @@ export type Group = 'toVote' | 'upcoming' | 'voted' | 'closed' | 'others';
 export function groupOf({ phase, eligible, standing }: Pick<ElectionListItem, 'phase' | 'eligible' | 'standing'>): Group {
   if (isOver(phase)) return 'closed';
   if (standing?.proxies_left) return 'toVote';
-  if (standing?.voted === 'voter') return 'voted';
+  if (standing?.voted === 'voter' || standing?.paper) return 'voted';
   if (!eligible || standing?.status === 'no-question') return 'others';
   return phase === 'open' ? 'toVote' : 'upcoming';
 }

@@ -232,7 +232,7 @@ test('tells those who voted on paper, and the one who voted both ways', async ()
 
   await office.api('POST', `/elections/${id}/paper/mark`, { labels: ON_PAPER.map(String) });
   await page.reload();
-  await shows(page, 'Your paper ballot replaces your online ballot');
+  await shows(page, 'Your paper ballot replaces the online ballot cast in your name');
   await visit(links[ON_PAPER[0]], async (other) => {
     await shows(other, 'You have voted on paper');
     assert.equal(await other.getByRole('link', { name: 'Vote', exact: true }).count(), 0);
@@ -319,7 +319,7 @@ test('says so in the result, the spreadsheet and the minutes', async () => {
 test('marks the online ballot that paper has replaced', async () => {
   const { context, page, faults } = bothWays;
   await page.reload();
-  await shows(page, 'Your paper ballot replaces your online ballot');
+  await shows(page, 'Your paper ballot replaces the online ballot cast in your name');
   await page.goto(`/app/check?ballot=${await page.locator('main [data-code]').getAttribute('data-code')}`);
   await shows(page, 'It was replaced by a paper ballot');
   assert.deepEqual(faults, []);

@@ -137,7 +137,7 @@ impl StandingBallot {
             contests: standing.contests.clone(),
             last_sequence,
             voted: standing.voted.is_some(),
-            in_person: standing.voted == Some(VotedBy::Voter),
+            in_person: standing.voted == Some(VotedBy::Voter) || standing.paper.is_some(),
             standing: Some(standing),
         }
     }

@@ -57,7 +57,7 @@ impl Facts {
         let is_voter = matches!(self.asker, Asker::Voter | Asker::Holder);
         VoterStanding {
             status: self.status(),
-            voted: self.voted(),
+            voted: if is_own && self.is_set_aside() { self.online } else { self.voted() },
             online: is_own && self.online == Some(VotedBy::Voter),
             paper: self.mark.filter(|_| is_own && !is_void).map(|rule| self.paper(rule)),
             represented: self.is_represented,
@@ -67,8 +67,13 @@ impl Facts {
         }
     }
 
+    /// Who has cast a ballot, whether it counts or not. A holder is told no more, or they could tell paper from online.
     fn voted(&self) -> Option<VotedBy> {
         self.mark.map(|_| VotedBy::Voter).or(self.online)
+    }
+
+    fn is_set_aside(&self) -> bool {
+        self.mark.is_some_and(|rule| self.paper(rule) == PaperStanding::SetAside)
     }
 
     fn status(&self) -> VotingStatus {

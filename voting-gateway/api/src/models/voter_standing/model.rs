@@ -14,7 +14,9 @@ pub struct VoterStanding {
     pub status: VotingStatus,
     /// For each contest, whether the voter may answer it. Empty if that is not known.
     pub contests: Vec<bool>,
-    /// Who has cast a ballot for the voter, online or on paper. Omitted if nobody has.
+    /// Who has cast the voter's ballot, online or on paper. Omitted if nobody has.
+    ///
+    /// A voter who has two is told of the one that counts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voted: Option<VotedBy>,
     /// Whether the ledger holds an online ballot that the caller cast for themselves, so that they have a receipt.
@@ -82,9 +84,9 @@ pub enum PaperStanding {
     Counts,
     /// It counts unless the voter votes online.
     CountsSoFar,
-    /// It counts instead of an online ballot.
+    /// It counts instead of an online ballot, which a proxy may have cast.
     ReplacesOnline,
-    /// An online ballot counts instead.
+    /// An online ballot counts instead, which a proxy may have cast.
     SetAside,
 }
 

@@ -77,7 +77,7 @@ fn a_paper_ballot_counts_as_the_rule_says() {
         (marked(Precedence::PaperWins), json!("counts")),
         (Facts { online: OWN, ..marked(Precedence::PaperWins) }, json!("replaces-online")),
         (Facts { online: OWN, ..marked(Precedence::FirstWins) }, json!("set-aside")),
-        (Facts { online: BY_PROXY, ..marked(Precedence::FirstWins) }, json!("set-aside")),
+        (Facts { online: BY_PROXY, ..marked(Precedence::PaperWins) }, json!("replaces-online")),
         (marked(Precedence::OnlineWins), json!("counts-so-far")),
         (Facts { phase: Phase::Closed, ..marked(Precedence::OnlineWins) }, json!("counts")),
         (Facts { phase: Phase::Cancelled, ..marked(Precedence::PaperWins) }, Value::Null),
@@ -85,6 +85,19 @@ fn a_paper_ballot_counts_as_the_rule_says() {
     for (facts, paper) in cases {
         let standing = facts.clone().judge();
         assert_eq!((json!(standing.paper), standing.voted), (paper, OWN), "{facts:?}");
+    }
+}
+
+#[test]
+fn a_member_whose_paper_is_set_aside_is_told_that_their_proxy_has_voted() {
+    for (rule, status) in
+        [(Precedence::FirstWins, VotingStatus::VotedOnPaper), (Precedence::OnlineWins, VotingStatus::CanVoteAgain)]
+    {
+        let both = Facts { online: BY_PROXY, ..marked(rule) };
+        let own = both.clone().judge();
+        assert_eq!((own.status, own.voted, own.paper), (status, BY_PROXY, Some(PaperStanding::SetAside)), "{rule:?}");
+        assert!(crate::full::StandingBallot::new(None, 0, own).in_person, "released clients offer no ballot then");
+        assert_eq!(Facts { asker: Asker::Holder, ..both }.judge(), Facts { online: OWN, ..holder() }.judge(), "{rule:?}");
     }
 }
 

@@ -60,7 +60,7 @@ function Whole({ seat, election, standing }: { seat: Seat; election: Election; s
   const isOpen = election.phase === 'open';
   const all = isOpen ? mandatesIn(standing, election.id) : [];
   const mandates = all.filter((mandate) => mandate.for !== undefined);
-  const hasProxyVoted = all.some((mandate) => mandate.for === undefined && mandate.standing?.voted === 'proxy');
+  const hasProxyVoted = all.some((mandate) => mandate.for === undefined && isDue(mandate) && mandate.standing?.voted === 'proxy');
   const losses = useLosses(seat, useReceipts(seat, [election.id]), standing, election.restores ?? []);
   const lostStep = useLostStep(seat, standing);
   useNews(standing, standingNews);
