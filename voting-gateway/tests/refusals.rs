@@ -16,10 +16,11 @@ use voting_cluster::transport::MemoryNetwork;
 use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, EntryBytes};
-use voting_core::ids::{Height, PartitionId};
+use voting_core::ids::{ElectionId, Height, PartitionId};
 use voting_core::seams::{BallotQueue, Ledger, NodeName, QueueError, SubmitOutcome};
 use voting_gateway::{Backend, Config, GatewayState, Role};
 
+use crate::members_only::announce_hidden;
 use crate::organisers::someone;
 use crate::support::intercepted::{Intercepted, OnSubmit};
 use crate::support::lagging::Lag;
@@ -100,6 +101,33 @@ async fn a_gateway_that_lags_catches_up_before_it_refuses() {
     assert_eq!(here.post(&format!("/elections/{id}/close"), Some(&admin), json!({"publish": false})).await.0, 200);
     let (status, answer) = ask_there(Method::POST, format!("/elections/{id}/publish-result"), Some(json!({}))).await;
     assert_eq!(status, 200, "{answer}");
+    there.stop().await;
+    lag.end();
+    here.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_outsider_waits_for_a_hidden_election_as_for_an_unknown_one() {
+    let here = Gateway::start().await;
+    let mut lag = None;
+    let there = here.another(|backend| lag = Some(Lag::noticed(backend))).await;
+    let (lag, admin) = (lag.unwrap(), here.login("admin").await);
+    let hidden = announce_hidden(&here, &admin, |_| {}).await;
+    // A ballot for another election is refused before any look at the state.
+    let other = here.announce(&admin, |_| {}).await;
+    let ballot = json!({"ballot": STANDARD.encode(here.ballot(&other, &key_of(1), 1, marks(&[0])).await.to_canonical())});
+    for id in [hidden, ElectionId::on_chain(PartitionId::MAIN, [7; 16]).to_string()] {
+        for (method, resource, body) in [(Method::GET, "elections", None), (Method::PUT, "votes", Some(ballot.clone()))] {
+            lag.fall_behind().await;
+            here.draft(&admin, |_| {}).await;
+            let path = format!("/{resource}/{id}");
+            let mut asked = Box::pin(here.ask_at(there.address, method, &path, None, body));
+            let early = tokio::time::timeout(Duration::from_millis(100), &mut asked).await;
+            assert!(early.is_err(), "{path} was answered at once: {early:?}");
+            lag.release();
+            assert_eq!(asked.await.1["code"], "unknown_election", "{path}");
+        }
+    }
     there.stop().await;
     lag.end();
     here.stop().await;

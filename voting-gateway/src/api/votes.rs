@@ -12,7 +12,6 @@ use voting_api::full::{BallotStatus, ReceiptModel};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::codec::Canonical;
-use voting_core::crypto::PublicKey;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Position};
 
@@ -41,6 +40,14 @@ enum CastResponse {
     Pending(Json<PendingBallot>, #[oai(header = "Location")] String),
 }
 
+/// A ballot for an election that its sender may know of.
+struct Admitted {
+    election: Arc<ElectionState>,
+    signed: SignedBallot,
+    /// Who wants the ballot's key certified.
+    caller: Option<Box<Caller>>,
+}
+
 #[OpenApi]
 impl VotesApi {
     /// Cast a ballot
@@ -60,20 +67,17 @@ impl VotesApi {
         body: Json<CastBallot>,
     ) -> Result<CastResponse, Problem> {
         // Hundreds of these futures wait for a block at a time, so what not every ballot needs is boxed.
-        let caller = if certify.0 == Some(true) { Some(Box::new(Box::pin(self.0.access.signed_in(headers)).await?)) } else { None };
-        let bytes = STANDARD
-            .decode(&body.ballot)
-            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: not base64: {error}")))?;
-        let signed = SignedBallot::from_canonical(&bytes)
-            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: {error}")))?;
-        let election = self.0.ledgers.election(&election_id, false)?;
-        let key = signed.ballot.voter;
-        match self.record(&election, &body, &signed, caller.as_deref()).await {
-            Err(_) if Box::pin(self.is_outsider(&election_id, &key, caller.as_deref())).await? => {
-                Err(unknown_election(&election_id))
-            }
-            outcome => outcome,
+        let admit = || Box::pin(self.admit(headers, &election_id.0, certify.0 == Some(true), &body.0));
+        let mut admitted = admit().await;
+        // The election or the key may be in a block that has not arrived. A hidden election waits like an unknown one.
+        if admitted.is_err()
+            && let Ok(id) = election_id.0.parse::<ElectionId>()
+        {
+            Box::pin(self.0.ledgers.catch_up(id)).await?;
+            admitted = admit().await;
         }
+        let Admitted { election, signed, caller } = admitted?;
+        self.record(&election, &body, &signed, caller.as_deref()).await
     }
 
     /// Get a ballot's status
@@ -120,6 +124,21 @@ impl VotesApi {
 }
 
 impl VotesApi {
+    /// Reads a ballot and finds its election. An outsider gets the same problems as for an election that does not exist.
+    async fn admit(&self, headers: &HeaderMap, id: &str, certify: bool, request: &CastBallot) -> Result<Admitted, Problem> {
+        let caller = if certify { Some(Box::new(Box::pin(self.0.access.signed_in(headers)).await?)) } else { None };
+        let bytes = STANDARD
+            .decode(&request.ballot)
+            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: not base64: {error}")))?;
+        let signed = SignedBallot::from_canonical(&bytes)
+            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: {error}")))?;
+        let election = self.0.ledgers.election(id, false)?;
+        if self.is_outsider(&election, &signed, caller.as_deref()).await? {
+            return Err(unknown_election(id));
+        }
+        Ok(Admitted { election, signed, caller })
+    }
+
     async fn record(
         &self,
         election: &Arc<ElectionState>,
@@ -146,10 +165,19 @@ impl VotesApi {
         })
     }
 
-    /// In a members-only election, a ballot that comes without a session must show by its key that the sender is a member.
-    async fn is_outsider(&self, id: &str, key: &PublicKey, caller: Option<&Caller>) -> Result<bool, Problem> {
-        let meeting = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
-        Ok(meeting.voter_of_key(key).is_none() && !self.0.access.admits(caller, &meeting).await?)
+    /// In a members-only election, a ballot that comes without a session must show that the sender is a member: by its key, or by
+    /// being recorded already.
+    async fn is_outsider(
+        &self,
+        election: &Arc<ElectionState>,
+        signed: &SignedBallot,
+        caller: Option<&Caller>,
+    ) -> Result<bool, Problem> {
+        let meeting = self.0.ledgers.meeting_of(election);
+        if meeting.voter_of_key(&signed.ballot.voter).is_some() || election.ballot_position(signed.hash()).is_some() {
+            return Ok(false);
+        }
+        Ok(!Box::pin(self.0.access.admits(caller, &meeting)).await?)
     }
 
     fn pending(&self, hash: BallotHash) -> CastResponse {

@@ -158,10 +158,7 @@ impl Pipeline {
             Err(problem) => return problem.into_response(),
         };
         jobs::report(0, 0);
-        if let Err(problem) = catch_up::before(&self.state.ledgers, (method, path), operation).await {
-            return problem.into_response();
-        }
-        let is_private = match members_only::conceal(&self.state.access, &mut request, operation).await {
+        let is_private = match self.catch_up_and_conceal(&mut request, (method, path), operation).await {
             Ok(is_private) => is_private,
             Err(problem) => return problem.into_response(),
         };
@@ -183,6 +180,24 @@ impl Pipeline {
             Some(claim) => Box::pin(idempotency::run(claim, operation.unwrap_or_default(), handled)).await,
             None => handled.await,
         }
+    }
+
+    /// Brings the replica up to date if need be, and hides members-only elections. Returns whether the response concerns one.
+    async fn catch_up_and_conceal(
+        &self,
+        request: &mut Request,
+        (method, path): (&Method, &str),
+        operation: Option<&str>,
+    ) -> Result<bool, Problem> {
+        // This comes first, because an election that arrived after the concealment would not be hidden.
+        let has_waited = catch_up::before(&self.state.ledgers, (method, path), operation).await?;
+        let is_private = members_only::conceal(&self.state.access, request, operation).await?;
+        let concealed = request.uri().path();
+        if !has_waited && concealed != path {
+            // An unknown id would have waited, so an answer at once would give the election away.
+            catch_up::before(&self.state.ledgers, (method, concealed), operation).await?;
+        }
+        Ok(is_private)
     }
 
     /// Calls the handler, and turns every error into a problem.
