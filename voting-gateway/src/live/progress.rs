@@ -47,10 +47,9 @@ pub(super) async fn poll(state: WeakState, hub: mpsc::WeakSender<Command>, mut d
 }
 
 async fn inquire(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(BallotHash, Value)> {
-    let mut statuses = Vec::with_capacity(ballots.len());
-    for ballot in ballots {
-        statuses.push((ballot, state.ledgers.review_ballot(ballot).await));
-    }
+    // Each refusal needs the authorities' heights. Concurrent reviews share an inquiry.
+    let reviews = ballots.into_iter().map(|ballot| async move { (ballot, state.ledgers.review_ballot(ballot).await) });
+    let statuses = join_all(reviews).await;
     let pending = statuses.iter().filter(|(_, status)| *status == EntryStatus::Pending);
     let submitted =
         pending.filter_map(|(ballot, _)| Some((*ballot, state.ledgers.submitted_ballot(ballot)?))).take(MAX_POLLED_BALLOTS);
