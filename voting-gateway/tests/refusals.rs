@@ -1,7 +1,7 @@
 //! One authority's refusal is only an opinion. The gateway reports it once its own replica agrees.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -18,7 +18,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, EntryBytes};
 use voting_core::ids::{ElectionId, Height, PartitionId};
 use voting_core::seams::{BallotQueue, Ledger, NodeName, QueueError, SubmitOutcome};
-use voting_gateway::{Backend, Config, GatewayState, Role};
+use voting_gateway::{Backend, Config, GatewayState, Limits, Role};
 
 use crate::members_only::announce_hidden;
 use crate::organisers::someone;
@@ -204,5 +204,39 @@ async fn a_first_ballot_is_not_refused_because_its_certification_is_late() {
     let ballot = json!({"ballot": STANDARD.encode(gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical())});
     let (status, answer) = gateway.ask(Method::PUT, &format!("/votes/{id}?certify=true"), Some(&alice), Some(ballot)).await;
     assert_eq!(status, 201, "{answer}");
+    gateway.stop().await;
+}
+
+/// Counts the certifications that it passes on.
+struct CountsCertifications(Arc<AtomicUsize>);
+
+#[async_trait]
+impl OnSubmit for CountsCertifications {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        let certifies = matches!(Entry::from_canonical(entry.as_slice()), Ok(Entry::Certify(_)));
+        self.0.fetch_add(usize::from(certifies), Ordering::SeqCst);
+        queue.submit(entry).await
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_first_ballot_whose_key_is_refused_is_tried_and_charged_once() {
+    let (config, submitted) = (roomy(), Arc::new(AtomicUsize::new(0)));
+    let config = Config { limits: Limits { ballots_per_voter: 2, ..config.limits }, ..config };
+    let gateway = Gateway::with(config, |backend| {
+        backend.queue =
+            Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: CountsCertifications(Arc::clone(&submitted)) });
+    })
+    .await;
+    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let id = gateway.open(&admin, |_| {}).await;
+    let ballot = json!({"ballot": STANDARD.encode(gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await.to_canonical())});
+    assert_eq!(gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await.0, 200);
+    for is_limited in [false, false, true] {
+        let (status, answer) =
+            gateway.ask(Method::PUT, &format!("/votes/{id}?certify=true"), Some(&alice), Some(ballot.clone())).await;
+        assert_eq!((status >= 400, status == 429), (true, is_limited), "{answer}");
+    }
+    assert!(submitted.load(Ordering::SeqCst) <= 2, "at most one for each ballot that was checked");
     gateway.stop().await;
 }

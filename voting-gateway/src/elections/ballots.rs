@@ -25,7 +25,7 @@ pub(crate) enum Cast {
     Pending,
 }
 
-/// A ballot that the ledger's state accepts.
+/// A verdict on a ballot that needs no second look.
 enum Checked {
     Recorded(Position),
     /// It is valid in `election`, behind the certification if there is one.
@@ -33,6 +33,8 @@ enum Checked {
         election: Arc<ElectionState>,
         certification: Option<EntryBytes>,
     },
+    /// Its key could not be certified. Another attempt would only submit the same certification again.
+    KeyRefused(Problem),
 }
 
 impl Elections {
@@ -46,6 +48,13 @@ impl Elections {
         voter: Option<(Pseudonym, Entitlement)>,
     ) -> Result<Cast, Problem> {
         let (id, deadline) = (election.id(), Instant::now() + self.ledgers.ballot_wait());
+        // A limit by key would not hold, because a voter who has none can make any number of keys.
+        if let Some((pseudonym, _)) = voter
+            && own_key(&self.ledgers.meeting_of(election), &pseudonym).is_none()
+            && !self.first_ballot_rates.take_one(&pseudonym)
+        {
+            return Err(Problem::too_many("too many ballots from this voter; wait a minute", Duration::from_secs(60)));
+        }
         let checked = match self.check(election, (hash, &signed.ballot), voter).await {
             // Another gateway may already have told the voter that the vote is open, or that the key is certified.
             Err(problem) if depends_on_state(&problem) => Box::pin(self.check_again(id, (hash, &signed.ballot), voter)).await?,
@@ -53,6 +62,7 @@ impl Elections {
         };
         let (cast, position) = match checked {
             Checked::Recorded(position) => (Cast::AlreadyRecorded(position), position),
+            Checked::KeyRefused(problem) => return Err(problem),
             Checked::New { election, certification } => {
                 let entry = self.verified(&election, signed).await?;
                 match self.ledgers.submit_ballot((id, hash), entry.bytes(), certification).await? {
@@ -80,12 +90,20 @@ impl Elections {
             return Err(Code::BallotVoided.into());
         }
         self.ledgers.check_deadline(election)?;
-        let certification = self.first_key(election, ballot, voter).await?;
-        let election = match certification {
-            Some(_) => Arc::clone(election),
-            None => self.ledgers.check_ballot(ballot)?,
-        };
-        Ok(Checked::New { election, certification })
+        let roll = self.ledgers.meeting_of(election);
+        if let Some((pseudonym, entitlement)) = voter.filter(|(voter, _)| own_key(&roll, voter).is_none()) {
+            ballot.voter.check().map_err(|error| Problem::new(Code::InvalidKey, error.to_string()))?;
+            let certified = CertifiedVoter { pseudonym, key: ballot.voter, weight: entitlement.to_certified() };
+            let certification = Box::pin(self.ledgers.certification_for(&certified, ballot)).await;
+            if certification.is_some() {
+                return Ok(Checked::New { election: Arc::clone(election), certification });
+            }
+            // The two do not fit one block as things stand. Certifying the key now mends the cause or reports it.
+            if let Err(problem) = Box::pin(self.certify_voter_key(roll.id(), pseudonym, ballot.voter, entitlement)).await {
+                return Ok(Checked::KeyRefused(problem));
+            }
+        }
+        Ok(Checked::New { election: self.ledgers.check_ballot(ballot)?, certification: None })
     }
 
     /// Like [`Self::check`], once the replica has caught up with the authorities.
@@ -108,29 +126,6 @@ impl Elections {
         self.ledgers.check_entry(challenge).await?;
         self.opened_ballots.add(ballot.hash());
         Ok(())
-    }
-
-    /// Returns the certification that goes with a voter's first ballot. If the two do not fit one block as things stand, the key is
-    /// certified now, which mends the cause or reports it.
-    async fn first_key(
-        &self,
-        election: &Arc<ElectionState>,
-        ballot: &Ballot,
-        voter: Option<(Pseudonym, Entitlement)>,
-    ) -> Result<Option<EntryBytes>, Problem> {
-        let roll = self.ledgers.meeting_of(election);
-        let Some((pseudonym, entitlement)) = voter.filter(|(voter, _)| own_key(&roll, voter).is_none()) else { return Ok(None) };
-        // A limit by key would not hold, because such a voter can make any number of keys.
-        if !self.first_ballot_rates.take_one(&pseudonym) {
-            return Err(Problem::too_many("too many ballots from this voter; wait a minute", Duration::from_secs(60)));
-        }
-        ballot.voter.check().map_err(|error| Problem::new(Code::InvalidKey, error.to_string()))?;
-        let certified = CertifiedVoter { pseudonym, key: ballot.voter, weight: entitlement.to_certified() };
-        let certification = Box::pin(self.ledgers.certification_for(&certified, ballot)).await;
-        if certification.is_none() {
-            Box::pin(self.certify_voter_key(roll.id(), pseudonym, ballot.voter, entitlement)).await?;
-        }
-        Ok(certification)
     }
 
     async fn verified(&self, election: &ElectionState, signed: &SignedBallot) -> Result<Arc<VerifiedEntry>, Problem> {
