@@ -5,15 +5,24 @@ import { responseBody } from '../api/http';
 import { isOver } from 'voting-sdk/api/phases';
 import type { Election, ElectionListItem, NewElection, VoterStanding } from 'voting-sdk/api/types';
 
+/** Loads what works out a standing, for a response that lacks one. */
+export const olderGateway = () => import('./olderGateway');
+
 /** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
-const getElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/elections'));
+const getElections = (): Promise<ElectionListItem[]> =>
+  responseBody(api.GET('/elections')).then((list) =>
+    list.every((election) => election.standing) ? list : olderGateway().then((older) => older.completeList(list)),
+  );
 
 /** Returns the elections that the caller may vote in. */
 export const getEligibleElections = async (): Promise<ElectionListItem[]> =>
   (await getElections()).filter((election) => election.eligible);
 
+/** Returns an election with the caller's standing. Only a meeting has none. */
 export const getElectionDetails = (id: string): Promise<Election> =>
-  responseBody(api.GET('/elections/{id}', { params: { path: { id } } }));
+  responseBody(api.GET('/elections/{id}', { params: { path: { id } } })).then((election) =>
+    election.standing || election.meeting === id ? election : olderGateway().then((older) => older.completeElection(election)),
+  );
 
 /** Creates a draft. The same key and content return the same draft. */
 export const createElection = (election: NewElection, key: string): Promise<Election> =>

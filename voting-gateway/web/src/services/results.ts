@@ -7,6 +7,12 @@ import type { ElectionListItem, ElectionResult, ListedBallot } from 'voting-sdk/
 export const getResults = (id: string): Promise<ElectionResult> =>
   responseBody(api.GET('/elections/{id}/results', { params: { path: { id } } }));
 
+/** Whether a result can be shown. An older gateway's has contests but no accounts of them, so a page asks until a newer one answers. */
+export const isAccounted = ({ accounts, contests }: ElectionResult): boolean => accounts !== undefined || contests.length === 0;
+
+/** Whether there is no need to ask for a result again. */
+export const isComplete = (result: ElectionResult | undefined): boolean => result?.final === true && isAccounted(result);
+
 const getVotedElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/user/voted-elections'));
 
 /** Events per request. Not every event is a ballot. */

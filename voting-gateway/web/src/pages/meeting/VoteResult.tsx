@@ -4,10 +4,12 @@ import { useTranslations } from 'use-intl';
 import '../../styles/result.css';
 import '../../styles/voteResult.css';
 import { Section } from '../../i18n/sections';
+import { isAccounted } from '../../services/results';
 import { Bars } from '../../ui/Bars';
 import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
+import { Skeleton } from '../../ui/Skeleton';
 import { useVotes } from '../../ui/votes';
 import { type Account, decidingOf, hasTotals, scaleOf } from '../result/account';
 import { DecisionNotice, reasonIn } from '../result/Decision';
@@ -34,6 +36,7 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
       <Loaded query={query}>
         {({ election, result }) => (
           <div className="vote-results stack-wide">
+            {!isAccounted(result) && <Skeleton blocks={1} />}
             {result.accounts?.map((account) => (
               <Question key={account.contest} account={account} isNamed={needsSubtitles(election)} mostBars={mostBars} />
             ))}

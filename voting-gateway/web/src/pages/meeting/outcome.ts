@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import { getElectionDetails } from '../../services/elections';
-import { getResults } from '../../services/results';
+import { getResults, isComplete } from '../../services/results';
 
 const RETRY_MS = 2_000;
 
@@ -13,5 +13,5 @@ export const outcomeQuery = (vote: string) =>
       return { election, result };
     },
     staleTime: Infinity,
-    refetchInterval: ({ state }) => (state.data?.result.final ? false : RETRY_MS),
+    refetchInterval: ({ state }) => (isComplete(state.data?.result) ? false : RETRY_MS),
   });

@@ -32,7 +32,8 @@ function adviceFor({ ballot, election, isReplaced }: MissingNoticeProps): Advice
   if (ballot.lacksElection) return 'gone';
   if (isReplaced) return 'replaced';
   if (!election) return 'ifOpen';
-  if (election.standing?.voted === 'voter' || election.standing?.paper) return canVote(election) ? 'otherCountsSoFar' : 'otherCounts';
+  if (election.standing?.voted === 'voter' || election.standing?.paper)
+    return canVote(election) ? 'otherCountsSoFar' : 'otherCounts';
   if (isOver(election.phase)) return 'over';
   return election.phase === 'open' ? 'again' : 'later';
 }

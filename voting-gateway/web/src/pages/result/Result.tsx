@@ -13,7 +13,7 @@ import { useLive } from '../../app/live';
 import { useRefetchOnChange } from '../../app/electionUpdates';
 import { electionQuery } from '../../services/elections';
 import { reduceResult } from '../../services/live';
-import { resultsQuery } from '../../services/results';
+import { isAccounted, isComplete, resultsQuery } from '../../services/results';
 import { announce } from '../../ui/announcer';
 import { Button, ButtonLink } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
@@ -114,9 +114,10 @@ function Figures({ election }: { election: Election }) {
   const live = useLive<ElectionResult | undefined>(`election:${election.id}:results`, reduceResult);
   const query = useQuery({
     ...resultsQuery(election.id),
-    refetchInterval: (current) => ((live.lost || live.data === undefined) && current.state.data?.final !== true && !current.state.error ? POLL_MS : false),
+    refetchInterval: (current) => ((live.lost || live.data === undefined) && !isComplete(current.state.data) && !current.state.error ? POLL_MS : false),
   });
-  const result = live.lost ? (query.data ?? live.data) : (live.data ?? query.data);
+  const fetched = query.data && isAccounted(query.data) ? query.data : undefined;
+  const result = live.lost ? (fetched ?? live.data) : (live.data ?? fetched);
   useAnnounceVotes(result?.total_votes);
   const { title } = useTranslated(election);
   const back = { to: `/app/elections/${election.id}`, label: title };

@@ -11,6 +11,7 @@ import { Gateway } from 'voting-sdk/vote/gateway';
 import type { Wallet } from 'voting-sdk/vote/wallet';
 import { api } from '../../../api/client';
 import { publicApi } from '../../../api/http';
+import { olderGateway } from '../../../services/elections';
 import { gateway } from '../../../services/gateway';
 import { isKnownNetwork } from '../../../services/network';
 import { wallet } from '../../../services/wallet';
@@ -71,11 +72,18 @@ export const useRefresh = (seat: Seat): (() => Promise<void>) => {
   return () => queries.invalidateQueries({ queryKey: [...keyOf(seat), 'standing'] });
 };
 
+/** Fetches a member's ballots, each with its standing. */
+export async function fetchStanding({ member }: Seat): Promise<Standing> {
+  const found = await member.standing();
+  if (found.votes.every(({ ballots }) => ballots.every(({ standing }) => standing))) return found;
+  return (await olderGateway()).completeMember(found, (id) => member.election(id));
+}
+
 /** Keeps a member's standing up to date. It is fetched anew whenever `moment` changes, and once their ballots are settled. */
 export function useStanding(seat: Seat, moment: string): UseQueryResult<Standing> {
   const query = useQuery({
     queryKey: [...keyOf(seat), 'standing', moment],
-    queryFn: () => seat.member.standing(),
+    queryFn: () => fetchStanding(seat),
     placeholderData: keepPreviousData,
     staleTime: 0,
     gcTime: 0,
