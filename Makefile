@@ -135,7 +135,7 @@ test-consensus: ## Test voting-consensus
 test-cluster: ## Test voting-cluster
 test-api: ## Test voting-api
 test-client: ## Test voting-client
-test-gateway: ## Test voting-gateway
+test-gateway: ## Test voting-gateway and its internal crates
 test-gateway-settings: ## Test voting-gateway-settings
 test-wording: ## Test voting-wording
 test-minutes: ## Test voting-minutes
@@ -144,12 +144,13 @@ test-doctor: ## Test voting-doctor
 test-import: ## Test voting-import
 test-cli: ## Test the program
 test-examples: ## Run the examples in Rust
+PACKAGES_gateway := /^voting-gateway/
 # These need the gateway, so they use the whole workspace's build. The other crates compile sooner on their own.
 WITH_GATEWAY := bench cli client doctor examples gateway
 $(WITH_GATEWAY:%=test-%): test-programs
 $(CRATE_TESTS): test-%: nextest
 	$(call install,$(NEEDS_$*))
-	$(NEXTEST) $(if $(filter $*,$(WITH_GATEWAY)),$(WHOLE),--package voting-$* --all-features --locked) --filterset 'package(voting-$*)' $(ONLY)
+	$(NEXTEST) $(if $(filter $*,$(WITH_GATEWAY)),$(WHOLE),--package voting-$* --all-features --locked) --filterset 'package($(or $(PACKAGES_$*),voting-$*))' $(ONLY)
 
 .PHONY: test-web
 test-web: node-modules ## Run the unit tests of the web application and the TypeScript package
@@ -354,8 +355,8 @@ soak: test-tools web-tools program features test-deploy model ## All that test-l
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::
-	VOTING_COPY_SEEDS=$(COPY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --lib -- copy::simulation
 	VOTING_GATEWAY_SEEDS=0..$(GATEWAY_SEEDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- simulation::
+	VOTING_COPY_SEEDS=$(COPY_SEEDS) $(CARGO) test --release --locked -p voting-gateway-backup --all-features --lib -- copy::simulation
 	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives

@@ -60,14 +60,23 @@ def published_libraries() -> list[Json]:
     return [it for it in metadata["packages"] if it["publish"] != [] and any("lib" in target["kind"] for target in it["targets"])]
 
 
+def is_internal(package: Json) -> bool:
+    """Such a crate promises only what other crates re-export."""
+    return bool((package["metadata"] or {}).get("internal"))
+
+
 def features_of(package: Json) -> set[str]:
     features = package["features"]
     return {f"feature {name}" for name in features} | {f"feature {name} by default" for name in features.get("default", [])}
 
 
 def main(doc: str, *listings: str) -> int:
-    packages = published_libraries()
-    crates = Crates([Path(doc, package["name"].replace("-", "_") + ".json") for package in packages])
+    def described(packages: list[Json]) -> list[Path]:
+        return [Path(doc, package["name"].replace("-", "_") + ".json") for package in packages]
+
+    libraries = published_libraries()
+    packages = [package for package in libraries if not is_internal(package)]
+    crates = Crates(described(packages), internal=described([package for package in libraries if is_internal(package)]))
     now = surface_of(crates, under_every_name=bool(listings)) | {package["name"]: features_of(package) for package in packages}
     if not listings:
         print(written(now), end="")

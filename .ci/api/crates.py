@@ -6,7 +6,7 @@ The format is documented at https://docs.rs/rustdoc-types.
 import json
 import sys
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -51,9 +51,11 @@ class Item:
 
 
 class Crates:
-    def __init__(self, files: list[Path]) -> None:
+    def __init__(self, files: list[Path], internal: Sequence[Path] = ()) -> None:
         self.items: list[Item] = []
         roots = [self._read(file) for file in files]
+        for file in internal:
+            self._read(file)
         self._defined = {definition: item for item in self.items if (definition := item.definition_of(item.id))}
         # The item behind each public path, unless it belongs to a dependency.
         self.exports = [export for root in roots for export in self._exports(root, root.crate, {root})]

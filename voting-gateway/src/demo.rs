@@ -27,7 +27,8 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::sealed::ceremony::CeremonyPhase;
 
 use crate::accounts::{PasswordRule, Role};
-use crate::problem::{Problem, released};
+use crate::problem::Problem;
+use crate::released_problem;
 use crate::roll::Voter;
 use crate::state::GatewayState;
 
@@ -49,8 +50,8 @@ const VOTING_PERIOD: Duration = Duration::from_secs(30 * 86_400);
 ///
 /// # Errors
 /// The [`Problem`](crate::Problem) of the first step that failed. Calling again resumes there.
-pub async fn seed(state: &GatewayState) -> Result<(), released::Problem> {
-    seed_all(state).await.map_err(released::Problem::from)
+pub async fn seed(state: &GatewayState) -> Result<(), released_problem::Problem> {
+    seed_all(state).await.map_err(released_problem::Problem::from)
 }
 
 pub(crate) async fn seed_all(state: &GatewayState) -> Result<(), Problem> {

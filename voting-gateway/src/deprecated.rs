@@ -41,15 +41,6 @@ impl crate::backup::schedule::Schedule {
     }
 }
 
-#[cfg(feature = "smtp")]
-impl crate::mail::SmtpPostman {
-    /// The former name of [`Self::check_connection`].
-    #[deprecated(note = "renamed to `check_connection`")]
-    pub async fn greet(&self) -> Result<(), crate::mail::PostError> {
-        self.check_connection().await
-    }
-}
-
 #[cfg(feature = "testing")]
 impl crate::testing::smtp::MailServer {
     /// The former name of [`Self::with_smtputf8`].

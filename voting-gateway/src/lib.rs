@@ -43,14 +43,14 @@
 //!
 //! # Layers
 //!
-//! | layer, from the top | modules |
+//! | layer, from the top | where |
 //! |---|---|
 //! | start and shutdown | `assembly` |
 //! | transport | `server`, `https`, `router`, `middleware` |
-//! | handlers and background tasks | `api`, `live`, `pages`, `minutes`, `scheduler`, `backup`, `demo` |
+//! | handlers and background tasks | `api`, `live`, `pages`, `scheduler`, `demo` |
 //! | composition | `state`, `config` |
-//! | services | `access`, `auth`, `mail`, `attendance`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
-//! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `table`, `durable`, `meter` |
+//! | who may do what, and only once | `access`, `idempotency` |
+//! | the other services | the internal crates `voting-gateway-…`, which know no routes |
 
 // The public `Problem` is large, and cannot be boxed without breaking programs.
 #![allow(clippy::result_large_err)]
@@ -71,75 +71,59 @@ mod access;
 pub mod accounts;
 pub mod api;
 mod assembly;
-mod attendance;
 pub mod audit;
-mod auth;
 pub mod backup;
-mod boards;
-mod buckets;
 pub mod config;
-pub mod credentials;
 pub mod demo;
 mod deprecated;
-mod durable;
-mod elections;
-mod erasure;
-mod files;
 #[cfg(feature = "https")]
 pub mod https;
 mod idempotency;
-mod jobs;
-mod keyring;
-mod ledger;
-mod limits;
 mod live;
-mod log_text;
 pub mod mail;
-mod meetings;
-mod members;
 mod meter;
 mod middleware;
-#[cfg(feature = "minutes")]
-mod minutes;
-mod network;
-mod organisation;
 mod pages;
-mod paper;
-mod problem;
-mod proposals;
-mod roll;
+mod released_problem;
 mod router;
 pub mod scheduler;
-mod secrets;
 mod server;
+mod sign_in;
 mod state;
-mod store;
-mod table;
 #[cfg(feature = "testing")]
 pub mod testing;
-mod troubles;
-mod weights;
 
 use voting_api::codes;
+use voting_gateway_accounts::auth;
+#[cfg(feature = "https")]
+use voting_gateway_backup::durable;
+use voting_gateway_base::{jobs, kept_responses, limits, log_text, problem, secrets, store, troubles};
+use voting_gateway_ledger::{boards, files, keyring, ledger, network};
+#[cfg(feature = "minutes")]
+use voting_gateway_office::minutes;
+use voting_gateway_office::{attendance, elections, erasure, meetings, members, organisation, paper, proposals, roll};
 
 pub use accounts::welcome::welcome_link;
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
 pub use assembly::{LocalOffice, LocalOfficeError, Notice, Server, ServerBuilder, StartError, StopError, WebSettings, local_url};
-pub use auth::policy::{SignIn, SignInError};
+pub use auth::policy::SignInError;
 pub use auth::{office, proofs};
 pub use codes::CODES;
 pub use config::Config;
 pub use limits::Limits;
 pub use live::hello_frame;
 pub use log_text::without_addresses;
-pub use problem::released::Problem;
 pub use problem::{LineError, ProblemBody};
+pub use released_problem::Problem;
 pub use router::build;
 pub use server::listener::serve;
 pub use server::proxies::{ParseProxyError, Proxies};
+pub use sign_in::SignIn;
 pub use state::{Backend, Check, GatewayState};
 
 pub use voting_cluster::Replica;
+#[doc(inline)]
+pub use voting_gateway_credentials as credentials;
 pub use voting_gateway_settings as settings;
 
 #[allow(deprecated)]

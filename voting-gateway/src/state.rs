@@ -6,18 +6,16 @@
 use std::sync::{Arc, OnceLock, Weak};
 
 use metrics_exporter_prometheus::PrometheusHandle;
-use voting_cluster::{Chain, NetworkView, Replica};
-use voting_core::crypto::SigningKey;
-use voting_core::epoch::Genesis;
-use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, Clock, Ledger, Store};
+use voting_cluster::Chain;
+use voting_core::seams::Clock;
+pub use voting_gateway_ledger::backend::{Backend, Check};
 
 use crate::access::Access;
 use crate::accounts::welcome::Welcome;
 use crate::accounts::{AccountError, PasswordRule, People, Role};
 use crate::attendance::Door;
-use crate::audit::{AuditLog, Trail};
-use crate::auth::policy::SignIn;
+use crate::audit::AuditLog;
+use crate::auth::mail::AccountMail as _;
 use crate::auth::{Auth, Site};
 use crate::backup::copy::CopyMonitor;
 use crate::backup::copy::setup::CopyControl;
@@ -39,51 +37,11 @@ use crate::meter::metrics_handle;
 use crate::network::Monitor;
 use crate::organisation::Organisation;
 use crate::paper::Paper;
-use crate::problem::released::Problem;
 use crate::proposals::Proposals;
+use crate::released_problem::Problem;
 use crate::roll::Rolls;
+use crate::sign_in::SignIn;
 use crate::troubles::Troubles;
-
-/// A readiness check: its name, and a function that returns a description or the reason for failure.
-pub type Check = (&'static str, Arc<dyn Fn() -> Result<String, String> + Send + Sync>);
-
-/// The services and keys that a gateway depends on. Replica, ledger and queue belong to the main chain. The gateway finds the
-/// added chains through [`Backend::network`].
-#[derive(Clone)]
-pub struct Backend {
-    /// The genesis of the network.
-    pub genesis: Arc<Genesis>,
-    /// The number of the replica's chain.
-    pub partition: PartitionId,
-    /// The local copy of the ledger's state.
-    pub replica: Arc<Replica>,
-    /// The source of final blocks.
-    pub ledger: Arc<dyn Ledger>,
-    /// The queue that carries entries to the authorities.
-    pub queue: Arc<dyn BallotQueue>,
-    /// Accounts, sessions, rolls.
-    pub store: Arc<dyn Store>,
-    /// The source of the current time.
-    pub clock: Arc<dyn Clock>,
-    /// Signs officers' acts.
-    pub officer: SigningKey,
-    /// Certifies voters' keys.
-    pub registrar: SigningKey,
-    /// Encrypts each election's own secret. Older elections derive their pseudonyms from it directly.
-    pub pseudonym_secret: [u8; 32],
-    /// A live view of the authorities.
-    pub network: NetworkView,
-    /// The audit log of this gateway.
-    pub audit: Trail,
-    /// Additional readiness checks.
-    pub checks: Vec<Check>,
-}
-
-impl std::fmt::Debug for Backend {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Backend").field("network", &self.genesis.network).finish_non_exhaustive()
-    }
-}
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
 #[derive(Clone)]
@@ -209,7 +167,7 @@ impl GatewayState {
             Elections::new(store(), clock(), secret, url(), &limits, ledgers.clone(), rolls.clone(), proposals, files.clone());
         let elections = Arc::new(elections);
         let site = Site { name: config.office.clone(), public_url: url(), limits };
-        let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in, people.clone(), mail.clone()));
+        let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in.0, people.clone(), mail.clone()));
         let audit = Arc::new(AuditLog::new(audit, clock()));
         let door = Arc::new(Door::new(ledgers.clone(), rolls.clone(), elections.clone()));
         Self(Arc::new(Inner {
@@ -301,6 +259,6 @@ impl GatewayState {
 
     /// Makes this gateway report on a continuous copy, and wait for it if its plan says so. Call it once, before serving.
     pub fn watch_copy(&self, monitor: CopyMonitor) {
-        self.ledgers.set_copy(Some(monitor));
+        self.ledgers.set_copy(Some(Arc::new(monitor)));
     }
 }

@@ -111,16 +111,16 @@ mod tests {
 
     #[test]
     fn the_released_error_derives_from_the_misfit() {
-        use CountMethodId::{DHondt, InstantRunoff, Plurality, Score};
+        use CountMethodId::{Dhondt, InstantRunoff, Plurality, Score};
         let by = |method| Contest::new("Chair", method, ["Ada", "Bob"]);
         assert_eq!(Misfit::of(&by(Score)), None);
         for (contest, field, limit) in [
             (Contest { seats: 2, max_score: 5, ..by(InstantRunoff) }, "seats", Some(1)),
-            (Contest { max: 2, ..by(DHondt) }, "max", Some(1)),
+            (Contest { max: 2, ..by(Dhondt) }, "max", Some(1)),
             (Contest { max_score: 101, ..by(Score) }, "max_score", Some(100)),
             (Contest { max_score: 5, ..by(Plurality) }, "max_score", Some(0)),
             (Contest { withdrawn: vec![2], ..by(Plurality) }, "withdrawn", None),
-            (Contest { method: DHondt, ..Contest::motion("Dues", ["For", "Against"]) }, "method", None),
+            (Contest { method: Dhondt, ..Contest::motion("Dues", ["For", "Against"]) }, "method", None),
         ] {
             let (misfit, method) = (Misfit::of(&contest).expect("it does not suit its method"), contest.method);
             assert_eq!((misfit.field(), misfit.limit()), (field, limit));

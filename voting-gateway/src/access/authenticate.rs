@@ -43,7 +43,7 @@ impl Access {
         }
         if let Some((election, code)) = links::parse_token(token) {
             return match self.authenticate_code(Some(election), code, 1).await {
-                Err(Problem::Unauthorized(_)) => Ok(None),
+                Err(problem) if problem.status() == 401 => Ok(None),
                 entered => entered.map(Some),
             };
         }

@@ -42,10 +42,9 @@ impl Access {
         device: &Device,
     ) -> Result<Caller, Problem> {
         let max_searched = if self.auth.has_failures_left(device) { MAX_SEARCHED } else { MAX_SEARCHED_AFTER_FAILURES };
-        self.authenticate_code(election, code, max_searched).await.map_err(|problem| match problem {
-            Problem::Unauthorized(_) => self.auth.refuse_link(device, problem),
-            problem => problem,
-        })
+        self.authenticate_code(election, code, max_searched)
+            .await
+            .map_err(|problem| if problem.status() == 401 { self.auth.refuse_link(device, problem) } else { problem })
     }
 
     /// Turns the refusal of a code or a key for a members-only election into that for an unknown election. A replaced code was a

@@ -11,8 +11,8 @@ pub(crate) mod links;
 mod permissions;
 mod service;
 pub(crate) mod settings;
-pub(crate) mod teams;
 pub(crate) mod viewer;
 
 pub(crate) use authenticate::bearer_token;
-pub(crate) use service::Access;
+pub(crate) use service::{Access, pseudonym_in};
+pub(crate) use voting_gateway_office::teams;

@@ -12,6 +12,7 @@ use super::teams::Teams;
 use crate::accounts::{Account, People, Role};
 use crate::auth::Auth;
 use crate::elections::Elections;
+use crate::keyring::KnownSecrets;
 use crate::ledger::Ledgers;
 use crate::roll::Rolls;
 
@@ -54,7 +55,7 @@ impl Access {
 
     /// Returns a person's pseudonym in an election, once they are [identified](Self::identify).
     pub(crate) fn pseudonym_of(&self, account: &Account, election: ElectionId) -> Option<Pseudonym> {
-        account.pseudonym_in(self.rolls.keyring().known(), election)
+        pseudonym_in(account, self.rolls.keyring().known(), election)
     }
 
     /// Brings the cached teams up to date, and returns the elections whose team includes an organiser.
@@ -64,4 +65,9 @@ impl Access {
         }
         Ok(self.teams.of(account))
     }
+}
+
+/// Returns a person's pseudonym in an election, if they are identified and its secret is loaded.
+pub(crate) fn pseudonym_in(account: &Account, secrets: &KnownSecrets, election: ElectionId) -> Option<Pseudonym> {
+    account.pseudonym_in(election, |label| Some(secrets.get(election)?.pseudonym(label)))
 }

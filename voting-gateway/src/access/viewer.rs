@@ -19,6 +19,7 @@ use super::authenticate::bearer_token;
 use super::service::Access;
 use super::settings::Settings;
 use super::teams::Teams;
+use crate::access::pseudonym_in;
 use crate::accounts::{Account, Role};
 use crate::auth::caller::Caller;
 use crate::elections::disclosure::Disclosure;
@@ -226,7 +227,7 @@ impl Viewer {
             return is_counted && self.runs(election);
         }
         self.account.as_ref().is_some_and(|account| {
-            let pseudonym = account.pseudonym_in(secrets, roll_id(election));
+            let pseudonym = pseudonym_in(account, secrets, roll_id(election));
             pseudonym.and_then(|pseudonym| election.voter(&pseudonym)).is_some_and(|record| record.counted.is_some())
         })
     }

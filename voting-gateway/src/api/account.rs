@@ -7,10 +7,10 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 
 use super::models::{AccountSecurity, IdentityProof, NewToken, PasskeyInfo, PasswordChange, Session, SessionInfo, TokenInfo};
+use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, proof_methods, provider_name, session_model};
 use crate::accounts::{NamedPasskey, checked_name};
 use crate::auth::caller::Owner;
-use crate::auth::device::Device;
 use crate::auth::sessions::ListedSession;
 use crate::auth::tokens::ProgramToken;
 use crate::mail::SecurityEvent;
@@ -47,7 +47,7 @@ impl AccountApi {
     /// Call it after `confirmation_required`, then repeat the request. A confirmation lasts five minutes, and only for this access
     /// token. Signing in confirms too; refreshing does not.
     #[oai(path = "/account/confirm", method = "post", operation_id = "confirm")]
-    async fn confirm(&self, headers: &HeaderMap, device: Device, body: Json<IdentityProof>) -> Result<EmptyResponse, Problem> {
+    async fn confirm(&self, headers: &HeaderMap, device: Sender, body: Json<IdentityProof>) -> Result<EmptyResponse, Problem> {
         let Owner { account, session } = self.0.access.owner(headers).await?;
         self.0.auth.verify_proof(&account, &body, &device).await?;
         self.0.auth.confirm(&session).await?;
@@ -61,7 +61,7 @@ impl AccountApi {
     async fn password(
         &self,
         headers: &HeaderMap,
-        device: Device,
+        device: Sender,
         cookies: &CookieJar,
         body: Json<PasswordChange>,
     ) -> Result<Json<Session>, Problem> {
@@ -100,7 +100,7 @@ impl AccountApi {
     ///
     /// Needs a confirmation. The token acts in your name, within its scopes, and is never asked for a second factor.
     #[oai(path = "/account/tokens", method = "post", operation_id = "createToken")]
-    async fn create_token(&self, headers: &HeaderMap, device: Device, body: Json<NewToken>) -> Result<Json<TokenInfo>, Problem> {
+    async fn create_token(&self, headers: &HeaderMap, device: Sender, body: Json<NewToken>) -> Result<Json<TokenInfo>, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
         let (token, value) = self.0.auth.create_token(&owner, checked_name(&body.name)?, &body.scopes, body.days).await?;
         self.0.auth.send_alert(&owner.account.email, SecurityEvent::TokenCreated, &device).await?;

@@ -7,10 +7,10 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 
 use super::models::{DeviceCodes, DeviceDecision, DevicePoll, DeviceProgress, DeviceRequest};
+use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, session_model};
 use crate::auth::approvals::{Progress, REQUEST_TTL};
 use crate::auth::caller::Owner;
-use crate::auth::device::Device;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -25,9 +25,10 @@ impl ApprovalsApi {
     ///
     /// Without a session, the device asks to sign in. With one, it asks for a confirmation, and must poll with that session.
     #[oai(path = "/auth/device", method = "post", operation_id = "requestApproval")]
-    async fn request(&self, headers: &HeaderMap, device: Device) -> Result<Json<DeviceCodes>, Problem> {
+    async fn request(&self, headers: &HeaderMap, device: Sender) -> Result<Json<DeviceCodes>, Problem> {
         let expires_at = self.0.clock.now().saturating_add(REQUEST_TTL).to_string();
-        let (user_code, device_code) = self.0.auth.request_approval(device, self.owner_if_any(headers).await?.as_ref()).await?;
+        let (user_code, device_code) =
+            self.0.auth.request_approval(device.clone(), self.owner_if_any(headers).await?.as_ref()).await?;
         let url = format!("{}/app/device", self.0.public_url.as_deref().unwrap_or_default());
         Ok(Json(DeviceCodes { device_code, user_code, url, expires_at, interval: POLL_INTERVAL }))
     }
@@ -51,7 +52,7 @@ impl ApprovalsApi {
 
     /// See which device asks for approval
     #[oai(path = "/account/approvals/:code", method = "get", operation_id = "getApproval")]
-    async fn get(&self, headers: &HeaderMap, device: Device, code: Path<String>) -> Result<Json<DeviceRequest>, Problem> {
+    async fn get(&self, headers: &HeaderMap, device: Sender, code: Path<String>) -> Result<Json<DeviceRequest>, Problem> {
         let (request, _) = self.0.auth.undecided_request(&self.0.access.owner(headers).await?, &code).await?;
         Ok(Json(DeviceRequest {
             same_address: request.device.address == device.address,

@@ -9,10 +9,10 @@ use poem_openapi::payload::Json;
 use voting_api::proofs::KeyProof;
 
 use super::models::{AccessCodeModel, Forgotten, Login, NewPassword, Refresh, Session, User};
+use super::sender::Sender;
 use super::session::{Delivery, EmptyResponse, cookie_name, session_model, sign_out, user};
 use crate::access::links;
 use crate::auth::caller::Caller;
-use crate::auth::device::Device;
 use crate::auth::grant::{Grant, SignInMethod};
 use crate::auth::sessions;
 use crate::auth::sign_in::Admission;
@@ -30,7 +30,7 @@ impl AuthApi {
     /// Returns the refresh token as an HttpOnly cookie, or in the body if `client` is `cli`. An unknown account and a wrong
     /// password get the same response. An account with a second factor uses `POST /auth/sign-in`.
     #[oai(path = "/auth/login", method = "post", operation_id = "login")]
-    async fn login(&self, device: Device, cookies: &CookieJar, body: Json<Login>) -> Result<Json<Session>, Problem> {
+    async fn login(&self, device: Sender, cookies: &CookieJar, body: Json<Login>) -> Result<Json<Session>, Problem> {
         let account = self.0.auth.verify_password(&body.email, &body.password, &device).await?.ok_or(Code::InvalidCredentials)?;
         match self.0.auth.admit(&account, Grant::by(SignInMethod::Password), &device).await? {
             Admission::Session(tokens) => {
@@ -45,7 +45,7 @@ impl AuthApi {
     /// Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
     /// replaced. Voters whose keys were generated offline send a key proof instead.
     #[oai(path = "/auth/link", method = "post", operation_id = "enterByLink")]
-    async fn link(&self, device: Device, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
+    async fn link(&self, device: Sender, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         if let Some(proof) = KeyProof::parse(&body.code) {
             let entered = self.0.access.authenticate_key(&proof);
             let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(Some(proof.election), entered).await?;
@@ -71,7 +71,7 @@ impl AuthApi {
     /// Consumes the token from a password link. Ends the account's sessions and program tokens, and signs the caller in. An
     /// account with a second factor gets the new password, but `second_factor_required` instead of a session.
     #[oai(path = "/auth/password", method = "post", operation_id = "setPassword")]
-    async fn password(&self, device: Device, cookies: &CookieJar, body: Json<NewPassword>) -> Result<Json<Session>, Problem> {
+    async fn password(&self, device: Sender, cookies: &CookieJar, body: Json<NewPassword>) -> Result<Json<Session>, Problem> {
         let (account, tokens) = self.0.auth.set_password(body.token.trim(), &body.password, &device).await?;
         Ok(Json(session_model(&self.0, &account, tokens, Delivery::to(body.client.as_deref(), cookies))))
     }
@@ -81,7 +81,7 @@ impl AuthApi {
     /// Mails a link to the address if it has an account. The response is the same if it has none. A person who signs in only
     /// at a provider gets no link.
     #[oai(path = "/auth/forgotten", method = "post", operation_id = "forgotPassword")]
-    async fn forgotten(&self, device: Device, body: Json<Forgotten>) -> Result<EmptyResponse, Problem> {
+    async fn forgotten(&self, device: Sender, body: Json<Forgotten>) -> Result<EmptyResponse, Problem> {
         self.0.auth.request_reset(&body.email, &device).await?;
         Ok(EmptyResponse::NoContent)
     }

@@ -20,7 +20,7 @@ impl CopyApi {
     #[oai(path = "/network/copy", method = "get", operation_id = "getCopyStatus")]
     async fn status(&self, headers: &HeaderMap) -> Result<Json<CopyStatus>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
-        let Some(CopyReport { place, waits, complete_at, is_current, error }) = self.0.ledgers.copy_report() else {
+        let Some(CopyReport { place, waits, complete_at, is_current, error, .. }) = self.0.ledgers.copy_report() else {
             return Ok(Json(CopyStatus { state: CopyState::Off, place: None, waits: false, complete_at: None, error: None }));
         };
         let state = match (&error, is_current) {

@@ -8,7 +8,7 @@ use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
 use crate::problem::describe_fields;
-use crate::problem::released::Problem;
+use crate::released_problem::Problem;
 
 /// Adds the error responses and their schemas, and refers to them wherever an operation has no response of its own for the status.
 pub(super) fn describe(spec: &mut Value) {

@@ -6,9 +6,9 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 
 use super::models::{AuthenticatorSetup, NewAuthenticator, NewPasskey, PasskeyName, PasskeyOptions, RecoveryCodes};
+use super::sender::Sender;
 use super::session::EmptyResponse;
 use crate::accounts::{Account, Factors, NamedPasskey, checked_name};
-use crate::auth::device::Device;
 use crate::auth::one_time_codes::{AuthenticatorSecret, renew_recovery_codes};
 use crate::auth::passkeys::Challenge;
 use crate::codes::Code;
@@ -39,7 +39,7 @@ impl FactorsApi {
     async fn add_passkey(
         &self,
         headers: &HeaderMap,
-        device: Device,
+        device: Sender,
         body: Json<NewPasskey>,
     ) -> Result<Json<RecoveryCodes>, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
@@ -78,7 +78,7 @@ impl FactorsApi {
     ///
     /// Needs a confirmation.
     #[oai(path = "/account/passkeys/:id", method = "delete", operation_id = "removePasskey")]
-    async fn remove_passkey(&self, headers: &HeaderMap, device: Device, id: Path<String>) -> Result<EmptyResponse, Problem> {
+    async fn remove_passkey(&self, headers: &HeaderMap, device: Sender, id: Path<String>) -> Result<EmptyResponse, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
         let remove = |factors: &mut Factors| {
             factors.passkeys.remove(position_of(factors, &id)?);
@@ -105,7 +105,7 @@ impl FactorsApi {
     async fn set_authenticator(
         &self,
         headers: &HeaderMap,
-        device: Device,
+        device: Sender,
         body: Json<NewAuthenticator>,
     ) -> Result<Json<RecoveryCodes>, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
@@ -122,7 +122,7 @@ impl FactorsApi {
     ///
     /// Needs a confirmation.
     #[oai(path = "/account/authenticator", method = "delete", operation_id = "removeAuthenticator")]
-    async fn remove_authenticator(&self, headers: &HeaderMap, device: Device) -> Result<EmptyResponse, Problem> {
+    async fn remove_authenticator(&self, headers: &HeaderMap, device: Sender) -> Result<EmptyResponse, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
         let remove = |factors: &mut Factors| factors.authenticator.take().map(drop).ok_or_else(|| Code::NotInAccount.into());
         self.0.auth.change_factors(&owner, SecurityEvent::AuthenticatorRemoved, &device, remove).await?;
@@ -133,7 +133,7 @@ impl FactorsApi {
     ///
     /// Needs a second factor and a confirmation.
     #[oai(path = "/account/recovery-codes", method = "post", operation_id = "renewRecoveryCodes")]
-    async fn recovery_codes(&self, headers: &HeaderMap, device: Device) -> Result<Json<RecoveryCodes>, Problem> {
+    async fn recovery_codes(&self, headers: &HeaderMap, device: Sender) -> Result<Json<RecoveryCodes>, Problem> {
         let owner = self.0.access.confirmed_owner(headers).await?;
         if owner.account.factors.is_empty() {
             return Err(Code::SecondFactorMissing.into());

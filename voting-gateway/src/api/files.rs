@@ -58,10 +58,11 @@ impl FilesApi {
             Admission::Member => "private, max-age=31536000, immutable",
             Admission::Outsider => return Err(Code::UnknownFile.into()),
         };
+        let body = Body::from_bytes_stream(file.body);
         let (contents, extension) = match file.kind {
-            FileKind::Photo => (Contents::Photo(Binary(file.body)), "jpg"),
-            FileKind::Pdf => (Contents::Pdf(Binary(file.body)), "pdf"),
-            FileKind::Statement => (Contents::Statement(Binary(file.body)), "txt"),
+            FileKind::Photo => (Contents::Photo(Binary(body)), "jpg"),
+            FileKind::Pdf => (Contents::Pdf(Binary(body)), "pdf"),
+            FileKind::Statement => (Contents::Statement(Binary(body)), "txt"),
         };
         Ok(Response::new(FileResponse::Found(contents))
             .header(CONTENT_LENGTH, file.bytes)

@@ -7,8 +7,8 @@ use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::ids::ElectionId;
 
 use super::models::{LettersOut, ResendLink, VoterReach, VotingLink, VotingLinkPage};
+use super::sender::Sender;
 use crate::accounts::{AccountError, normalize_email};
-use crate::auth::device::Device;
 use crate::ledger::visibility::unknown_election;
 use crate::limits::page_len;
 use crate::problem::Problem;
@@ -60,7 +60,7 @@ impl LinksApi {
     /// once the organiser has mailed invitations: three times for an address, and then once in four hours. A members-only
     /// election sends the mail too, but always responds with `unknown_election`.
     #[oai(path = "/elections/:id/links/resend", method = "post", operation_id = "resendLink")]
-    async fn resend(&self, device: Device, id: Path<String>, body: Json<ResendLink>) -> Result<ResendResponse, Problem> {
+    async fn resend(&self, device: Sender, id: Path<String>, body: Json<ResendLink>) -> Result<ResendResponse, Problem> {
         let election = self.0.access.election_for(None, &id).await?;
         let is_public = self.0.access.admits(None, &election).await?;
         let taken = async {
@@ -103,7 +103,7 @@ const fn reach_model(reach: Reach) -> VoterReach {
 pub(super) fn link_model(state: &GatewayState, election: ElectionId, voter: Voter, home: &str) -> Result<VotingLink, Problem> {
     let secret = state.rolls.keyring().loaded(election)?;
     Ok(VotingLink {
-        code: secret.code_of(&voter).to_string(),
+        code: voter.code(&secret).to_string(),
         url: state.rolls.link_of(&secret, &voter),
         email: voter.mail_address().map(str::to_owned),
         undeliverable: voter.undeliverable.is_some().then_some(true),

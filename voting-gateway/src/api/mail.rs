@@ -206,12 +206,10 @@ impl MailApi {
         let letter = Letter { address: to.clone(), name: caller.account.name.clone(), reply_to: Some(to.clone()), id, ..letter };
         match self.0.mail.hand_over(&letter).await.map_err(PostError::from) {
             Ok(()) => Ok(Json(MailTested { to })),
-            Err(PostError::Refused(reason) | PostError::Undeliverable(reason)) => {
-                Err(Problem::new(Code::MailRefused, format!("the mail server refuses it: {reason}")))
-            }
             Err(PostError::Later(reason) | PostError::Closed(reason)) => {
                 Err(Problem::new(Code::MailUnavailable, format!("it could not be sent: {reason}")))
             }
+            Err(refusal) => Err(Problem::new(Code::MailRefused, format!("the mail server refuses it: {refusal}"))),
         }
     }
 
@@ -452,47 +450,8 @@ pub(super) fn mailed_voter(delivery: Delivery) -> MailedVoter {
     MailedVoter { label: delivery.label, name: delivery.name, email: delivery.address, state, reason, at, next_try }
 }
 
-impl From<MailKind> for Kind {
-    fn from(kind: MailKind) -> Self {
-        match kind {
-            MailKind::Invitation => Self::Invitation,
-            MailKind::Reminder => Self::Reminder,
-            MailKind::Correction => Self::Correction,
-            MailKind::Result => Self::Result,
-        }
-    }
-}
-
-impl From<Kind> for MailKind {
-    fn from(kind: Kind) -> Self {
-        match kind {
-            Kind::Reminder => Self::Reminder,
-            Kind::Correction => Self::Correction,
-            Kind::Result => Self::Result,
-            // The other kinds never occur in a mailing.
-            _ => Self::Invitation,
-        }
-    }
-}
-
 pub(super) fn parse_language(tag: &str) -> Result<Language, Problem> {
     Language::of(tag).ok_or_else(|| {
         Problem::with_second_status(Code::InvalidRequest, format!("`language` must be one of {}", Language::listed()))
     })
-}
-
-impl From<MailLanguage> for Language {
-    fn from(language: MailLanguage) -> Self {
-        match language {
-            MailLanguage::En => Self::ENGLISH,
-            MailLanguage::De => Self::GERMAN,
-        }
-    }
-}
-
-/// A language that the enum lacks is reported as English.
-impl From<Language> for MailLanguage {
-    fn from(language: Language) -> Self {
-        if language == Language::GERMAN { Self::De } else { Self::En }
-    }
 }

@@ -200,7 +200,7 @@ impl MeetingsApi {
     async fn json(&self, id: ElectionId) -> Result<MeetingJson, Problem> {
         let meeting = self.0.meetings.current(id)?;
         let units = self.0.rolls.units(&meeting).await;
-        Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json(units)))
+        Ok(MeetingJson(self.0.meetings.feeds.view(id)?.json(units, poem_openapi::types::ToJSON::to_json_string)))
     }
 
     fn charter(&self, id: ElectionId, new: &NewMeeting, before: Option<&ElectionState>) -> Result<Charter, Problem> {

@@ -40,6 +40,7 @@ mod roll;
 mod run_off;
 mod sealing;
 mod secrecy;
+mod sender;
 mod session;
 mod sign_in;
 pub(crate) mod spec;

@@ -9,10 +9,11 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
+use super::sender::Sender;
 use crate::accounts::{Account, AccountError, Role, UpdateOutcome, is_placeholder};
 use crate::audit;
 use crate::auth::caller::Caller;
-use crate::auth::device::Device;
+use crate::auth::mail::AccountMail as _;
 use crate::codes::Code;
 use crate::limits::page_len;
 use crate::mail::PersonMail;
@@ -122,7 +123,7 @@ impl PeopleApi {
     /// For administrators, when someone has lost their factors and recovery codes. Check who asks: afterwards the password is
     /// enough. Ends the account's sessions and program tokens, and tells its owner by mail.
     #[oai(path = "/people/:id/reset-factors", method = "post", operation_id = "resetFactors")]
-    async fn reset_factors(&self, headers: &HeaderMap, device: Device, id: Path<String>) -> Result<RemoveResponse, Problem> {
+    async fn reset_factors(&self, headers: &HeaderMap, device: Sender, id: Path<String>) -> Result<RemoveResponse, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
         self.0.auth.reset_factors(&self.find(&id).await?.email, &device).await?;
         Ok(RemoveResponse::NoContent)

@@ -7,8 +7,8 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::{Form, Json};
 
 use super::models::{GroupStatus, ProviderFinish, ProviderLogout, ProviderRedirect, ProviderStart, SignInStep, SignOut, SignedOut};
+use super::sender::Sender;
 use super::session::{Delivery, sign_out, step_model};
-use crate::auth::device::Device;
 use crate::auth::grant::SignInMethod;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -34,7 +34,7 @@ impl ProvidersApi {
     /// The provider's clock may differ by two minutes. Its new keys are fetched when needed, and a withdrawn one is trusted for up
     /// to ten minutes.
     #[oai(path = "/auth/providers/finish", method = "post", operation_id = "finishProviderSignIn")]
-    async fn finish(&self, device: Device, cookies: &CookieJar, body: Json<ProviderFinish>) -> Result<Json<SignInStep>, Problem> {
+    async fn finish(&self, device: Sender, cookies: &CookieJar, body: Json<ProviderFinish>) -> Result<Json<SignInStep>, Problem> {
         let (account, admission) = self.0.auth.finish_at_provider(&body.ticket, &body.query, &device).await?;
         Ok(Json(step_model(&self.0, &account, admission, Delivery::Cookie(cookies))))
     }

@@ -30,6 +30,7 @@ use crate::access::viewer::Viewer;
 use crate::codes::Code;
 use crate::elections::disclosure::{Disclosure, has_unexamined_figures};
 use crate::keyring::KnownSecrets;
+use crate::ledger::bundles::BundleBytes;
 use crate::ledger::cursor;
 use crate::ledger::visibility::counted_voters;
 use crate::limits::{MAX_EVENT_WAIT, MAX_PAGE_LEN, page_len};
@@ -125,7 +126,10 @@ impl ResultsApi {
     ) -> Result<Attachment<Body>, Problem> {
         let is_for_roll = for_roll.unwrap_or(false);
         let election = self.exportable(headers, &id, is_for_roll).await?;
-        let body = self.0.ledgers.bundle(election.id(), short.unwrap_or(false)).await?;
+        let body = match self.0.ledgers.bundle(election.id(), short.unwrap_or(false)).await? {
+            BundleBytes::Whole(bytes) => Body::from(bytes),
+            BundleBytes::Pieces(pieces) => Body::from_bytes_stream(pieces),
+        };
         // The bundle may end at a later block, which may have brought a ballot or a decryption.
         self.exportable(headers, &id, is_for_roll).await?;
         let name = format!("election-{}.bundle", election.id());

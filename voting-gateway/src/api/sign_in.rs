@@ -8,8 +8,8 @@ use poem_openapi::payload::Json;
 use super::models::{
     Login, PasskeyOptions, PasskeyOptionsRequest, PasskeyResponse, SecondFactor, Session, SignInMethods, SignInStep,
 };
+use super::sender::Sender;
 use super::session::{Delivery, provider_name, session_model, step_model};
-use crate::auth::device::Device;
 use crate::auth::grant::{Grant, SignInMethod};
 use crate::auth::passkeys::Challenge;
 use crate::codes::Code;
@@ -35,7 +35,7 @@ impl SignInApi {
     /// Like `POST /auth/login`, but an account with a second factor gets a ticket for the next step. Send a random secret of at
     /// least 16 characters as `X-Device`, the same with every sign-in: others' failed attempts then never slow this device down.
     #[oai(path = "/auth/sign-in", method = "post", operation_id = "signIn")]
-    async fn sign_in(&self, device: Device, cookies: &CookieJar, body: Json<Login>) -> Result<Json<SignInStep>, Problem> {
+    async fn sign_in(&self, device: Sender, cookies: &CookieJar, body: Json<Login>) -> Result<Json<SignInStep>, Problem> {
         let account = self.0.auth.verify_password(&body.email, &body.password, &device).await?.ok_or(Code::InvalidCredentials)?;
         let admission = self.0.auth.admit(&account, Grant::by(SignInMethod::Password), &device).await?;
         Ok(Json(step_model(&self.0, &account, admission, Delivery::to(body.client.as_deref(), cookies))))
@@ -45,7 +45,7 @@ impl SignInApi {
     ///
     /// The ticket stays valid after a wrong code.
     #[oai(path = "/auth/second-factor", method = "post", operation_id = "proveSecondFactor")]
-    async fn second_factor(&self, device: Device, cookies: &CookieJar, body: Json<SecondFactor>) -> Result<Json<Session>, Problem> {
+    async fn second_factor(&self, device: Sender, cookies: &CookieJar, body: Json<SecondFactor>) -> Result<Json<Session>, Problem> {
         let (account, grant) = self.0.auth.pending_sign_in(&body.ticket).await?;
         self.0.auth.verify_proof(&account, &body.proof, &device).await?;
         self.0.auth.spend_ticket(&body.ticket).await?;
@@ -76,7 +76,7 @@ impl SignInApi {
     ///
     /// Needs no address, password or further factor.
     #[oai(path = "/auth/passkey", method = "post", operation_id = "signInWithPasskey")]
-    async fn passkey(&self, device: Device, cookies: &CookieJar, body: Json<PasskeyResponse>) -> Result<Json<Session>, Problem> {
+    async fn passkey(&self, device: Sender, cookies: &CookieJar, body: Json<PasskeyResponse>) -> Result<Json<Session>, Problem> {
         let account = self.0.auth.verify_passkey(None, &body.ticket, &body.credential).await?;
         let tokens = self.0.auth.open_session(&account, Grant::by(SignInMethod::Passkey), &device).await?;
         Ok(Json(session_model(&self.0, &account, tokens, Delivery::Cookie(cookies))))

@@ -1,18 +1,15 @@
 //! The authorities behind a server: in this process, or on other machines.
 
 use std::path::Path;
-use std::sync::Arc;
 
 use voting_cluster::Embedded;
 use voting_cluster::deploy::GatewayParts;
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
-use voting_core::ids::PartitionId;
 
 use super::error::StopError;
 use crate::audit::{Trail, TrailError};
-use crate::backup::AUDIT_NAME;
 use crate::state::Backend;
 
 /// The running authorities, or this gateway's connection to them.
@@ -46,52 +43,6 @@ impl Authorities {
         match self {
             Self::Embedded(network) => network.shutdown().await.map_err(StopError::Authority),
             Self::Followed(parts) => parts.shutdown().await.map_err(StopError::Follower),
-        }
-    }
-}
-
-impl Backend {
-    /// Returns the backend of a gateway on a network in this process. Its audit log is in memory.
-    #[must_use]
-    pub fn of(network: &Embedded) -> Self {
-        let identity = network.identity();
-        Self::embedded(network, Trail::in_memory(identity.genesis.digest(), AUDIT_NAME, identity.officer.clone()))
-    }
-
-    fn embedded(network: &Embedded, audit: Trail) -> Self {
-        let identity = network.identity();
-        Self {
-            genesis: Arc::new(identity.genesis.clone()),
-            partition: PartitionId::MAIN,
-            replica: Arc::clone(network.replica()),
-            ledger: Arc::clone(&network.ledgers()[0]),
-            queue: network.queue(),
-            store: Arc::clone(network.store()),
-            clock: Arc::clone(network.nodes()[0].clock()) as _,
-            officer: identity.officer.clone(),
-            registrar: identity.registrar.clone(),
-            pseudonym_secret: identity.pseudonym_secret,
-            network: network.view(),
-            audit,
-            checks: vec![("authorities", network.health())],
-        }
-    }
-
-    fn following(parts: &GatewayParts, audit: Trail) -> Self {
-        Self {
-            genesis: Arc::clone(&parts.genesis),
-            partition: parts.partition,
-            replica: Arc::clone(parts.follower.replica()),
-            ledger: Arc::clone(&parts.ledger),
-            queue: Arc::clone(&parts.queue),
-            store: Arc::clone(&parts.store),
-            clock: Arc::clone(&parts.clock) as _,
-            officer: parts.officer.clone(),
-            registrar: parts.registrar.clone(),
-            pseudonym_secret: parts.pseudonym_secret,
-            network: parts.view(),
-            audit,
-            checks: vec![("authorities", parts.health())],
         }
     }
 }

@@ -10,7 +10,6 @@ use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, LockManager, NodeName, Store, Transport};
 use voting_gateway_settings::defaults;
 
-use crate::auth::policy::SignIn;
 use crate::backup::AUDIT_NAME;
 use crate::backup::copy::CopyPlan;
 use crate::backup::copy::setup::SettingsFile;
@@ -18,6 +17,7 @@ use crate::backup::schedule::Plan;
 use crate::config::Config;
 use crate::limits::Limits;
 use crate::mail::{Post, Postman};
+use crate::sign_in::SignIn;
 
 /// Describes a [`Server`](super::Server). Everything has a default: four authorities and the gateway run in this process, keep
 /// their data in memory, listen nowhere and send no mail.

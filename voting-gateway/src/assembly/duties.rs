@@ -61,7 +61,7 @@ impl Duties {
             tasks.spawn(demo::run_trustees(state.clone(), stop.clone()).boxed());
         }
         if let Some(data) = self.data.clone() {
-            tasks.spawn(erased::keep_list(state.clone(), data, stop.clone()).boxed());
+            tasks.spawn(erased::keep_list(state.ledgers.clone(), data, stop.clone()).boxed());
         }
         if let Some(plan) = self.backups.clone() {
             let schedule = match self.source.clone() {

@@ -12,6 +12,10 @@ mod duties;
 mod error;
 mod in_process;
 mod local;
+#[cfg(test)]
+mod phase_tests;
+#[cfg(test)]
+mod retention_tests;
 mod running;
 mod settings;
 mod start;

@@ -3,19 +3,19 @@
 use std::path::Path;
 use std::time::Duration;
 
-use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides, PortableSettings};
-use voting_gateway_settings::{BackupSettings, MailAccountSettings, ServeSettings, SignInSettings, SmtpSettings, TrusteesSettings};
+use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides};
+use voting_gateway_settings::{BackupSettings, MailAccountSettings, ServeSettings, SmtpSettings, TrusteesSettings};
 
 use super::builder::ServerBuilder;
 use super::error::StartError;
-use crate::auth::policy::SignIn;
+use crate::backup::copy::CopyPlan;
 use crate::backup::copy::setup::SettingsFile;
-use crate::backup::copy::{CopyPlan, RecoveryKey, open_place};
 use crate::backup::schedule::Plan;
 use crate::config::Config;
 use crate::limits::Limits;
 use crate::mail::Post;
 use crate::server::proxies::Proxies;
+use crate::sign_in::SignIn;
 
 impl ServerBuilder {
     /// Describes the server that `voting serve` runs with this file.
@@ -95,36 +95,6 @@ impl ServerBuilder {
             deployed: Some(Box::new((settings, ChainSettings::load(path, overrides)?))),
             ..Self::default()
         })
-    }
-}
-
-impl SignIn {
-    /// Reads the section `[sign_in]` of a server's or a gateway's file.
-    ///
-    /// # Errors
-    /// [`StartError`] naming the setting.
-    pub fn from_file(path: &Path, overrides: &Overrides, public_url: Option<&str>) -> Result<Self, StartError> {
-        Ok(Self::new(&SignInSettings::load(path, overrides)?, public_url)?)
-    }
-}
-
-impl CopyPlan {
-    /// Returns the plan that a server's settings describe, if they name a copy. They were read from `path`, with `overrides`.
-    ///
-    /// # Errors
-    /// [`StartError::NoRecoveryKey`], or a [`StartError`] naming the setting.
-    pub fn from_settings(settings: &ServeSettings, path: &Path, overrides: &Overrides) -> Result<Option<Self>, StartError> {
-        let Some(copy) = &settings.copy else { return Ok(None) };
-        // A key that nobody has seen would protect nothing, so the server never makes one by itself.
-        let key = RecoveryKey::load(&settings.data).map_err(StartError::RecoveryKey)?.ok_or(StartError::NoRecoveryKey)?;
-        let place = open_place(copy, &key).map_err(StartError::setting("backup.to"))?;
-        let settings_of_copy = Some(PortableSettings::collect(path, overrides)?);
-        Ok(Some(Self {
-            wait: copy.wait,
-            settings: settings_of_copy,
-            address: Some(copy.clone()),
-            ..Self::new(&settings.data, place, key)
-        }))
     }
 }
 

@@ -9,8 +9,7 @@ use voting_core::Canonical as _;
 use voting_core::board::{CheckpointError, SignedCheckpoint};
 use voting_core::epoch::Genesis;
 
-use super::chain::{Chain, ChainError, Summary};
-use super::trail::head_of;
+use super::{Chain, ChainError, Summary, head_of};
 
 /// The largest page that a gateway returns.
 const PAGE_LEN: u64 = 1_000;

@@ -12,21 +12,8 @@
 //! Successful requests of voters are *not* logged. The ledger records them under pseudonyms, and accounts with times would reveal
 //! who cast which ballot.
 
-mod chain;
 mod copy;
-mod notes;
-mod refusals;
-mod requests;
-mod service;
-mod trail;
-mod voters;
 
-pub(crate) use chain::is_last_line;
-pub use chain::{Chain, ChainError, Record, Summary};
 pub use copy::{LogCopy, LogCopyError};
-pub(crate) use notes::{note_about, note_caller, note_refusal};
-pub(crate) use requests::audited;
-pub(crate) use service::AuditLog;
-pub(crate) use trail::Page;
-pub use trail::{Trail, TrailError, head_of};
-pub(crate) use voters::note_voter;
+pub(crate) use voting_gateway_base::audit::*;
+pub use voting_gateway_base::audit::{Chain, ChainError, Record, Summary, Trail, TrailError, head_of};

@@ -88,7 +88,7 @@ impl Schedule {
 
     /// Makes backups, and lists the erased elections beside them, until `stop` becomes true.
     pub async fn run(self, state: GatewayState, stop: watch::Receiver<bool>) {
-        let list = erased::keep_list(state.clone(), self.plan.folder.clone(), stop.clone());
+        let list = erased::keep_list(state.ledgers.clone(), self.plan.folder.clone(), stop.clone());
         tokio::join!(list, self.make_regularly(state, stop));
     }
 

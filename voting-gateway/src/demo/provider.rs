@@ -27,9 +27,9 @@ use voting_core::seams::Clock;
 use voting_core::time::Timestamp;
 use voting_gateway_settings::ProviderSettings;
 
-use crate::auth::policy::SignIn;
 use crate::auth::providers::provider::{Provider, SIGNED_IN_PATH, SIGNED_OUT_PATH};
 use crate::secrets::random_bytes;
+use crate::sign_in::SignIn;
 
 /// Only a name. The port changes with every start, and stored accounts must keep their issuer.
 const ISSUER: &str = "https://demo-university.invalid";
@@ -86,8 +86,8 @@ impl DemoProvider {
         settings.member_claim = Some("member_number".to_owned());
         settings.organiser_groups = vec![ORGANISERS.to_owned()];
         let mut sign_in = SignIn::default();
-        sign_in.contact = Some("admin@example.com".to_owned());
-        sign_in.providers.push(Provider::new("demo", &settings, &url, public_url).map_err(io::Error::other)?);
+        sign_in.0.contact = Some("admin@example.com".to_owned());
+        sign_in.0.providers.push(Provider::new("demo", &settings, &url, public_url).map_err(io::Error::other)?);
 
         let der = [KEY_PREFIX, &random_bytes::<32>().map_err(io::Error::other)?].concat();
         let pem = format!("-----BEGIN PRIVATE KEY-----\n{}\n-----END PRIVATE KEY-----\n", BASE64.encode(&der));

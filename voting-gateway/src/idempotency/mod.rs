@@ -11,9 +11,8 @@
 
 mod key;
 pub(crate) mod operations;
-mod responses;
 mod service;
 
 pub(crate) use key::{Key, MAX_KEY_BYTES, is_resumed, mark_resumed};
-pub(crate) use responses::{Answer, forget_responses};
 pub(crate) use service::{Admission, Attempt, Claim, Outcome, Repetitions};
+pub(crate) use voting_gateway_base::kept_responses::Answer;

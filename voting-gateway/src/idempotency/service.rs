@@ -16,9 +16,9 @@ use voting_core::ids::Digest;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use super::key::Key;
-use super::responses::{Answer, Locker};
 use crate::codes::Code;
 use crate::jobs;
+use crate::kept_responses::{Answer, Locker};
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::store::{from_json, to_json};
@@ -193,8 +193,8 @@ mod tests {
     use voting_cluster::store::MemoryStore;
     use voting_core::seams::ManualClock;
 
-    use super::super::forget_responses;
     use super::*;
+    use crate::kept_responses::forget_responses;
 
     const LINK: &[u8] = b"https://vote.example.org/#a-secret-link";
 

@@ -22,6 +22,7 @@ use super::feed::{Feed, Source, Update};
 use super::frame::{self, LiveError};
 use super::payload::{self, GENESIS_POSITION};
 use super::topic::Topic;
+use crate::access::pseudonym_in;
 use crate::access::settings::Settings;
 use crate::access::viewer::{Drafts, Viewer};
 use crate::accounts::Account;
@@ -293,7 +294,7 @@ impl Hub {
             return;
         }
         for election in self.state.elections() {
-            if let Some(pseudonym) = before.account().and_then(|before| before.pseudonym_in(&self.secrets, election.id())) {
+            if let Some(pseudonym) = before.account().and_then(|before| pseudonym_in(before, &self.secrets, election.id())) {
                 self.accounts.remove(&pseudonym);
             }
         }
@@ -307,7 +308,7 @@ impl Hub {
     /// Notes an account's pseudonyms, one for each election.
     fn listen_for(&mut self, id: &str, account: &Account) {
         for election in self.state.elections() {
-            if let Some(pseudonym) = account.pseudonym_in(&self.secrets, election.id()) {
+            if let Some(pseudonym) = pseudonym_in(account, &self.secrets, election.id()) {
                 self.accounts.insert(pseudonym, id.to_owned());
             }
         }
@@ -321,7 +322,7 @@ impl Hub {
         self.listened.insert(election);
         let own = self.clients.values().filter_map(|client| client.viewer.account());
         for account in own.filter(|account| self.topics.contains_key(&Channel::Me(account.id.clone()))) {
-            if let Some(pseudonym) = account.pseudonym_in(&self.secrets, election) {
+            if let Some(pseudonym) = pseudonym_in(account, &self.secrets, election) {
                 self.accounts.insert(pseudonym, account.id.clone());
             }
         }

@@ -14,6 +14,7 @@ use super::models::{
     LiveBallots, LiveBoard, LiveCertified, LiveContestTally, LiveElection, LiveElections, LiveOwnVote, LiveOwnVotes, LivePhase,
     LiveStatus, LiveTurnout,
 };
+use crate::access::pseudonym_in;
 use crate::access::settings::Settings;
 use crate::access::viewer::Viewer;
 use crate::accounts::Account;
@@ -120,7 +121,7 @@ pub(super) fn phase(election: &ElectionState, phase: Phase, position: Position, 
 /// The ballots of an account that count.
 pub(super) fn own_votes(state: &Snapshot, secrets: &KnownSecrets, account: &Account) -> Value {
     let votes = state.elections().filter_map(|election| {
-        let counted = election.voter(&account.pseudonym_in(secrets, roll_id(election))?)?.counted?;
+        let counted = election.voter(&pseudonym_in(account, secrets, roll_id(election))?)?.counted?;
         Some(own_vote_model(election, counted.position, counted.timestamp, counted.hash))
     });
     json(&LiveOwnVotes { voted: votes.collect() })

@@ -6,6 +6,7 @@
 //!
 //! In a [job](crate::jobs), the handler and the audit log go on after the response.
 
+mod audited;
 pub(crate) mod body;
 mod catch_up;
 mod headers;

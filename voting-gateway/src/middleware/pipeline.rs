@@ -25,7 +25,6 @@ use super::schemas::Schemas;
 use super::{body, catch_up, headers, idempotency, members_only};
 use crate::access::bearer_token;
 use crate::accounts::Role;
-use crate::audit;
 use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope, scope_of};
 use crate::auth::tokens;
 use crate::codes::Code;
@@ -142,7 +141,7 @@ impl Pipeline {
                 () = timeout => Problem::from(Code::Timeout).into_response(),
             }
         });
-        audit::audited(&self.state.audit, &method, uri.path(), timed).await
+        super::audited::audited(&self.state.audit, &method, uri.path(), timed).await
     }
 
     /// Reads the body and calls the handler, unless the request is a repetition.

@@ -7,7 +7,7 @@ use super::sign_in::{PasskeyResponse, ProofMethod, ProviderName};
 /// The protection of the caller's account.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct AccountSecurity {
     /// Whether it has a password.
     pub has_password: bool,
@@ -30,7 +30,7 @@ pub struct AccountSecurity {
 /// A registered passkey.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PasskeyInfo {
     /// Its id.
     pub id: String,
@@ -63,7 +63,7 @@ pub struct PasskeyName {
 /// The secret for an authenticator app.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct AuthenticatorSetup {
     /// Send it back with the app's first code, within ten minutes.
     pub ticket: String,
@@ -86,7 +86,7 @@ pub struct NewAuthenticator {
 /// New recovery codes. They are shown only here.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RecoveryCodes {
     /// Each code works once. The list is empty if the earlier codes stay valid.
     pub recovery_codes: Vec<String>,
@@ -105,7 +105,7 @@ pub struct PasswordChange {
 /// One of the caller's sessions. Those of older versions have no device and no start.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct SessionInfo {
     /// Its id.
     pub id: String,
@@ -138,7 +138,7 @@ pub struct NewToken {
 /// A program token.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct TokenInfo {
     /// Its id.
     pub id: String,

@@ -27,7 +27,7 @@ pub struct NewAudience {
 /// The voters who may answer a question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct AudienceModel {
     /// Its name. No two audiences of an election have the same.
     pub name: String,
@@ -40,7 +40,7 @@ pub struct AudienceModel {
 /// The questions that not everyone may answer.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct AudienceList {
     /// One item for each such contest.
     pub contests: Vec<ContestAudience>,
@@ -49,7 +49,7 @@ pub struct AudienceList {
 /// A question's audience, as its organisers see it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ContestAudience {
     /// Index of the contest, from 0.
     pub contest: u16,
@@ -86,7 +86,7 @@ pub struct DeclaredAudiences {
 /// The audiences that a meeting's votes can be limited to.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingAudiences {
     /// The audiences.
     pub audiences: Vec<MeetingAudience>,
@@ -95,7 +95,7 @@ pub struct MeetingAudiences {
 /// An audience of a meeting, as its organisers see it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingAudience {
     /// Its name.
     pub name: String,
@@ -132,7 +132,7 @@ pub enum AudienceSize {
 /// What one voter may do in an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct EntitlementModel {
     /// The weight of their vote in the contests that are not by head.
     pub weight: u64,

@@ -28,7 +28,7 @@ pub struct NewCharter {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct NewElectionNotes {
     /// The further fields of each contest, in the same order. Later contests may be left out.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The state of a server's continuous copy.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct CopyStatus {
     /// Whether it works.
     pub state: CopyState,

@@ -10,7 +10,7 @@ use super::members::MemberItem;
 /// Deprecated: use [`full::ErasureStatus`](crate::full::ErasureStatus), which has every field.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ErasureStatus {
     /// When the ledger recorded the erasure.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -29,7 +29,7 @@ pub struct ErasureStatus {
 /// A hold on an election's personal data, for a dispute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ErasureHold {
     /// Why the data must be kept.
     pub reason: String,
@@ -50,7 +50,7 @@ pub struct NewHold {
 /// What an erasure removed, and what it could not.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ErasureReport {
     /// Voters erased from the roll.
     pub voters: u64,
@@ -63,7 +63,7 @@ pub struct ErasureReport {
 /// Something that outlasts an erasure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 #[serde(rename_all = "kebab-case")]
 pub enum Remainder {
     /// The election has no secret of its own. With the server's lasting secret, a known address still gives its pseudonym.
@@ -101,7 +101,7 @@ pub struct MemberLookup {
 /// What the server stores about one member. It never says how they voted.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberExport {
     /// When the export was made.
     pub exported_at: String,
@@ -115,7 +115,7 @@ pub struct MemberExport {
 /// A member's entry on one roll.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RollEntry {
     /// The id of the election or meeting.
     pub election: String,
@@ -136,7 +136,7 @@ pub struct RollEntry {
 /// What became of one mail to a member.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MailRecord {
     /// The kind of mail.
     pub kind: MailKind,
@@ -157,7 +157,7 @@ pub struct MailRecord {
 /// Deprecated: use [`full::MemberErased`](crate::full::MemberErased), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberErased {
     /// The titles of the elections and meetings whose rolls still have them.
     pub still_on: Vec<String>,

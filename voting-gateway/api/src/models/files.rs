@@ -53,7 +53,7 @@ impl FileKind {
 /// A file as it was stored, which may differ from the upload.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct StoredFile {
     /// Its SHA-256, by which elections name it.
     pub sha256: String,

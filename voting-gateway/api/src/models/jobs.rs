@@ -5,7 +5,7 @@ use serde::Deserialize;
 /// A request that the gateway carries out in the background.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct Job {
     /// Its id.
     pub id: String,
@@ -20,7 +20,7 @@ pub struct Job {
 /// The response that a request would have got without a job.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct JobResponse {
     /// The HTTP status.
     pub status: u16,

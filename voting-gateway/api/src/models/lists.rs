@@ -139,7 +139,7 @@ pub struct RowWindow {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 // Generated clients know the response by this name.
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "ListPreview"))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListReview {
     /// The changes.
     #[serde(flatten)]
@@ -153,7 +153,7 @@ pub struct ListReview {
 /// How a list was read. It says nothing of what the list is for.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListReading {
     /// The sheets of a workbook. A text has none.
     pub sheets: Vec<ListSheet>,
@@ -182,7 +182,7 @@ pub struct ListReading {
 /// A sheet of a workbook.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListSheet {
     /// Its name.
     pub name: String,
@@ -197,7 +197,7 @@ pub struct ListSheet {
 /// A column, and what is in it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ReadColumn {
     /// Its unique name in choices: the heading, or else its number.
     pub name: String,
@@ -214,7 +214,7 @@ pub struct ReadColumn {
 /// A value of a column.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ValueCount {
     /// The value; empty for an empty cell.
     pub value: String,
@@ -225,7 +225,7 @@ pub struct ValueCount {
 /// Something to know about a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListFinding {
     /// Stable code, such as `hidden_rows` or `former_members`.
     pub code: String,
@@ -247,7 +247,7 @@ pub struct ListFinding {
 /// A row of a list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListRow {
     /// Its sheet, if several were read.
     pub sheet: Option<String>,

@@ -174,7 +174,7 @@ pub struct NewMeeting {
 /// Deprecated: use [`full::Meeting`](crate::full::Meeting), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct Meeting {
     /// Id. The routes for an election's roll, links, mail, trustees and keys accept it too.
     pub id: String,
@@ -230,7 +230,7 @@ impl Meeting {
 /// Deprecated: use [`full::MeetingList`](crate::full::MeetingList), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingList {
     /// The meetings, the earliest first.
     pub meetings: Vec<Meeting>,
@@ -241,7 +241,7 @@ pub struct MeetingList {
 /// Deprecated: use [`full::MeetingVote`](crate::full::MeetingVote), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingVote {
     /// Id. The routes for an election's details, ballots, paper and result accept it too.
     pub id: String,
@@ -424,7 +424,7 @@ pub struct RepeatVote {
 /// How each member voted in a vote by name.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct VoteNames {
     /// The members whose online ballot counts, ordered by label.
     pub members: Vec<NamedBallot>,
@@ -433,7 +433,7 @@ pub struct VoteNames {
 /// One member's ballot in a vote by name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct NamedBallot {
     /// The member's address or number on the roll.
     pub label: String,
@@ -450,7 +450,7 @@ pub struct NamedBallot {
 /// Deprecated: use [`full::MeetingMembers`](crate::full::MeetingMembers), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingMembers {
     /// The members.
     pub members: Vec<MeetingMember>,
@@ -461,7 +461,7 @@ pub struct MeetingMembers {
 /// Deprecated: use [`full::MeetingMember`](crate::full::MeetingMember), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MeetingMember {
     /// Their address or number on the roll.
     pub label: String,
@@ -506,7 +506,7 @@ pub struct MemberName {
 /// A recorded change of a member's attendance or proxy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberStep {
     /// What changed.
     pub change: StepChange,
@@ -559,7 +559,7 @@ pub struct NewProxy {
 /// Deprecated: use [`full::Standing`](crate::full::Standing), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct Standing {
     /// Their name.
     pub name: String,
@@ -584,7 +584,7 @@ pub struct Standing {
 /// A proxy that a member holds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct HeldProxy {
     /// The name of the member who granted it.
     pub name: String,
@@ -597,7 +597,7 @@ pub struct HeldProxy {
 /// Deprecated: use [`full::StandingVote`](crate::full::StandingVote), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct StandingVote {
     /// The id of the vote or election.
     pub id: String,
@@ -610,7 +610,7 @@ pub struct StandingVote {
 /// Deprecated: use [`full::StandingBallot`](crate::full::StandingBallot), which has every field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct StandingBallot {
     /// The name of the member whom it is for. Omitted for one's own.
     #[cfg_attr(feature = "openapi", oai(rename = "for"))]
@@ -631,7 +631,7 @@ pub struct StandingBallot {
 /// Members who could hold a proxy.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct Holders {
     /// At most ten members.
     pub members: Vec<Holder>,
@@ -640,7 +640,7 @@ pub struct Holders {
 /// A member who could hold a proxy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct Holder {
     /// Their name.
     pub name: String,

@@ -51,7 +51,7 @@ pub struct InvalidGroup;
 /// A column that divides the members into groups.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct GroupColumn {
     /// Its heading.
     pub name: String,
@@ -62,7 +62,7 @@ pub struct GroupColumn {
 /// One group of a column.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct GroupSize {
     /// The value that its members have.
     pub value: String,
@@ -73,7 +73,7 @@ pub struct GroupSize {
 /// The size and the groups of the member list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberSummary {
     /// Changes with every import. It is `none` if there is no list.
     pub version: String,
@@ -89,7 +89,7 @@ pub struct MemberSummary {
 /// A member.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberItem {
     /// The member number, or else the e-mail address. It becomes the label on a roll.
     pub label: String,
@@ -113,7 +113,7 @@ pub struct MemberItem {
 /// A page of the member list.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberPage {
     /// Number of members who match the search and the groups, across all pages.
     pub found: u64,
@@ -127,7 +127,7 @@ pub struct MemberPage {
 /// How a file was read, and what importing it as the member list would change.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberReview {
     /// How the file was read.
     pub reading: ListReading,
@@ -139,7 +139,7 @@ pub struct MemberReview {
 /// How a new member list differs from the one before it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberChanges {
     /// The version of the earlier list. Send it as `If-Match` to import exactly what a preview has shown.
     pub replaces: String,
@@ -160,7 +160,7 @@ pub struct MemberChanges {
 /// The people whom one kind of change affects.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ChangedMembers {
     /// Their number.
     pub count: u64,
@@ -171,7 +171,7 @@ pub struct ChangedMembers {
 /// Somebody whom a change affects.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ChangedMember {
     /// The member number, or else the e-mail address.
     pub label: String,
@@ -186,7 +186,7 @@ pub struct ChangedMember {
 /// Where to take a roll's voters from. Give either `members` or `election`.
 #[derive(Debug, Clone, Default, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RollSource {
     /// Take these groups of the member list. An empty array takes all members.
     pub members: Option<Vec<MemberGroup>>,
@@ -218,7 +218,7 @@ impl RollSource {
 /// What filling a roll does, or would do.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RollFilled {
     /// Number of new voters.
     pub added: u64,
@@ -249,7 +249,7 @@ pub struct VoterLabels {
 /// The outcome of removing several voters.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct VotersRemoved {
     /// Number of voters who were removed.
     pub removed: u64,

@@ -57,7 +57,7 @@ impl Epochs {
 /// One chain of the network.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ChainModel {
     /// Its number. The main chain has 0.
     pub number: u16,
@@ -92,7 +92,7 @@ impl ChainModel {
 /// The chains of the network.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ChainList {
     /// All chains, by ascending number.
     pub chains: Vec<ChainModel>,

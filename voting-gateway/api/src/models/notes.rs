@@ -19,7 +19,7 @@ use super::restores::RestoreModel;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none, skip_serializing_if_is_empty))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ElectionNotes {
     /// The restores of the server from a backup while this election was unfinished, the oldest first. Omitted if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -82,7 +82,7 @@ fn are_all_default<T: Default + PartialEq>(notes: &[T]) -> bool {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ListItemNotes {
     /// fixed or officer. The dates bind only if it is fixed.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -98,7 +98,7 @@ pub struct ListItemNotes {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_empty))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct WeightDisclosure {
     /// Indexes of the contests in which the sums and the ballots' weights show how at least one voter chose, from 0.
     pub weights: Vec<u16>,
@@ -114,7 +114,7 @@ pub struct WeightDisclosure {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ResultNotes {
     /// The further fields of each contest, in the same order.
     #[serde(skip_serializing_if = "are_all_default")]
@@ -127,7 +127,7 @@ pub struct ResultNotes {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ContestResultNotes {
     /// The majority that a winner needs. Omitted if the most votes win.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -155,7 +155,7 @@ pub struct ContestResultNotes {
 /// The paper ballots in a contest's result.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperShare {
     /// Their number.
     pub ballots: u64,
@@ -171,7 +171,7 @@ pub struct PaperShare {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct BallotNotes {
     /// Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close.
     #[serde(skip_serializing_if = "Option::is_none")]

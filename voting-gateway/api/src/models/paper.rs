@@ -35,7 +35,7 @@ impl AwaitedPaper {
 /// Deprecated: use [`full::PaperStatus`](crate::full::PaperStatus), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperStatus {
     /// Which vote counts if somebody votes both ways.
     pub precedence: PaperRule,
@@ -76,7 +76,7 @@ pub enum PaperStage {
 /// The tellers' count of one question.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperCount {
     /// Index of the contest, from 0.
     pub contest: u16,
@@ -166,7 +166,7 @@ impl PaperVoters {
 /// The outcome of marking or unmarking.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperMarks {
     /// The number of all marked voters.
     pub marked: u64,
@@ -179,7 +179,7 @@ pub struct PaperMarks {
 /// A voter on the roll of an election with paper.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperVoter {
     /// The label on the roll.
     pub label: String,
@@ -214,7 +214,7 @@ pub enum PaperFilter {
 /// A page of voters.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperVoterPage {
     /// The number of voters on all pages.
     pub found: u64,
@@ -237,7 +237,7 @@ pub struct NewSettlement {
 /// The ballot papers that an election needs.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperVersions {
     /// One version for each combination of questions that voters have, the most common first.
     pub versions: Vec<PaperVersion>,
@@ -246,7 +246,7 @@ pub struct PaperVersions {
 /// One version of the ballot paper.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PaperVersion {
     /// Indices of its contests.
     pub contests: Vec<u16>,
@@ -270,7 +270,7 @@ pub struct BallotFileUpload {
 /// What a ballot file contains.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct BallotFileFigures {
     /// The figures, ready to be entered.
     pub figures: FiguresModel,

@@ -15,7 +15,7 @@ pub struct ProviderStart {
 /// The way to a provider's page.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ProviderRedirect {
     /// Send the browser here.
     pub url: String,
@@ -39,7 +39,7 @@ pub struct ProviderFinish {
 /// Whether an account has all the roles that its groups at providers would give.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct GroupStatus {
     /// The names of the providers that left out the person's groups at the last sign-in, because there are too many.
     pub withheld_by: Vec<String>,
@@ -57,7 +57,7 @@ pub struct SignOut {
 /// The outcome of signing out.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct SignedOut {
     /// Send the browser here to sign out at the provider too. It returns to `/app/login`.
     pub provider_url: Option<String>,

@@ -13,7 +13,7 @@ const DATING_MARGIN: Duration = Duration::from_secs(60);
 /// A restore of the server from a backup, as the ledger records it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RestoreModel {
     /// When the backup was made.
     pub copied_at: String,
@@ -69,7 +69,7 @@ impl RestoreModel {
 /// The restores of the whole server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RestoreList {
     /// The restores, the oldest first.
     pub restores: Vec<RestoreModel>,

@@ -32,7 +32,7 @@ pub struct NewRunOff {
 /// The run-offs that can follow an election.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RunOffOffers {
     /// The contests with seats that stayed unfilled for lack of a majority, or because a tie failed. Empty before the count.
     pub contests: Vec<RunOffOffer>,
@@ -41,7 +41,7 @@ pub struct RunOffOffers {
 /// The run-offs that can follow one contest.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RunOffOffer {
     /// The contest's index, from 0.
     pub contest: u16,
@@ -58,7 +58,7 @@ pub struct RunOffOffer {
 /// One way to hold a run-off.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct RunOffChoice {
     /// The rule.
     pub keep: RunOffKeep,

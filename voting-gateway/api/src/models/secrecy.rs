@@ -58,7 +58,7 @@ impl TrusteeDuty {
 /// Deprecated: use [`full::SecrecyModel`](crate::full::SecrecyModel), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct SecrecyModel {
     /// Who could read the ballots.
     pub level: LevelOfSecrecy,
@@ -79,7 +79,7 @@ pub struct SecrecyModel {
 /// A trustee who can act now.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct DueModel {
     /// The trustee's number, from 1.
     pub trustee: u16,
@@ -90,7 +90,7 @@ pub struct DueModel {
 /// The progress of mixing one contest.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MixModel {
     /// The contest's index, from 0.
     pub contest: u16,

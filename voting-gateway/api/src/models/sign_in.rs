@@ -10,7 +10,7 @@ use super::webauthn::{WebAuthnCredential, WebAuthnOptions};
 /// The ways of signing in that this service offers besides passwords.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct SignInMethods {
     /// The web origin at which passkeys work. Absent unless the service has a public URL with a host name.
     pub passkey_origin: Option<String>,
@@ -23,7 +23,7 @@ pub struct SignInMethods {
 /// An OpenID Connect provider.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ProviderName {
     /// Its id in the configuration.
     pub id: String,
@@ -34,7 +34,7 @@ pub struct ProviderName {
 /// The outcome of the first step of signing in. Exactly one field is present.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct SignInStep {
     /// The session, if the account has no second factor.
     pub session: Option<Session>,
@@ -45,7 +45,7 @@ pub struct SignInStep {
 /// A sign-in that waits for its second factor.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct FactorRequest {
     /// Proves the first step. It starts one session, within ten minutes.
     pub ticket: String,
@@ -104,7 +104,7 @@ pub struct PasskeyOptionsRequest {
 /// A WebAuthn challenge.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct PasskeyOptions {
     /// Send it back with the response. It works once, within ten minutes.
     pub ticket: String,
@@ -139,7 +139,7 @@ impl PasskeyResponse {
 /// The codes of a new request for approval.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct DeviceCodes {
     /// The secret with which the device polls.
     pub device_code: String,
@@ -164,7 +164,7 @@ pub struct DevicePoll {
 /// The state of a request that was not denied.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct DeviceProgress {
     /// Whether it was approved. If not, poll again.
     pub approved: bool,
@@ -175,7 +175,7 @@ pub struct DeviceProgress {
 /// A device's request, as the person sees it before deciding.
 #[derive(Debug, Clone, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct DeviceRequest {
     /// The program and system, as the device states them.
     pub device: String,

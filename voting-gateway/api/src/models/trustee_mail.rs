@@ -30,7 +30,7 @@ pub struct TrusteeContact {
 /// The mails to an election's trustees.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct TrusteeMails {
     /// Whether the server can send mail. If not, pass the links on yourself.
     pub can_send: bool,
@@ -41,7 +41,7 @@ pub struct TrusteeMails {
 /// A trustee's address, and what has been mailed to it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MailedTrustee {
     /// Number, from 1.
     pub number: u16,

@@ -19,7 +19,7 @@ pub struct NewVisibility {
 /// Who may see an election.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
-#[cfg_attr(not(feature = "openapi"), non_exhaustive)]
+#[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct ElectionVisibility {
     /// Whether only its voters and those who run it may see it.
     pub members_only: bool,

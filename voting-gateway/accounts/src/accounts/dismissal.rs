@@ -1,0 +1,176 @@
+//! Removes or demotes administrators, and ensures that one who can sign in always remains.
+//!
+//! Another gateway may demote the remaining administrator at the same time. So this first rewrites the remaining administrator's
+//! record unchanged, and then changes the target's record. Both writes are conditional on the versions read. If two
+//! administrators dismiss each other, each invalidates a version that the other needs. At most one succeeds, and the other
+//! retries.
+
+use voting_core::seams::{Condition, Store, StoreError};
+
+use super::service::People;
+use super::{Account, PATH_PREFIX, Role, key_of, tag};
+use crate::store::{BUCKETS, Pager, from_json, to_json};
+
+/// Attempts during concurrent writes.
+const MAX_ATTEMPTS: usize = 8;
+
+/// The outcome of updating or removing an account.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum UpdateOutcome {
+    /// The account as it is now, or as it was when it was removed.
+    Applied(Box<Account>),
+    /// Nobody else can sign in as administrator.
+    LastAdministrator,
+    Unknown,
+}
+
+impl People {
+    /// Removes an account. The last administrator stays, unless `may_be_last`: the office itself can always make a new one.
+    pub async fn remove(&self, email: &str, may_be_last: bool) -> Result<UpdateOutcome, StoreError> {
+        if !may_be_last {
+            return self.dismiss(email, |_| None).await;
+        }
+        let Some(account) = self.find(email).await? else { return Ok(UpdateOutcome::Unknown) };
+        self.store.delete(key_of(email)?, Condition::Any).await?;
+        Ok(UpdateOutcome::Applied(Box::new(account)))
+    }
+
+    /// Updates an account, or removes it if `change` returns `None`. Does nothing to the last administrator.
+    pub(super) async fn dismiss(
+        &self,
+        email: &str,
+        change: impl Fn(&Account) -> Option<Account> + Send + Sync,
+    ) -> Result<UpdateOutcome, StoreError> {
+        for attempt in 1.. {
+            // Read the target first, so that any later write to it causes a conflict.
+            let Some(found) = self.store.get(&key_of(email)?).await? else { return Ok(UpdateOutcome::Unknown) };
+            let account: Account = from_json(&found.value)?;
+            let done = async {
+                if account.roles.contains(&Role::Admin) {
+                    let Some((other, version)) = another_administrator(self.store.as_ref(), &account).await? else {
+                        return Ok(None);
+                    };
+                    self.store.put(key_of(&other.email)?, to_json(&other)?, Condition::Version(version), None).await?;
+                }
+                let (key, condition) = (key_of(email)?, Condition::Version(found.version));
+                let changed = change(&account);
+                match &changed {
+                    Some(changed) => self.store.put(key, to_json(changed)?, condition, None).await?,
+                    None => self.store.delete(key, condition).await?,
+                }
+                Ok(Some(changed))
+            };
+            let done = done.await;
+            match done {
+                Err(StoreError::Conflict { .. }) if attempt < MAX_ATTEMPTS => {} // others changed one of the two
+                done => {
+                    return Ok(done?.map_or(UpdateOutcome::LastAdministrator, |changed| {
+                        UpdateOutcome::Applied(Box::new(changed.unwrap_or(account)))
+                    }));
+                }
+            }
+        }
+        unreachable!("the last attempt returns")
+    }
+}
+
+/// Returns another administrator who can sign in, and the version of their record. A role from a group can lapse, so
+/// it does not count.
+async fn another_administrator(store: &dyn Store, account: &Account) -> Result<Option<(Account, u64)>, StoreError> {
+    for digit in BUCKETS.chars() {
+        let mut pager = Pager::new(store, tag(digit), PATH_PREFIX);
+        while let Some(page) = pager.page().await? {
+            for (_, found) in &page {
+                let other: Account = from_json(&found.value)?;
+                if other.id != account.id && other.roles.contains(&Role::Admin) && other.can_sign_in() {
+                    return Ok(Some((other, found.version)));
+                }
+            }
+        }
+    }
+    Ok(None)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
+    use std::sync::{Arc, Mutex};
+
+    use async_trait::async_trait;
+    use voting_cluster::store::MemoryStore;
+    use voting_core::seams::{KeyClass, ManualClock, Op, StoreKey, Versioned};
+
+    use super::*;
+    use crate::accounts::PasswordRule;
+
+    const PEOPLE: [&str; 3] = ["ann@example.com", "ben@example.com", "cyd@example.com"];
+
+    fn demoted(account: &Account) -> Option<Account> {
+        Some(Account { roles: [Role::Voter].into(), ..account.clone() })
+    }
+
+    /// A store on which another gateway dismisses some administrators just before a chosen write.
+    struct Slow {
+        store: Arc<MemoryStore>,
+        writes_before: AtomicUsize,
+        meanwhile: Mutex<Vec<&'static str>>,
+    }
+
+    #[async_trait]
+    impl Store for Slow {
+        async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
+            self.store.get(key).await
+        }
+
+        async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
+            if self.writes_before.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_err() {
+                let meanwhile = std::mem::take(&mut *self.meanwhile.lock().unwrap());
+                for email in meanwhile {
+                    People::new(self.store.clone()).dismiss(email, demoted).await.unwrap();
+                }
+            }
+            self.store.batch(ops).await
+        }
+
+        async fn list(
+            &self,
+            tag: &str,
+            class: KeyClass,
+            prefix: &str,
+            after: Option<&str>,
+            limit: usize,
+        ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
+            self.store.list(tag, class, prefix, after, limit).await
+        }
+    }
+
+    #[tokio::test]
+    async fn administrators_who_dismiss_each_other_at_once_leave_somebody() {
+        let [ann, ben, cyd] = PEOPLE;
+        let mut lasts = 0;
+        for (administrators, meanwhile) in
+            [(2, vec![ann]), (2, vec![ben]), (3, vec![ann, cyd]), (3, vec![cyd, ann]), (3, vec![ann]), (3, vec![ben, ann])]
+        {
+            for writes_before in 0..2 {
+                let store = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
+                let accounts = People::new(store.clone());
+                for email in &PEOPLE[..administrators] {
+                    accounts.create(email, "Somebody", "demo", &[Role::Admin], PasswordRule::Demo).await.unwrap();
+                }
+                let slow = Slow {
+                    store: Arc::clone(&store),
+                    writes_before: AtomicUsize::new(writes_before),
+                    meanwhile: Mutex::new(meanwhile.clone()),
+                };
+                lasts += usize::from(
+                    People::new(Arc::new(slow)).dismiss(ben, |_| None).await.unwrap() == UpdateOutcome::LastAdministrator,
+                );
+                let left = accounts.all().await.unwrap();
+                let left = left.iter().filter(|account| account.roles.contains(&Role::Admin)).count();
+                assert!(left > 0, "{administrators} administrators, and {meanwhile:?} dismissed before write {writes_before}");
+            }
+        }
+        assert!(lasts > 0, "some were told that they are the last");
+    }
+}

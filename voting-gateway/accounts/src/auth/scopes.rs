@@ -1,0 +1,53 @@
+//! The table of operations that a program token may call. It may call no others.
+
+pub use voting_api::TokenScope;
+
+/// Returns the scope that allows the operation with this id.
+pub fn scope_of(operation: &str) -> Option<TokenScope> {
+    Some(match operation {
+        "me" | "listElections" | "getElection" | "getElectionProof" | "listCandidates" | "listEvents" | "getResults"
+        | "getBundle" | "getReach" | "getSecrecy" | "listRunOffs" | "getJob" => TokenScope::Read,
+        "createElection" | "replaceElection" | "setSecrecy" | "createRunOff" | "deleteDraft" | "uploadFile" => TokenScope::Drafts,
+        "listVoters" | "addVoters" | "previewVoters" | "getImportProgress" | "correctVoter" | "strikeOutVoter"
+        | "addCredentials" | "askToAddVoters" | "listLateRequests" => TokenScope::Rolls,
+        "fillRoll" | "previewFill" | "removeVoters" | "listAudiences" => TokenScope::Rolls,
+        "getMemberSummary" | "listMembers" | "previewMembers" | "importMembers" | "deleteMembers" => TokenScope::Members,
+        "listLinks" | "replaceLink" | "noteLetters" => TokenScope::Links,
+        "listMailings" | "getMailing" | "sendMailing" | "sendMailingAgain" | "stopMailing" | "setMailSettings" | "previewMail"
+        | "getMailLanguage" | "setMailLanguage" | "testMail" | "getMailWords" | "noteBounce" | "getMailStatus" | "resumeMail" => {
+            TokenScope::Mail
+        }
+        "getTrusteeMail" | "setTrusteeMail" => TokenScope::Mail,
+        "publishElection" | "closeCeremonyPhase" | "freezeRoll" | "openElection" | "prolongElection" | "closeElection"
+        | "publishResult" | "cancelElection" => TokenScope::Run,
+        "listMeetings" | "getMeeting" => TokenScope::Read,
+        "createMeeting" | "replaceMeeting" => TokenScope::Drafts,
+        "announceMeeting" | "openMeeting" | "closeMeeting" | "createVote" | "openVote" | "closeVote" | "cancelVote"
+        | "repeatVote" | "replaceVote" => TokenScope::Run,
+        "announceVerdict" | "publishVote" | "countVoteByHead" => TokenScope::Run,
+        "getSecrecyWarning" => TokenScope::Read,
+        "listVoteNames" | "listMeetingAudiences" | "declareMeetingAudiences" => TokenScope::Rolls,
+        "getMinutes" => TokenScope::Read,
+        "getNamedMinutes" => TokenScope::Rolls,
+        "getPaper" | "listPaperVersions" => TokenScope::Read,
+        "listPaperVoters" => TokenScope::Rolls,
+        "markPaper" | "unmarkPaper" | "settlePaper" => TokenScope::Run,
+        "listMeetingMembers" | "listProxies" | "setProxy" | "checkIn" | "checkOut" => TokenScope::Rolls,
+        "getVisibility" => TokenScope::Read,
+        "setVisibility" => TokenScope::Drafts,
+        "getErasure" => TokenScope::Read,
+        "eraseMember" => TokenScope::Members,
+        "readAuditLog" => TokenScope::Audit,
+        _ => return None,
+    })
+}
+
+tokio::task_local! {
+    /// The scope that allows the current request. Where the middleware has not set it, program tokens are refused.
+    pub static REQUIRED_SCOPE: Option<TokenScope>;
+}
+
+/// Admits every program token during `authentication`. For live updates and the board, which only read and are no operations.
+pub async fn as_reader<T>(authentication: impl Future<Output = T>) -> T {
+    REQUIRED_SCOPE.scope(Some(TokenScope::Read), authentication).await
+}

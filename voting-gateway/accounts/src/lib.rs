@@ -1,0 +1,16 @@
+//! Accounts and signing in: passwords, second factors, providers, sessions and program tokens.
+//!
+//! This crate is internal: any release may change it. Programs use `voting-gateway`, which re-exports what is stable.
+
+// Items are public for the gateway's other crates, so the rules for a public API do not apply.
+#![allow(missing_docs, rustdoc::private_intra_doc_links)]
+// A build with all features finds the code that is really dead.
+#![cfg_attr(not(all(feature = "openid", feature = "passkeys")), allow(dead_code))]
+
+pub mod accounts;
+pub mod auth;
+
+use voting_api::codes;
+use voting_gateway_base::{audit, buckets, limits, problem, secrets, store};
+#[cfg(feature = "openid")]
+use voting_gateway_base::{log_text, text};

@@ -1,0 +1,112 @@
+//! Names the field that makes an election invalid, and the limit that it breaks, so that a form can lead to it.
+
+use std::fmt::Display;
+
+use serde_json::{Value, json};
+use voting_core::election::{Contest, DefinitionError, MAX_ATTACHMENTS, MAX_CONTESTS, MAX_OPTIONS, Misfit};
+use voting_core::text::TextError;
+
+use super::Problem;
+use crate::codes::Code;
+
+/// The part of a request that is at fault.
+#[derive(Debug, Clone)]
+pub(super) struct Field {
+    /// For example `contests[0].title`.
+    path: String,
+    /// The most that is allowed there.
+    limit: Option<usize>,
+}
+
+impl Field {
+    /// Adds `field` and `limit` to the body of a problem.
+    pub(super) fn add_to(self, body: &mut Value) {
+        body["field"] = self.path.into();
+        if let Some(limit) = self.limit {
+            body["limit"] = limit.into();
+        }
+    }
+}
+
+impl Problem {
+    /// Returns the problem for a field of an election, given by its path in the request.
+    #[doc(hidden)]
+    pub fn invalid_field(field: impl Into<String>, reason: impl Display) -> Self {
+        let field = field.into();
+        let detail = format!("{field}: {reason}");
+        Self::invalid_at(field, detail)
+    }
+
+    /// Like [`Self::invalid_field`], for a request that is not an election.
+    #[doc(hidden)]
+    pub fn about_field(code: Code, field: &str, reason: impl Display) -> Self {
+        Self::new(code, format!("{field}: {reason}")).at(field.to_owned(), None)
+    }
+
+    /// Like [`Self::invalid_field`], with the whole detail.
+    #[doc(hidden)]
+    pub fn invalid_at(field: impl Into<String>, detail: impl Into<String>) -> Self {
+        Self::new(Code::InvalidDefinition, detail).at(field.into(), None)
+    }
+
+    /// Returns the problem for a definition with these contests. With them, it can name the field that does not suit a method.
+    #[doc(hidden)]
+    pub fn invalid_definition(error: &DefinitionError, contests: &[Contest]) -> Self {
+        let problem = Self::new(Code::InvalidDefinition, error.to_string());
+        match locate(error, contests) {
+            Some((path, limit)) => problem.at(path, limit),
+            None => problem,
+        }
+    }
+
+    fn at(mut self, path: String, limit: Option<usize>) -> Self {
+        self.0.field = Some(Field { path, limit });
+        self
+    }
+}
+
+impl From<DefinitionError> for Problem {
+    fn from(error: DefinitionError) -> Self {
+        Self::invalid_definition(&error, &[])
+    }
+}
+
+/// Returns the path in the request that an error is about, and the most that is allowed there.
+fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Option<usize>)> {
+    use DefinitionError as E;
+    let within = |contest: &usize, field: &str| format!("contests[{contest}].{field}");
+    Some(match error {
+        E::Text { field, reason } => {
+            let field = if field.starts_with("trustees") { format!("sealing.{field}") } else { field.clone() };
+            (field, if let TextError::TooLong { max, .. } = reason { Some(*max) } else { None })
+        }
+        E::Contests { .. } => ("contests".to_owned(), Some(MAX_CONTESTS)),
+        E::Options { contest, .. } => (within(contest, "options"), Some(MAX_OPTIONS)),
+        E::DuplicateOption { contest, .. } => (within(contest, "options"), None),
+        E::Limits { contest, max, options, .. } if *max == 0 || usize::from(*max) > *options => {
+            (within(contest, "max"), Some(*options))
+        }
+        E::Limits { contest, max, .. } => (within(contest, "min"), Some(usize::from(*max))),
+        E::Seats { contest, most, .. } => (within(contest, "seats"), Some(*most)),
+        E::Method { contest, .. } => {
+            let misfit = contests.get(*contest).and_then(Misfit::of);
+            (within(contest, misfit.map_or("method", Misfit::field)), misfit.and_then(Misfit::limit))
+        }
+        E::Settings { contest, .. } | E::Unsealable { contest, .. } => (within(contest, "method"), None),
+        E::Unreachable { contest, .. } => (within(contest, "majority"), None),
+        E::Question { contest, field, .. } => (within(contest, field), (*field == "attachments").then_some(MAX_ATTACHMENTS)),
+        E::Times { .. } => ("end_date".to_owned(), None),
+        E::Trustees(_) | E::SameTrustee { .. } => ("sealing.trustees".to_owned(), None),
+        E::MinBallots => ("sealing.min_ballots".to_owned(), None),
+        E::SealedBallot(_) | E::TooLong { .. } => ("contests".to_owned(), None),
+        _ => return None,
+    })
+}
+
+/// Adds the two fields to the schema of a problem.
+pub fn describe_fields(schema: &mut Value) {
+    let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition` and `invalid_organisation`.";
+    let limit = "The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.";
+    schema["properties"]["field"] = json!({"type": "string", "description": field});
+    schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});
+}

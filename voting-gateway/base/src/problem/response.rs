@@ -1,0 +1,105 @@
+//! Turns a problem into a response, and the framework's errors into problems.
+
+use poem::http::StatusCode;
+use poem::http::header::RETRY_AFTER;
+use poem::{IntoResponse, Response};
+use poem_openapi::ApiResponse;
+use poem_openapi::error::ParseRequestPayloadError;
+use poem_openapi::registry::{MetaResponses, Registry};
+use poem_openapi::types::ToJSON as _;
+
+use super::{Details, Problem};
+use crate::codes::Code;
+
+impl Problem {
+    /// Returns the problem for a status that the framework's router or an extractor chose.
+    fn from_status(status: StatusCode, detail: String) -> Self {
+        match status.as_u16() {
+            400 if detail.contains("unknown field `") => Self::new(Code::UnknownField, detail),
+            400 => Self::new(Code::InvalidRequest, detail),
+            401 => Code::NotSignedIn.into(),
+            403 => Self::new(Code::Forbidden, detail),
+            404 => Code::NoSuchRoute.into(),
+            405 => Code::MethodNotAllowed.into(),
+            413 => Self::new(Code::BodyTooLarge, detail),
+            415 => Self::new(Code::UnsupportedMediaType, detail),
+            422 => Self::with_second_status(Code::InvalidRequest, detail),
+            _ => Self::internal(detail),
+        }
+    }
+}
+
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        let Details { body, field, retry_after_seconds } = *self.0;
+        let mut json = body.to_json().unwrap_or_default();
+        if let Some(field) = field {
+            field.add_to(&mut json);
+        }
+        let status = StatusCode::from_u16(body.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let mut response = Response::builder().status(status).content_type("application/problem+json").body(json.to_string());
+        if matches!(body.status, 429 | 503) {
+            response.headers_mut().insert(RETRY_AFTER, retry_after_seconds.into());
+        }
+        response
+    }
+}
+
+impl From<Problem> for poem::Error {
+    fn from(problem: Problem) -> Self {
+        Self::from_response(problem.into_response())
+    }
+}
+
+/// Any operation can give any error response, so they are described once, in `api/errors.rs`, and not by each handler.
+impl ApiResponse for Problem {
+    fn meta() -> MetaResponses {
+        MetaResponses { responses: Vec::new() }
+    }
+
+    fn register(_registry: &mut Registry) {}
+}
+
+/// Whether a request body did not match its operation's schema.
+pub fn is_schema_mismatch(error: &poem::Error) -> bool {
+    error.is::<ParseRequestPayloadError>() && !error.to_string().contains("unknown field `")
+}
+
+/// Converts any error of a router, extractor or handler into a response.
+pub async fn error_response(error: poem::Error) -> Response {
+    if error.is_from_response() {
+        return error.into_response();
+    }
+    let text = error.to_string();
+    let detail: String = text.trim_start_matches("parse request payload error: ").chars().take(500).collect();
+    Problem::from_status(error.status(), detail).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codes::CODES;
+
+    #[test]
+    fn every_code_responds_with_its_documented_status() {
+        for (name, statuses, _) in CODES {
+            let code = Code::parse(name).unwrap();
+            let problems = [Problem::from(code), Problem::with_second_status(code, "")];
+            for (problem, status) in problems.into_iter().zip(statuses.split(", ")) {
+                assert_eq!(problem.code(), *name);
+                let response = problem.into_response();
+                assert_eq!(response.status().as_str(), status, "{name}");
+                assert_eq!(response.headers().contains_key(RETRY_AFTER), matches!(status, "429" | "503"), "{name}");
+            }
+        }
+    }
+
+    #[tokio::test]
+    async fn a_field_stays_with_its_problem() {
+        let kept = tokio::spawn(async { Problem::invalid_field("title", "is empty") }).await.unwrap();
+        drop(Problem::invalid_field("end_date", "has passed"));
+        let text = kept.reworded("give it a title".to_owned()).into_response().into_body().into_string().await.unwrap();
+        let body: serde_json::Value = serde_json::from_str(&text).unwrap();
+        assert_eq!((body["field"].as_str(), body["detail"].as_str()), (Some("title"), Some("give it a title")));
+    }
+}

@@ -1,0 +1,44 @@
+//! The troubles that this gateway has at the moment.
+
+use std::collections::BTreeMap;
+
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+
+/// Something that the server cannot put right by itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Trouble {
+    /// The continuous copy cannot be written or checked.
+    Copy,
+    /// The disk of the data folder is full, or nearly.
+    Disk,
+    /// The clock has jumped.
+    Clock,
+    /// The certificate for HTTPS cannot be obtained or renewed.
+    Certificate,
+}
+
+impl Trouble {
+    pub const ALL: [Self; 4] = [Self::Copy, Self::Disk, Self::Clock, Self::Certificate];
+}
+
+/// The current troubles. They are kept in memory, because a full disk is one of them.
+#[derive(Debug, Default)]
+pub struct Troubles(Mutex<BTreeMap<Trouble, String>>);
+
+impl Troubles {
+    /// Reports a trouble in one English sentence, or its end with `None`. Repeating a report is harmless.
+    pub fn set(&self, trouble: Trouble, detail: Option<String>) {
+        let mut current = self.0.lock();
+        match detail {
+            Some(detail) => current.insert(trouble, detail),
+            None => current.remove(&trouble),
+        };
+    }
+
+    /// Returns each current trouble with its sentence.
+    pub fn current(&self) -> BTreeMap<Trouble, String> {
+        self.0.lock().clone()
+    }
+}

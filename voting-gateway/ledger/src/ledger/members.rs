@@ -1,0 +1,32 @@
+//! Finds voters, keys and ballots where a meeting keeps them for its votes, or where a proxy stands between key and voter.
+
+use std::sync::Arc;
+
+use voting_core::crypto::PublicKey;
+use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::state::{CountedBallot, ElectionState};
+
+use super::service::Ledgers;
+
+impl Ledgers {
+    /// Returns the election that has the roll and the keys of this one: a vote's meeting, or else the election itself.
+    pub fn meeting_of(&self, election: &Arc<ElectionState>) -> Arc<ElectionState> {
+        election.meeting_id().and_then(|id| self.chains.election(id)).unwrap_or_else(|| Arc::clone(election))
+    }
+}
+
+/// Returns the id under which an election's voters have their labels, pseudonyms and access codes. A vote uses its meeting's.
+pub fn roll_id(election: &ElectionState) -> ElectionId {
+    election.meeting_id().unwrap_or_else(|| election.id())
+}
+
+/// Returns a voter's counted ballot, unless the holder of their proxy has cast it.
+pub fn own_ballot(election: &ElectionState, voter: &Pseudonym) -> Option<CountedBallot> {
+    election.voter(voter)?.counted.filter(|ballot| election.proxy_number(ballot.sequence) == 0)
+}
+
+/// Returns a voter's current key, unless it is a vacant one. `meeting` comes from [`Ledgers::meeting_of`].
+pub fn own_key(meeting: &ElectionState, voter: &Pseudonym) -> Option<PublicKey> {
+    let key = meeting.voter(voter)?.key;
+    (!meeting.terms().have_attendance() || key != PublicKey::vacant(meeting.id(), voter)).then_some(key)
+}

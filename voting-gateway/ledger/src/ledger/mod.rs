@@ -1,0 +1,28 @@
+//! The gateway's access to the ledger: it submits entries, and reads receipts, events and bundles.
+
+mod ballots;
+pub mod bundles;
+mod caches;
+pub mod chains;
+mod confirm;
+mod copied;
+pub mod copy_progress;
+pub mod cursor;
+mod dates;
+mod ensure;
+mod epochs;
+pub mod events;
+mod goals;
+pub mod members;
+pub mod privacy;
+mod receipts;
+mod records;
+mod replaced;
+pub mod restores;
+mod service;
+mod submit;
+pub mod visibility;
+
+pub use ensure::{Ending, Plan};
+pub use goals::{ActCheck, has_reached};
+pub use service::{Ledgers, Signers, Waits};

@@ -1,0 +1,130 @@
+//! The service through which all others read the chains and write to them.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use voting_cluster::Chain;
+use voting_cluster::clock::GuardedClock;
+use voting_core::crypto::{PublicKey, SigningKey};
+use voting_core::election::Phase;
+use voting_core::epoch::Genesis;
+use voting_core::ids::{ElectionId, PartitionId};
+use voting_core::seams::Clock;
+use voting_core::state::ElectionState;
+
+use super::caches::{ReceiptCache, SubmittedBallots, UnrecordedBallots};
+use super::chains::Chains;
+use super::copy_progress::CopyProgress;
+use super::privacy::Privacy;
+use super::visibility::{is_visible, unknown_election};
+use crate::problem::Problem;
+
+/// The ledgers of all chains, and the only keys with which this gateway signs entries.
+pub struct Ledgers {
+    pub(super) chains: Chains,
+    pub(super) genesis: Arc<Genesis>,
+    pub(super) clock: Arc<dyn Clock>,
+    /// What `clock` is derived from, if the authorities share this machine.
+    pub(super) guard: OnceLock<Arc<GuardedClock>>,
+    pub(super) signers: Signers,
+    pub(super) waits: Waits,
+    /// Entries of ballots that were submitted here and may not be final yet.
+    pub(super) submitted_ballots: SubmittedBallots,
+    /// Those of them whose requests have not seen them recorded.
+    pub(super) unrecorded_ballots: UnrecordedBallots,
+    /// Receipts of the newest blocks.
+    pub(super) receipts: ReceiptCache,
+    /// Serialises this gateway's acts on each chain, so that they do not compete for a sequence number.
+    pub(super) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
+    /// The continuous copy, if this server has one.
+    pub(super) copy: parking_lot::RwLock<Option<Arc<dyn CopyProgress>>>,
+    privacy: Arc<Privacy>,
+}
+
+/// The keys of the election office.
+pub struct Signers {
+    /// Signs officers' acts.
+    pub officer: SigningKey,
+    /// Certifies voters' keys.
+    pub registrar: SigningKey,
+}
+
+/// How long to wait for an entry to become final.
+pub struct Waits {
+    pub ballot: Duration,
+    /// For every other entry.
+    pub act: Duration,
+}
+
+impl Ledgers {
+    pub fn new(
+        main: Chain,
+        genesis: Arc<Genesis>,
+        clock: Arc<dyn Clock>,
+        signers: Signers,
+        waits: Waits,
+        privacy: Privacy,
+    ) -> Self {
+        Self {
+            chains: Chains::new(main),
+            genesis,
+            clock,
+            guard: OnceLock::new(),
+            signers,
+            waits,
+            submitted_ballots: SubmittedBallots::new(),
+            unrecorded_ballots: UnrecordedBallots::new(),
+            receipts: ReceiptCache::new(),
+            act_locks: Mutex::default(),
+            copy: parking_lot::RwLock::default(),
+            privacy: Arc::new(privacy),
+        }
+    }
+
+    pub const fn chains(&self) -> &Chains {
+        &self.chains
+    }
+
+    pub const fn privacy(&self) -> &Arc<Privacy> {
+        &self.privacy
+    }
+
+    pub fn genesis(&self) -> &Genesis {
+        &self.genesis
+    }
+
+    pub fn officer(&self) -> PublicKey {
+        self.signers.officer.public()
+    }
+
+    pub fn registrar(&self) -> PublicKey {
+        self.signers.registrar.public()
+    }
+
+    pub const fn ballot_wait(&self) -> Duration {
+        self.waits.ballot
+    }
+
+    /// Returns a meeting's votes as they are now. Other elections have none.
+    pub fn votes_of(&self, meeting: &ElectionState) -> Vec<Arc<ElectionState>> {
+        self.chains.of(meeting.id()).replica.state().votes_of(meeting).cloned().collect()
+    }
+
+    /// Whether an election needs its voters no longer. That includes a closed meeting whose votes are all over, which the ledger
+    /// cannot finish while the figures of one are held, and whatever a restore has brought back after its erasure.
+    pub fn is_concluded(&self, election: &ElectionState) -> bool {
+        let is_over = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
+        election.phase().is_finished()
+            || (election.is_meeting() && election.phase() == Phase::Closed && self.votes_of(election).iter().all(is_over))
+            || self.erased_at(election.id()).is_some()
+    }
+
+    /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.
+    pub fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
+        let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;
+        let election = self.chains.election(known).ok_or_else(|| unknown_election(id))?;
+        if is_visible(&election, sees_drafts) { Ok(election) } else { Err(unknown_election(id)) }
+    }
+}

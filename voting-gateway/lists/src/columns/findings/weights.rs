@@ -1,0 +1,78 @@
+//! Weights that are missing, are not read, or are no votes.
+
+use super::facts::{Facts, reading_as};
+use super::finding::{Finding, Kind};
+use crate::columns::assign::{INSPECTED_CELLS, is_body_weight, is_number};
+use crate::columns::grid::Column;
+use crate::columns::guess::{VOTES, guess};
+use crate::columns::words::{Words, is_digits, plain, words};
+use crate::columns::{Field, Weight};
+
+/// Words in headings over numbers that votes may depend on.
+static STAKE: Words = Words::new(
+    "share vote weight weighted holding holdings units stake stock ownership entitlement quota proxies delegates fraction mea poids \
+     peso pondere coeficiente coefficient vikt",
+);
+/// The same, as parts of compounds.
+static STAKE_PARTS: Words = Words::new("stimm anteil aktien gewicht stueckzahl vollmacht tantiem aandel");
+/// Words that make it something else.
+static NOT_STAKE: Words =
+    Words::new("price preis date datum year jahr id class klasse certificate body koerpergewicht gewichtsklasse");
+static MONEY: Words = Words::new("eur euro usd gbp chf");
+static BARE_WEIGHT: Words = Words::new("weight gewicht");
+
+pub(super) fn find(facts: &Facts<'_>) -> Vec<Finding> {
+    let unread = facts.unread().filter(|(_, column)| !column.is_chosen).filter_map(|(at, column)| unread(facts, at, column));
+    let read = facts.grid.column_of(Field::Weight).map(|column| [missing(facts, column), doubtful(facts, column)]);
+    read.into_iter().flatten().flatten().chain(unread).collect()
+}
+
+fn missing(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
+    let rows: Vec<_> = facts.people().filter(|(voter, _)| voter.weight.is_none()).map(|(_, row)| row).collect();
+    let found = Finding::about(Kind::WeightsMissing, &column.name, &rows)?;
+    Some(found.remedy(Some(&rows).filter(|rows| rows.len() < facts.voters.len()).and_then(|rows| facts.skipping(rows))))
+}
+
+/// Weights that are read, but look like kilograms, money or years.
+fn doubtful(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
+    let weights = || {
+        facts.voters.iter().filter_map(|voter| voter.weight).map(|weight: Weight| weight.units / 10_u64.pow(weight.decimals.into()))
+    };
+    let all_within = |least, most| weights().min() < weights().max() && weights().all(|weight| (least..=most).contains(&weight));
+    let is_money = column.heading.contains(['€', '$', '£']) || MONEY.has_any(&words(&column.heading));
+    let is_doubtful = is_money || all_within(1_901, 2_089) || BARE_WEIGHT.is(&column.heading) && all_within(30, 150);
+    let found = Finding::new(Kind::WeightsDoubtful, &column.name).with(column.samples.join(", "));
+    (is_doubtful && !column.is_chosen).then(|| found.remedy(reading_as(column, None)))
+}
+
+fn unread(facts: &Facts<'_>, at: usize, column: &Column) -> Option<Finding> {
+    let found =
+        |kind| Finding::new(kind, &column.name).with(column.samples.join(", ")).remedy(reading_as(column, Some(Field::Weight)));
+    let headings = facts.grid.columns.iter().map(|other| other.heading.as_str());
+    if column.samples.first().is_some_and(|sample| is_body_weight(&column.heading, sample, headings)) {
+        return guess(&column.heading).filter(|(field, _)| *field == Field::Weight).map(|_| found(Kind::WeightsNotVotes));
+    }
+    let words = words(&column.heading);
+    let is_named = VOTES.has_any(&words) || STAKE.has_any(&words) || STAKE_PARTS.is_part_of(&plain(&column.heading));
+    let has_weights = facts.grid.column_of(Field::Weight).is_some();
+    let is_candidate = match column.heading.as_str() {
+        "" => !has_weights,
+        // Beside weights that are read, only a column that is plainly called the same is a rival.
+        heading if has_weights => guess(heading).is_some_and(|(field, _)| field == Field::Weight),
+        _ => is_named && !NOT_STAKE.has_any(&words),
+    };
+    let cells: Vec<&str> = is_candidate.then(|| facts.cells(at).take(INSPECTED_CELLS).collect())?;
+    let are_numbers = cells.iter().filter(|cell| is_number(cell)).count() * 2 > cells.len();
+    let is_just_yes_or_no = cells.iter().all(|cell| matches!(*cell, "0" | "1"));
+    (are_numbers && !is_just_yes_or_no && (!column.heading.is_empty() || !are_labels(&cells, at)))
+        .then(|| found(Kind::WeightsUnread))
+}
+
+/// Whether numbers without a heading count the rows, or look like member numbers, postal codes or telephone numbers.
+fn are_labels(cells: &[&str], column: usize) -> bool {
+    let numbers: Vec<u64> = cells.iter().map_while(|cell| cell.parse().ok()).collect();
+    let are_rising = numbers.len() == cells.len() && numbers.is_sorted_by(|one, next| one < next);
+    let is_code =
+        |cell: &&str| cell.starts_with('+') || cell.len() > 8 || cell.len() > 1 && is_digits(cell) && cell.starts_with('0');
+    column == 0 && are_rising || cells.iter().any(is_code)
+}

@@ -1,0 +1,72 @@
+//! A mail, and the transport that sends it.
+
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+use crate::InlineLogo;
+
+/// One mail, ready to be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Letter {
+    /// Name of the recipient, which may be empty.
+    pub name: String,
+    /// Address of the recipient.
+    pub address: String,
+    /// The `Reply-To` address.
+    pub reply_to: Option<String>,
+    /// Subject.
+    pub subject: String,
+    /// The body as plain text.
+    pub text: String,
+    /// The body as HTML.
+    pub html: String,
+    /// The local part of the Message-ID. Retries reuse it, so that mail programs can detect duplicates.
+    pub id: String,
+}
+
+/// The reason why a mail was not accepted.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum PostError {
+    /// The server rejected this mail permanently. If its words name a limit, or it rejects several mails in a row, a mailing pauses.
+    #[error("{0}")]
+    Refused(String),
+    /// The address accepts no mail at all.
+    #[error("{0}")]
+    Undeliverable(String),
+    /// The failure is temporary.
+    #[error("{0}")]
+    Later(String),
+    /// No mail can be sent now: the server is unreachable or rejects this sender.
+    #[error("{0}")]
+    Closed(String),
+}
+
+/// A mail transport.
+#[async_trait]
+pub trait Postman: Send + Sync + 'static {
+    /// Sends one mail. On success, the next server has taken responsibility for it.
+    ///
+    /// # Errors
+    /// [`PostError`].
+    async fn send(&self, letter: &Letter) -> Result<(), PostError>;
+
+    /// Like [`Self::send`]. If the next server names a Message-ID of its own, returns the part before the `@`, so that a bounce
+    /// which quotes only that is understood. It must be hard to guess.
+    ///
+    /// # Errors
+    /// [`PostError`].
+    async fn send_for_id(&self, letter: &Letter) -> Result<Option<String>, PostError> {
+        self.send(letter).await.map(|()| None)
+    }
+
+    /// Like [`Self::send_for_id`], for an organisation that has a logo. A transport that can attach files should attach it, and
+    /// send the HTML that [`InlineLogo::shown_in`] returns. By default the mail has only the organisation's name.
+    ///
+    /// # Errors
+    /// [`PostError`].
+    async fn send_with_logo(&self, letter: &Letter, _logo: &InlineLogo) -> Result<Option<String>, PostError> {
+        self.send_for_id(letter).await
+    }
+}

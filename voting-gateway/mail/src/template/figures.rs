@@ -1,0 +1,244 @@
+//! The account of a result, in words and figures for a mail.
+
+use voting_api::{
+    DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, QuestionKind,
+    ResultAccount, Scale, TieEnding, UnopenedEffectModel,
+};
+use voting_core::count::{BallotForm, CountMethodId};
+use voting_core::election::{Contest, Phase};
+use voting_core::state::{ElectionState, VoteState};
+use voting_wording::{Base, Majority, Rule, Unopened, Verdict};
+
+use super::Language;
+use crate::one_line;
+
+/// The most rows for one question. The sentence above them names all winners.
+const MAX_ROWS: usize = 15;
+/// The most rows in one mail. Gmail cuts a mail off at about 100 kB, and the button comes after them.
+const MAX_ROWS_IN_ALL: usize = 100;
+
+/// The result of one question.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Figures {
+    pub(super) title: String,
+    pub(super) outcome: String,
+    /// The headings of the names and of the numbers.
+    pub(super) columns: [String; 2],
+    pub(super) rows: Vec<Row>,
+    pub(super) note: String,
+    pub(super) rule: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Row {
+    pub(super) name: String,
+    /// The votes, and their share if one applies.
+    pub(super) votes: String,
+    pub(super) has_won: bool,
+}
+
+impl Figures {
+    /// Returns the results of those elections that are published. Not even an organiser's preview shows any other. A meeting's
+    /// votes come in the order in which they were called.
+    pub fn published<'a>(elections: impl IntoIterator<Item = &'a ElectionState>, scale: Scale, language: Language) -> Vec<Self> {
+        let mut elections: Vec<_> = elections.into_iter().collect();
+        elections.retain(|election| election.phase() == Phase::Published);
+        elections.sort_by_key(|election| election.vote().and_then(VoteState::call).map(|call| call.position));
+        let (mut all, mut room) = (Vec::new(), MAX_ROWS_IN_ALL);
+        for election in elections {
+            let definition = election.charter().definition_in(language.as_str());
+            for (account, texts) in ResultAccount::of_election(election, scale).iter().zip(&definition.contests) {
+                let mut figures = Question { account, texts, language }.figures(room.min(MAX_ROWS));
+                if election.vote().is_some() {
+                    figures.title = heading(&definition.title, &texts.title, definition.contests.len());
+                }
+                room -= figures.rows.len();
+                all.push(figures);
+            }
+        }
+        all
+    }
+}
+
+/// Names a question of a meeting's vote. All rounds ask the same question, and only the vote's title tells them apart.
+fn heading(vote: &str, question: &str, questions: usize) -> String {
+    if questions == 1 && vote.starts_with(question) { one_line(vote) } else { one_line(&format!("{vote}: {question}")) }
+}
+
+struct Question<'a> {
+    account: &'a ResultAccount,
+    /// The contest in the reader's language.
+    texts: &'a Contest,
+    language: Language,
+}
+
+impl Question<'_> {
+    fn figures(&self, max_rows: usize) -> Figures {
+        let (account, language) = (self.account, self.language);
+        let unit = match account.figure {
+            DecidingFigure::Points => "result-points",
+            DecidingFigure::FirstPreferences => "result-first-preferences",
+            DecidingFigure::FinalRound => "result-final-round",
+            DecidingFigure::Victories => "result-victories",
+            _ => "result-votes",
+        };
+        let (title, outcome, rule) = (one_line(&self.texts.title), language.verdict(&self.verdict()), self.rule());
+        let columns = [language.text("result-option"), language.text(unit)];
+        if account.verdict == PlainVerdict::Withheld {
+            return Figures { title, outcome, columns, rows: Vec::new(), note: self.unopened().unwrap_or_default(), rule };
+        }
+        let mut rows = self.rows();
+        let mut note = vec![language.say("mail-figures-ballots", &[("ballots", &language.number(account.ballots))])];
+        if account.blank > 0 && !self.is_motion() {
+            note.push(language.labelled("result-blank", &self.votes(account.blank)) + ".");
+        }
+        note.extend(language.vacancies(account.vacant_seats, account.unfilled_seats));
+        note.extend(self.unopened());
+        note.extend(account.tied(TieEnding::Lot).next().map(|_| language.text("result-tie-lot")));
+        note.extend((rows.len() > max_rows).then(|| language.text("mail-figures-more")));
+        rows.truncate(max_rows);
+        Figures { title, outcome, columns, rows, note: note.join(" "), rule }
+    }
+
+    fn rule(&self) -> String {
+        let (account, method) = (self.account, CountMethodId::from(self.account.method));
+        let mut rule = Rule::new(method.as_str(), account.seats);
+        rule.majority = account.majority.map(majority);
+        rule.is_motion = self.is_motion();
+        rule.has_points = method.form() == BallotForm::Scores;
+        rule.is_by_head = account.by_head;
+        rule.audience = account.audience.as_deref().map(|name| (name, account.entitled.voters));
+        one_line(&self.language.rule(rule))
+    }
+
+    fn unopened(&self) -> Option<String> {
+        let unopened = self.account.unopened?;
+        let effect = match unopened.effect? {
+            UnopenedEffectModel::Harmless => Unopened::Harmless,
+            UnopenedEffectModel::Decisive => Unopened::Decisive,
+            _ => Unopened::NotRuledOut,
+        };
+        Some(self.language.unopened(unopened.ballots, effect))
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        let row = |option: &OptionAccount| Row {
+            name: self.name(option),
+            votes: self.figure(option),
+            has_won: option.mark == Some(OptionMark::Won),
+        };
+        let abstentions = self.is_motion().then(|| Row {
+            name: self.language.text("result-abstentions"),
+            votes: self.votes(self.account.blank),
+            has_won: false,
+        });
+        let standing = self.account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn));
+        standing.map(row).chain(abstentions).collect()
+    }
+
+    fn figure(&self, option: &OptionAccount) -> String {
+        if option.mark == Some(OptionMark::Excluded) {
+            return self.language.text("result-excluded");
+        }
+        let share = option.share.as_ref().map(|share| format!(" ({})", self.language.percent(share)));
+        self.language.decimal(&option.deciding) + &share.unwrap_or_default()
+    }
+
+    fn verdict(&self) -> Verdict {
+        let (account, is_proposal) = (self.account, self.account.kind.is_proposal());
+        let winners = account.winners();
+        match account.verdict {
+            PlainVerdict::Elected if account.kind == QuestionKind::Lists => {
+                Verdict::Seats(winners.map(|list| (self.name(list), list.seats)).collect())
+            }
+            PlainVerdict::Elected => Verdict::Elected(winners.map(|option| self.name(option)).collect()),
+            PlainVerdict::Answered => Verdict::Answered(winners.map(|option| self.name(option)).collect()),
+            PlainVerdict::Carried => Verdict::Carried,
+            PlainVerdict::Rejected => Verdict::Rejected,
+            PlainVerdict::NoQuorum => Verdict::NoQuorum,
+            PlainVerdict::NoMajority => Verdict::NoMajority { is_proposal },
+            PlainVerdict::Tied => Verdict::Tied { is_proposal },
+            PlainVerdict::NoVotes => Verdict::NoVotes,
+            PlainVerdict::Withheld => Verdict::Withheld { has_paper: account.paper.is_some() },
+            _ => Verdict::Nobody,
+        }
+    }
+
+    fn name(&self, option: &OptionAccount) -> String {
+        match (self.is_motion(), option.option) {
+            (true, 0) => self.language.text("result-for"),
+            (true, _) => self.language.text("result-against"),
+            (false, at) => one_line(self.texts.options.get(usize::from(at)).map_or(&option.name, |translated| &translated.name)),
+        }
+    }
+
+    fn votes(&self, units: u64) -> String {
+        self.language.decimal(&self.account.scale().format(units))
+    }
+
+    fn is_motion(&self) -> bool {
+        self.account.kind == QuestionKind::Motion
+    }
+}
+
+fn majority(MajorityAccount { rule, includes_absent, .. }: MajorityAccount) -> Majority {
+    let base = match rule.base {
+        MajorityOf::Cast => Base::Cast,
+        MajorityOf::WithAbstentions => Base::WithAbstentions,
+        MajorityOf::Entitled if includes_absent => Base::Members,
+        MajorityOf::Entitled => Base::Entitled,
+        MajorityOf::Present => Base::Present,
+    };
+    Majority::new((rule.numerator, rule.denominator), rule.comparison == MajorityComparison::AtLeast, base)
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::Digest;
+    use voting_core::ballot::Selection;
+    use voting_core::count::{MajorityBase, Roll};
+    use voting_core::election::ElectionDefinition;
+    use voting_core::entry::AttendanceChange;
+    use voting_core::ranking::Ranking;
+    use voting_core::tally::ElectionTally;
+    use voting_core::testing::{TestChain, definition, meetings};
+
+    use super::*;
+
+    #[test]
+    fn a_ranked_count_shows_the_round_that_decided() {
+        let texts = Contest::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob", "Cyd"]);
+        let rules = ElectionDefinition { contests: vec![texts.clone()], ..definition(1, &[]) };
+        let mut tally = ElectionTally::new(&rules);
+        for (weight, ranking) in [(22, Ranking::strict([0])), (28, Ranking::strict([1])), (13, Ranking::strict([2, 0]))] {
+            tally.add(&rules, &[Selection::Ranking(ranking)], weight).unwrap();
+        }
+        let (report, outcomes) = tally.count(&rules, Digest([0; 32]), 3);
+        let account = ResultAccount::of_count(&texts, &report.contests[0], &outcomes[0], Roll { voters: 3, weight: None });
+        let figures = Question { account: &account, texts: &texts, language: Language::ENGLISH }.figures(MAX_ROWS);
+        let rows: Vec<_> = figures.rows.iter().map(|row| format!("{} {}", row.name, row.votes)).collect();
+        assert_eq!(rows, ["Ada 35", "Bob 28", "Cyd excluded"]);
+        assert_eq!((figures.outcome.as_str(), figures.columns[1].as_str()), ("Elected: Ada", "Votes in the final round"));
+        assert_eq!(figures.rule, "Rule: Instant runoff");
+    }
+
+    #[test]
+    fn a_meetings_votes_come_in_the_order_of_their_calls() {
+        let mut meeting = meetings::announce(TestChain::new(1), meetings::charter(1)).unwrap();
+        meeting.advance(Phase::Open).unwrap();
+        meeting.attend(0..6, AttendanceChange::Arrive).unwrap();
+        let [first, second] = [2, 3].map(|number| {
+            let id = meeting.ask(meeting.motion(number, false, MajorityBase::Cast), false).unwrap();
+            meeting.cast_in(id, (0, 0), 0).unwrap();
+            meeting.conclude(id).unwrap()
+        });
+        let figures = Figures::published([&second, &first], Scale::WHOLE, Language::ENGLISH);
+        assert!(figures[0].title.ends_with("Motion 2") && figures[1].title.ends_with("Motion 3"), "{figures:?}");
+    }
+
+    #[test]
+    fn rounds_of_one_question_have_headings_of_their_own() {
+        assert_eq!(heading("Vice-chair (round 2)", "Vice-chair", 1), "Vice-chair (round 2)");
+        assert_eq!(heading("Discharge", "Treasurer", 2), "Discharge: Treasurer");
+    }
+}

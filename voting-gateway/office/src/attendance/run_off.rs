@@ -1,0 +1,69 @@
+//! Carries the proxies of an election over to its run-off.
+//!
+//! A run-off has pseudonyms of its own, and takes no step before it is announced. So the office grants each proxy again then, for
+//! the members with the same labels. A member who has taken any step in the run-off is left alone, which makes this safe to repeat.
+
+use futures_util::future::join_all;
+use tracing::warn;
+use voting_api::{ProxyLapse, ProxyWarning};
+use voting_core::entry::AttendanceChange;
+use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::state::ElectionState;
+
+use super::batch::Step;
+use super::lapses::takes_proxies;
+use super::service::Door;
+use super::standing::shown_name;
+use crate::problem::Problem;
+use crate::roll::Voter;
+
+impl Door {
+    /// Grants the proxies of the earlier round, if this is an announced run-off. Those that it refuses are warned of from then on.
+    pub async fn carry_proxies_over(&self, id: ElectionId) -> Result<(), Problem> {
+        let run_off = self.election(id)?;
+        let mut grants = Vec::new();
+        for (member, holder) in self.left_behind(&run_off, None).await? {
+            if let Some(holder) = self.rolls.voter(id, &holder.label).await? {
+                grants.push((self.on_ledger(&run_off, &member).await?, self.on_ledger(&run_off, &holder).await?));
+            }
+        }
+        // The order of the earlier round would link the members' two pseudonyms.
+        grants.sort_unstable_by_key(|(member, _)| member.0);
+        let taken = grants.into_iter().map(|(member, holder)| {
+            let step = Step::Unsigned { member: member.0, change: AttendanceChange::Grant { holder: holder.0 } };
+            self.queues.take(id, step, vec![member, holder])
+        });
+        for problem in join_all(taken).await.into_iter().filter_map(Result::err) {
+            warn!(election = %id, ?problem, "a proxy was not carried over to the run-off");
+        }
+        Ok(())
+    }
+
+    /// Returns a warning for each proxy of the earlier round that a run-off lacks, or only for that of one member.
+    pub(super) async fn not_carried_over(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<ProxyWarning>, Problem> {
+        let warning = |(member, holder)| ProxyWarning::new(ProxyLapse::NotCarriedOver, shown_name(member), shown_name(holder));
+        Ok(self.left_behind(run_off, only).await?.into_iter().map(warning).collect())
+    }
+
+    /// Returns the members of a run-off who ended the earlier round with a proxy and have taken no step since, with their holders.
+    async fn left_behind(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<(Voter, Voter)>, Problem> {
+        let earlier = takes_proxies(run_off).then(|| self.elections.earlier_round_with_proxies(run_off)).flatten();
+        let Some(earlier) = earlier else { return Ok(Vec::new()) };
+        let Some(old_secret) = self.rolls.keyring().load(earlier.id()).await? else { return Ok(Vec::new()) };
+        let (secret, before) = (self.rolls.secret(run_off.id()).await?, earlier.attendance());
+        let members: Vec<Pseudonym> = match only {
+            Some(label) => vec![old_secret.pseudonym(label)],
+            None => before.members().map(|(member, _)| member).collect(),
+        };
+        let mut found = Vec::new();
+        for member in members {
+            let Some(proxy) = before.member(&member).and_then(|attendee| attendee.proxy) else { continue };
+            let Some(Voter { label, .. }) = self.labels.voter(earlier.id(), &member).await? else { continue };
+            if run_off.attendance().member(&secret.pseudonym(&label)).is_none_or(|attendee| attendee.steps.is_empty()) {
+                let member = self.rolls.voter(run_off.id(), &label).await?;
+                found.extend(member.zip(self.labels.voter(earlier.id(), &proxy.holder).await?));
+            }
+        }
+        Ok(found)
+    }
+}

@@ -1,0 +1,302 @@
+//! Completes a draft's charter with the term for its key, and puts it on the ledger.
+//!
+//! A request names the server as a trustee with a placeholder, which gets a stored key here. Terms are added only where they were
+//! asked for or cost nothing, so that an election stays in format version 1 whenever it can.
+
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep};
+use voting_cluster::membership::{HEARTBEAT_EVERY, Member, SUSPECT_AFTER};
+use voting_core::crypto::PublicKey;
+use voting_core::election::{Charter, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Terms};
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::state::ElectionState;
+
+use super::custody::{is_server_alone, server_in};
+use super::service::Elections;
+use crate::codes::Code;
+use crate::ledger::ActCheck;
+use crate::problem::Problem;
+use crate::roll::Audience;
+
+/// How long to wait for an authority's first heartbeat after a start or a change of the epoch.
+const FIRST_HEARTBEAT_WAIT: Duration = SUSPECT_AFTER;
+
+/// How the trustees of a draft get their key.
+pub enum KeySource<'a> {
+    LongCeremony,
+    ShortCeremony,
+    /// They are the trustees of this election, and use its key again.
+    Election(&'a ElectionState),
+}
+
+impl Elections {
+    /// Puts a new draft on the ledger. If a simultaneous request with the same idempotency key does so first, that draft stays.
+    ///
+    /// `audiences` describes those that the charter names. The charter's term for the key is ignored.
+    pub async fn create(&self, charter: Charter, audiences: &[Audience]) -> Result<(), Problem> {
+        self.rolls.draft_audiences(charter.definition.id, audiences, None).await?;
+        let is_short = charter.definition.is_mixed() || charter.terms.quorum().is_some();
+        self.define_new(self.with_ceremony(charter, is_short, None).await?).await
+    }
+
+    /// Like [`Self::create`], for a charter with the trustees of an earlier election. If they guarded it, they use its key again.
+    /// Otherwise the server makes a new one, as it does for every election.
+    pub(super) async fn create_like(
+        &self,
+        mut charter: Charter,
+        audiences: &[Audience],
+        earlier: &ElectionState,
+    ) -> Result<(), Problem> {
+        let id = charter.definition.id;
+        self.rolls.draft_audiences(id, audiences, None).await?;
+        if earlier.definition().secrecy.level() == SecrecyLevel::Guarded {
+            return self.define_new(self.with_kept_key_of(charter, earlier)?).await;
+        }
+        if let Secrecy::Sealed(trustees) = &mut charter.definition.secrecy {
+            let server = trustees.trustees.iter_mut().filter(|trustee| trustee.name == SERVER_TRUSTEE);
+            server.for_each(|trustee| trustee.key = self.invitations(id).placeholder(SERVER_TRUSTEE));
+        }
+        let is_short = charter.definition.is_mixed() || earlier.terms().has_short_ceremony();
+        self.define_new(self.with_ceremony(charter, is_short, None).await?).await
+    }
+
+    async fn define_new(&self, charter: Charter) -> Result<(), Problem> {
+        let id = charter.definition.id;
+        self.rolls.keyring().create(id).await?;
+        let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
+        match self.define(charter, &is_new).await {
+            Err(_) if self.ledgers.chains().election(id).is_some() => Ok(()),
+            outcome => outcome,
+        }
+    }
+
+    /// Replaces a draft, if it still has the `expected` context. The term for its key stays while it fits.
+    pub async fn replace_draft(
+        &self,
+        before: &ElectionState,
+        new: Charter,
+        audiences: &[Audience],
+        expected: Option<Digest>,
+    ) -> Result<(), Problem> {
+        let mut kept = Charter { definition: new.definition.clone(), terms: new.terms.clone().with_key_terms_of(before.terms()) };
+        if let Some((_, key)) = server_in(before.definition()) {
+            self.replace_placeholder(&mut kept.definition, key);
+        }
+        let charter = if kept.terms.key_record().is_some() && kept.check().is_ok() && has_same_names(before, &kept.definition) {
+            kept
+        } else {
+            let is_short = new.definition.is_mixed() || before.terms().has_short_ceremony();
+            self.with_ceremony(new, is_short, Some(before)).await?
+        };
+        // A request that the ledger will refuse must leave the audiences alone.
+        if matches!(before.phase(), Phase::Draft | Phase::Ready) {
+            check_context(expected, Some(before))?;
+            charter.check()?;
+            self.rolls.draft_audiences(before.id(), audiences, Some(before)).await?;
+        }
+        self.define(charter, &|draft| check_context(expected, draft)).await?;
+        self.rolls.try_assign_audiences(before.id()).await;
+        Ok(())
+    }
+
+    /// Sets the term for a draft's key, if nobody has changed the draft since `draft`.
+    pub async fn set_terms(&self, draft: &ElectionState, source: KeySource<'_>) -> Result<(), Problem> {
+        let charter = match source {
+            KeySource::LongCeremony => self.with_ceremony(draft.charter(), false, Some(draft)).await?,
+            KeySource::ShortCeremony if draft.definition().secrecy == Secrecy::Open => {
+                return Err(Problem::invalid_field("short_ceremony", "an open election has no key ceremony"));
+            }
+            KeySource::ShortCeremony => self.with_ceremony(draft.charter(), true, Some(draft)).await?,
+            KeySource::Election(earlier) => self.with_kept_key_of(draft.charter(), earlier)?,
+        };
+        if draft.phase() == Phase::Draft && charter == draft.charter() {
+            return Ok(());
+        }
+        self.define(charter, &|now| check_context(Some(draft.context()), now)).await
+    }
+
+    /// Puts a charter on the ledger if `check` accepts the election's state, and the authorities can read it.
+    pub(crate) async fn define(&self, charter: Charter, check: &ActCheck<'_>) -> Result<(), Problem> {
+        self.prepare(&charter).await?;
+        self.ledgers.act_if(charter.definition.id, charter.into_act(), check).await
+    }
+
+    /// Checks a charter that is about to go on the ledger, and keeps the files that it names.
+    pub(crate) async fn prepare(&self, charter: &Charter) -> Result<(), Problem> {
+        charter.check()?;
+        self.files.keep_for(charter).await?;
+        self.check_format(charter.definition.id, charter.format()).await
+    }
+
+    /// Returns the charter of an election that makes its own key, if it is sealed.
+    async fn with_ceremony(
+        &self,
+        Charter { mut definition, terms }: Charter,
+        is_short: bool,
+        before: Option<&ElectionState>,
+    ) -> Result<Charter, Problem> {
+        self.assign_server_key(&mut definition, before).await?;
+        let is_short = match definition.secrecy {
+            Secrecy::Open => false,
+            // Nobody sees this ceremony, so it is no reason for a newer format.
+            Secrecy::Sealed(_) if is_server_alone(&definition) => definition.is_mixed() || terms.quorum().is_some(),
+            Secrecy::Sealed(_) => is_short,
+        };
+        let key_terms = if is_short { Terms::short_ceremony() } else { Terms::default() };
+        Ok(Charter { definition, terms: terms.with_key_terms_of(&key_terms) })
+    }
+
+    /// Gives the server a key that belongs to this election alone. Refuses names that would mislead about who holds a key.
+    async fn assign_server_key(&self, definition: &mut ElectionDefinition, before: Option<&ElectionState>) -> Result<(), Problem> {
+        let placeholder = self.invitations(definition.id).placeholder(SERVER_TRUSTEE);
+        let Secrecy::Sealed(trustees) = &mut definition.secrecy else { return Ok(()) };
+        let earlier = before.and_then(|before| server_in(before.definition())).map(|(_, key)| key);
+        let is_shared = before.is_some_and(|before| before.terms().key_record().is_some());
+        for (at, trustee) in trustees.trustees.iter_mut().enumerate() {
+            if trustee.name != SERVER_TRUSTEE {
+                if self.custody.key(&trustee.key).await?.is_some() {
+                    let reason = format!("the server holds this key, so the trustee must be named `{SERVER_TRUSTEE}`");
+                    return Err(Problem::invalid_field(format!("sealing.trustees[{at}].key"), reason));
+                }
+            } else if trustee.key == placeholder || Some(trustee.key) == earlier {
+                trustee.key = match earlier {
+                    Some(key) if !is_shared && self.custody.key(&key).await?.is_some() => key,
+                    _ => self.custody.new_key().await?,
+                };
+            } else {
+                let reason = format!("`{SERVER_TRUSTEE}` makes its own key: omit the key, or give this trustee another name");
+                return Err(Problem::invalid_field(format!("sealing.trustees[{at}].key"), reason));
+            }
+        }
+        Ok(())
+    }
+
+    /// Like [`with_key_of`], unless the trustees have been asked to delete that key.
+    fn with_kept_key_of(&self, charter: Charter, earlier: &ElectionState) -> Result<Charter, Problem> {
+        if self.rolls.keyring().is_erased(earlier.id()) {
+            let reason = format!("`{}` was erased, and its trustees may have deleted their keys", earlier.definition().title);
+            return Err(Problem::invalid_field("key_of", reason));
+        }
+        with_key_of(charter, earlier)
+    }
+
+    fn replace_placeholder(&self, definition: &mut ElectionDefinition, key: PublicKey) {
+        let placeholder = self.invitations(definition.id).placeholder(SERVER_TRUSTEE);
+        if let Secrecy::Sealed(trustees) = &mut definition.secrecy {
+            trustees.trustees.iter_mut().filter(|trustee| trustee.key == placeholder).for_each(|trustee| trustee.key = key);
+        }
+    }
+
+    /// Checks that every authority of an election's chain understands `format`. One that does not would stop at the first entry in it.
+    async fn check_format(&self, id: ElectionId, format: u8) -> Result<(), Problem> {
+        if format == 1 {
+            return Ok(());
+        }
+        let chain = self.ledgers.chains().of(id);
+        // An authority that is away must then understand the format anyway, in order to catch up.
+        let is_in_use = chain.replica.state().elections().any(|election| election.format() >= format);
+        let until = Instant::now() + FIRST_HEARTBEAT_WAIT;
+        let is_unheard = || chain.network.members().iter().any(|member| member.heartbeat.is_none());
+        while !is_in_use && is_unheard() && Instant::now() < until {
+            sleep(HEARTBEAT_EVERY / 5).await;
+        }
+        check_authorities(&chain.network.members(), format, is_in_use)
+    }
+}
+
+/// Returns a charter with the trustees and the key of an earlier election.
+fn with_key_of(Charter { definition, terms }: Charter, earlier: &ElectionState) -> Result<Charter, Problem> {
+    let refused = |reason: &str| Err(Problem::invalid_field("key_of", format!("`{}` {reason}", earlier.definition().title)));
+    let secrecy = earlier.definition().secrecy.clone();
+    match earlier.sealed().map(|sealed| sealed.ceremony()).filter(|ceremony| ceremony.outcome().is_some()) {
+        _ if earlier.id() == definition.id => refused("is this very election"),
+        _ if secrecy.level() != SecrecyLevel::Guarded => refused("is not guarded by trustees, so it has no key to share"),
+        // Its key may have been the reason.
+        _ if earlier.phase() == Phase::Cancelled => refused("was cancelled"),
+        None => refused("has not finished its key ceremony"),
+        Some(ceremony) => Ok(Charter {
+            definition: ElectionDefinition { secrecy, ..definition },
+            terms: terms.with_key_terms_of(&Terms::shared_key(ceremony.record().clone())),
+        }),
+    }
+}
+
+/// Whether the trustees are still named as before. Renaming could pass the server's share of a key off as a person's.
+fn has_same_names(before: &ElectionState, definition: &ElectionDefinition) -> bool {
+    let both = before.definition().secrecy.trustees().zip(definition.secrecy.trustees());
+    both.is_some_and(|(before, now)| before.trustees == now.trustees)
+}
+
+fn check_authorities(members: &[Member], format: u8, trusts_unheard: bool) -> Result<(), Problem> {
+    let lagging = members.iter().filter_map(|member| match &member.heartbeat {
+        Some(heartbeat) if heartbeat.format() < format => Some(format!("{} runs an older version", member.name)),
+        None if !trusts_unheard => Some(format!("{} is not responding", member.name)),
+        _ => None,
+    });
+    let lagging: Vec<_> = lagging.collect();
+    if lagging.is_empty() {
+        return Ok(());
+    }
+    let features = match format {
+        2 => "secret rankings, the short ceremony, shared keys, paper ballots and a question's further rules",
+        3 => "meetings and proxies",
+        _ => "translations",
+    };
+    let detail = format!(
+        "{features} need format version {format} \
+         on every authority, but {}: ask the operator to upgrade them, or set up the election without these",
+        lagging.join(", ")
+    );
+    Err(Problem::new(Code::AuthoritiesOutdated, detail))
+}
+
+/// Checks that a draft still has the expected context.
+fn check_context(expected: Option<Digest>, draft: Option<&ElectionState>) -> Result<(), Problem> {
+    match (expected, draft) {
+        (Some(expected), Some(draft)) if draft.context() != expected => Err(Problem::draft_changed(draft.context())),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use voting_cluster::clock::ClockSummary;
+    use voting_cluster::membership::{Health, Heartbeat, Load};
+    use voting_core::ids::{AuthorityIndex, BlockHash, ChainId, Height, View};
+    use voting_core::time::Timestamp;
+
+    use super::*;
+
+    /// An authority whose last heartbeat had this sequence number.
+    fn member(name: &str, sequence: Option<u64>) -> Member {
+        let heartbeat = sequence.map(|sequence| Heartbeat {
+            chain: ChainId([0; 32]),
+            epoch: 0,
+            authority: AuthorityIndex(0),
+            started: Timestamp::MAX,
+            sequence,
+            at: Timestamp::MAX,
+            view: View(0),
+            leader: AuthorityIndex(0),
+            height: Height(0),
+            head: BlockHash::GENESIS,
+            clock: ClockSummary::default(),
+            load: Load::default(),
+        });
+        Member { name: name.to_owned(), health: Health::Alive, heartbeat, heard: None, clock_offset_ms: None }
+    }
+
+    #[test]
+    fn a_newer_format_waits_for_every_authority() {
+        let (new, old, away) =
+            (member("north", Some(Heartbeat::FIRST_SEQUENCE + 7)), member("south", Some(7)), member("west", None));
+        let refusal = |members: &[Member], is_in_use| check_authorities(members, 2, is_in_use).err().map(|it| format!("{it:?}"));
+        assert_eq!(refusal(std::slice::from_ref(&new), false), None);
+        let all = refusal(&[new.clone(), old.clone(), away.clone()], false).unwrap();
+        assert!(all.contains("south runs an older version, west is not responding") && !all.contains("north"), "{all}");
+        assert_eq!(refusal(&[new.clone(), away], true), None);
+        assert!(refusal(&[new, old], true).unwrap().contains("authorities_outdated"));
+    }
+}

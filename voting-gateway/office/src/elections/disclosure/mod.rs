@@ -1,0 +1,49 @@
+//! The policy for results that would reveal individual votes although the ballots are sealed. Elections and meetings share it.
+//!
+//! It counts people, not ballots: a holder of proxies knows all the ballots that they cast, and usually fills them in alike. With
+//! few people, each learns much about the others. Unequal [weights](crate::weights) can give votes away too.
+//!
+//! | when | who is examined | type | what follows |
+//! |---|---|---|---|
+//! | before a meeting's vote | those entitled to it | [`forecast()`] | the chair and the members are warned |
+//! | after the decryption | those who voted | [`Disclosure`] | only the organisers see the result, until they publish it |
+//!
+//! [`Threshold`] is the only difference between an election and a hall.
+
+mod blocs;
+mod forecast;
+mod memo;
+mod result;
+
+use voting_core::state::ElectionState;
+
+pub(crate) use forecast::{forecast, telling_difference};
+pub(crate) use memo::Memo;
+pub use result::{Disclosure, has_unexamined_figures};
+
+/// With fewer people than this, each can subtract their own votes from the result, and read the other's.
+const MIN_PEOPLE: u64 = 3;
+/// With fewer people than this, each learns much about the others.
+pub const MIN_ANONYMOUS_BALLOTS: u64 = 10;
+
+/// How readily a result is held.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Threshold {
+    /// Only if it singles somebody out. A hall waits for its result, and many of its votes are small or unanimous.
+    SinglesOut,
+    /// Also if it is small or unanimous. An organiser's second look at an election delays nobody.
+    TellsMuch,
+}
+
+impl Threshold {
+    fn of(election: &ElectionState) -> Self {
+        if election.meeting_id().is_some() { Self::SinglesOut } else { Self::TellsMuch }
+    }
+
+    const fn min_people(self) -> u64 {
+        match self {
+            Self::SinglesOut => MIN_PEOPLE,
+            Self::TellsMuch => MIN_ANONYMOUS_BALLOTS,
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! The rules and procedures that the gateway adds to those of the ledger. The roll has [its own module](crate::roll).
+
+mod ballots;
+pub mod ceremony;
+mod charters;
+pub mod custody;
+pub mod disclosure;
+pub mod forget;
+mod opened;
+pub mod phases;
+pub mod preconditions;
+pub mod run_off;
+mod server_trustee;
+mod service;
+pub mod translations;
+pub mod trustees;
+mod voter_keys;
+pub mod withdrawals;
+
+pub use ballots::Cast;
+pub use charters::KeySource;
+pub use service::Elections;

@@ -1,0 +1,208 @@
+//! Takes an election through its phases.
+//!
+//! ```text
+//!  create ─▶ draft ─▶ publish ─▶ open ─▶ close ─▶ certify_result ─▶ publish_result
+//! ```
+
+use voting_core::codec::Canonical as _;
+use voting_core::election::{Phase, SecrecyLevel, Timing};
+use voting_core::entry::Act;
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::state::{ElectionState, Refusal};
+use voting_core::time::Timestamp;
+
+use super::custody::{is_server_alone, server_in};
+use super::disclosure::Disclosure;
+use super::preconditions;
+use super::server_trustee::{has_nothing_to_count, lacks_only_server};
+use super::service::Elections;
+use crate::codes::Code;
+use crate::ledger::has_reached;
+use crate::ledger::members::roll_id;
+use crate::ledger::visibility::DELETED_REASON;
+use crate::problem::Problem;
+
+/// Whether closing an election publishes its result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Publish {
+    No,
+    /// Not if it reveals how people voted.
+    UnlessRevealing,
+    /// A revealing result too, if the request comes after the decryption, and so after the warning.
+    OnceWarned,
+}
+
+impl Elections {
+    /// Hides a draft for good. The ledger forgets nothing, so the draft is cancelled with a reason that marks it as deleted.
+    pub async fn delete_draft(&self, election: &ElectionState) -> Result<(), Problem> {
+        let is_draft = |now: Option<&ElectionState>| match now {
+            Some(now) if now.was_announced() => {
+                Err(Problem::new(Code::WrongPhase, "the election has been announced: cancel it instead, and give a reason"))
+            }
+            _ => Ok(()),
+        };
+        is_draft(Some(election))?;
+        if election.phase() == Phase::Cancelled {
+            return Ok(());
+        }
+        self.ledgers.act_if(election.id(), Act::Cancel { reason: DELETED_REASON.to_owned() }, &is_draft).await
+    }
+
+    /// Publishes an election, or starts the ceremony if it needs other trustees than the server. It must still have the `expected`
+    /// context, or else that of `election`.
+    pub async fn publish(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
+        let id = election.id();
+        self.rolls.keyring().check_stored(id).await?;
+        // A program that expects a ceremony publishes a second time after it.
+        if election.phase() == Phase::Scheduled
+            && is_server_alone(election.definition())
+            && is_published_as(election, election, expected)
+        {
+            return Ok(());
+        }
+        if !matches!(election.phase(), Phase::Draft | Phase::Ready) || server_in(election.definition()).is_none() {
+            return self.advance_publication(election, expected).await;
+        }
+        self.server_key(election).await?;
+        if !is_server_alone(election.definition()) {
+            self.advance_publication(election, expected).await?;
+            self.work_for_server.notify_one();
+            return Ok(());
+        }
+        if election.phase() == Phase::Draft {
+            self.advance_publication(election, expected).await?;
+        }
+        self.hold_ceremony(id).await?;
+        match self.advance_publication(election, expected).await {
+            // A simultaneous request was faster.
+            Err(_) if self.ledgers.chains().election(id).is_some_and(|now| is_published_as(&now, election, expected)) => Ok(()),
+            outcome => outcome,
+        }
+    }
+
+    async fn advance_publication(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
+        let changed = |now: &ElectionState| match expected {
+            Some(_) => Problem::draft_changed(now.context()),
+            None => Problem::new(
+                Code::ChangedMeanwhile,
+                "somebody else changed the election at the same time, so it was not announced: check it, then try again",
+            ),
+        };
+        let can_be_held = |election: &ElectionState, roll| {
+            self.check_trustees(election)?;
+            preconditions::check(election, roll, self.clock.now())
+        };
+        self.rolls.publish_election(election.id(), expected.unwrap_or_else(|| election.context()), changed, can_be_held).await
+    }
+
+    /// Opens an election, unless its end has passed, or the server has lost its key.
+    pub async fn open(&self, election: &ElectionState) -> Result<(), Problem> {
+        // Nobody can know whether the scheduler will be faster.
+        if election.phase() == Phase::Open && election.definition().timing == Timing::Fixed {
+            return Ok(());
+        }
+        if election.phase() == Phase::Scheduled {
+            preconditions::check_end(election, self.clock.now())?;
+            self.check_countable(election).await?;
+        }
+        self.ledgers.advance(election, Phase::Open).await
+    }
+
+    /// Checks that the server still has the election's secret, and its key if the ballots could not be counted without it.
+    pub async fn check_countable(&self, election: &ElectionState) -> Result<(), Problem> {
+        let active = election.sealed().map_or(0, |sealed| sealed.ceremony().active().len());
+        if election.definition().secrecy.trustees().is_some_and(|trustees| usize::from(trustees.threshold) >= active) {
+            self.server_key(election).await?;
+        }
+        self.rolls.secret(roll_id(election)).await.map(drop)
+    }
+
+    /// Moves an election's end. Repeating it changes nothing.
+    pub async fn prolong(&self, election: &ElectionState, until: Timestamp) -> Result<(), Problem> {
+        self.ledgers.act_unless(election.id(), Act::Prolong { until }, &|now| now.closes_at() == until).await
+    }
+
+    /// Closes an election and counts it, unless that needs trustees or takes long.
+    ///
+    /// An election with paper stays closed until its paper is counted. The scheduler then does the rest.
+    pub async fn close(&self, before: &ElectionState, publish: Publish) -> Result<(), Problem> {
+        let (id, publishes) = (before.id(), publish != Publish::No);
+        let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
+        let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
+        if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
+            self.ledgers.advance(before, Phase::Closed).await?;
+        }
+        let closed = now()?;
+        let is_secret = closed.definition().secrecy.level() == SecrecyLevel::Secret;
+        if closed.phase() == Phase::Closed && (is_secret || closed.awaits_paper() || lacks_only_server(&closed)) {
+            self.order_count(&closed, publishes).await?;
+        }
+        if has_nothing_to_count(&closed) || closed.awaits_paper() {
+            return Ok(());
+        }
+        let decrypted = now()?;
+        if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() {
+            self.certify_result(id).await?;
+        }
+        let counted = now()?;
+        if publishes && counted.phase() == Phase::Tallied && (may_reveal || Disclosure::of(&counted).is_none()) {
+            self.publish_result(&counted).await?;
+        }
+        if now()?.phase() == Phase::Cancelled {
+            return Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile; it has no result"));
+        }
+        Ok(())
+    }
+
+    /// Counts a closed election and submits the report's digest, unless somebody else has. The authorities certify it if their own
+    /// count agrees.
+    pub async fn certify_result(&self, id: ElectionId) -> Result<(), Problem> {
+        let chain = self.ledgers.chains().of(id);
+        let snapshot = chain.replica.state();
+        let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
+        if has_reached(election, Phase::Tallied)? {
+            return Ok(());
+        }
+        if election.awaits_paper() {
+            return Err(Code::PaperUnfinished.into());
+        }
+        let seed = match (election.lot_seed(), election.closed_height()) {
+            (Some(seed), _) => seed,
+            // The closing block is the newest one. Otherwise its child would have set the seed.
+            (None, Some(height)) => {
+                let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
+                Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0)
+            }
+            (None, None) => return Err(Problem::new(Code::WrongPhase, "the election is not closed")),
+        };
+        let needed = election.definition().secrecy.trustees().map_or(0, |trustees| trustees.threshold);
+        let report = election.result(seed).ok_or_else(|| {
+            let valid = election.sealed().map_or(0, |sealed| sealed.parts().len());
+            Problem::from(Refusal::NotDecrypted { valid, needed })
+        })?;
+        self.ledgers.reach(id, Phase::Tallied, Act::Tally { report: report.digest() }).await
+    }
+
+    /// Makes a counted election's result public.
+    pub async fn publish_result(&self, election: &ElectionState) -> Result<(), Problem> {
+        self.ledgers.advance(election, Phase::Published).await
+    }
+
+    /// Ends an election without a result. Everyone can read the reason.
+    pub async fn cancel(&self, id: ElectionId, reason: String) -> Result<(), Problem> {
+        self.ledgers.act_if(id, Act::Cancel { reason }, &check_stays_hidden).await
+    }
+}
+
+/// A cancelled election's bundle is hidden once it is decrypted, but a vote's decryption would be public with its meeting.
+fn check_stays_hidden(election: Option<&ElectionState>) -> Result<(), Problem> {
+    if election.is_some_and(|vote| vote.meeting_id().is_some() && Disclosure::of(vote).is_some()) {
+        return Err(Problem::new(Code::WrongPhase, "this vote is counted: announce its outcome or publish it, or repeat it"));
+    }
+    Ok(())
+}
+
+/// Whether an election is published with the context that a request to publish `seen` expects.
+fn is_published_as(now: &ElectionState, seen: &ElectionState, expected: Option<Digest>) -> bool {
+    matches!(now.phase(), Phase::Scheduled | Phase::Open) && now.context() == expected.unwrap_or_else(|| seen.context())
+}

@@ -1,0 +1,50 @@
+//! Preconditions that reject an unworkable election before anyone votes.
+
+use voting_core::election::Timing;
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::roll::{Size, check_mixable, check_weight};
+
+/// Checks that an election can be held with its roll.
+pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
+    let definition = election.definition();
+    // A draft may be older than some of the rules.
+    definition.check()?;
+    check_end(election, now)?;
+    if roll.voters == 0 {
+        return Err(Problem::new(Code::EmptyRoll, "nobody is on the roll: add voters, then announce the election"));
+    }
+    if let Some(trustees) = definition.secrecy.trustees()
+        && roll.voters < trustees.min_ballots
+    {
+        let detail = format!(
+            "the roll has {} voters, and the sums of fewer than {} ballots are not decrypted: add voters, or set up the election with a \
+             lower `min_ballots`",
+            roll.voters, trustees.min_ballots
+        );
+        return Err(Problem::new(Code::RollBelowMinBallots, detail));
+    }
+    check_mixable(election, roll)?;
+    check_weight(definition, roll)
+}
+
+/// Checks that there is time left to vote.
+pub(crate) fn check_end(election: &ElectionState, now: Timestamp) -> Result<(), Problem> {
+    if has_ended(election, now) {
+        let detail = format!(
+            "the election was to end at {}, which has passed: replace the draft with one that ends later, or cancel the election and set \
+             up another",
+            election.closes_at()
+        );
+        return Err(Problem::new(Code::TooLate, detail));
+    }
+    Ok(())
+}
+
+/// Whether an election has fixed times and its end has passed.
+pub fn has_ended(election: &ElectionState, now: Timestamp) -> bool {
+    election.definition().timing == Timing::Fixed && election.closes_at() <= now
+}

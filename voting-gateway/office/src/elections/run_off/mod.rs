@@ -1,0 +1,170 @@
+//! Run-offs: a further round for the seats that a contest has left unfilled.
+//!
+//! A run-off is an ordinary election with one question. Its id follows from the earlier election and the contest, so nothing else
+//! needs to be stored, a contest has only one, and a repeated request finds the draft and finishes what is missing.
+//!
+//! ```text
+//!  published result ─▶ Offer ─ keep ─▶ RunOff ─▶ define the draft ─▶ copy the roll
+//! ```
+
+mod offer;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use voting_api::{NO_END, NO_START, RunOffKeep};
+use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Timing};
+use voting_core::ids::{Digest, ElectionId, PartitionId};
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+pub use self::offer::Offer;
+use self::offer::narrowed;
+use super::service::Elections;
+use super::translations;
+use crate::codes::Code;
+use crate::keyring::ids::marked;
+use crate::problem::Problem;
+use crate::roll::Unlisted;
+
+/// The shortest period that a run-off with fixed times gets, so that it does not end while its organiser checks the draft.
+const MIN_PERIOD: Duration = Duration::from_secs(3_600);
+
+/// A run-off that has been chosen. It may exist already.
+pub struct RunOff {
+    pub id: ElectionId,
+    contest: usize,
+    seats: u16,
+    options: Vec<u16>,
+}
+
+/// Returns the contests that need a run-off, by index. There are none until the result is public: a draft would give it away.
+pub fn offers(election: &ElectionState) -> impl Iterator<Item = (u16, Offer)> + '_ {
+    let reports =
+        election.report().filter(|_| election.phase() == Phase::Published).into_iter().flat_map(|report| &report.contests);
+    let counted = election.rules().contests.iter().zip(reports).zip(election.outcomes());
+    (0u16..)
+        .zip(counted)
+        .filter(|(at, _)| !election.is_withheld(usize::from(*at)))
+        .filter_map(|(at, ((rules, report), outcome))| Some((at, Offer::of(rules, report, outcome)?)))
+}
+
+impl Elections {
+    /// Chooses among the run-offs on offer. Once a contest has one, no other can be chosen until that is deleted or cancelled.
+    pub fn choose_run_off(&self, earlier: &ElectionState, contest: u16, keep: RunOffKeep) -> Result<RunOff, Problem> {
+        if earlier.phase() != Phase::Published {
+            return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
+        }
+        let (_, offer) = offers(earlier).find(|(at, _)| *at == contest).ok_or(Code::NoRunOff)?;
+        let no_choice = || Problem::new(Code::NoRunOff, "dropping those with the fewest votes would leave voters no choice");
+        let options = offer.options(keep).ok_or_else(no_choice)?;
+        if let Some(existing) = self.run_off_of(earlier.id(), contest) {
+            let standing = existing.definition().contests.iter().flat_map(|contest| &contest.options).map(|option| &*option.name);
+            if !standing.eq(options.iter().filter_map(|option| earlier.definition().option_name(contest, *option))) {
+                let detail = "this question already has a run-off with other candidates: delete or cancel that one first";
+                return Err(Problem::new(Code::NoRunOff, detail));
+            }
+        }
+        let id = self.current_run_off_id(earlier.id(), contest).ok_or(Code::NoRunOff)?;
+        Ok(RunOff { id, contest: contest.into(), seats: offer.seats, options })
+    }
+
+    /// Returns the run-off that has been set up for a contest, unless it was deleted or cancelled.
+    pub fn run_off_of(&self, earlier: ElectionId, contest: u16) -> Option<Arc<ElectionState>> {
+        self.ledgers.chains().election(self.current_run_off_id(earlier, contest)?)
+    }
+
+    /// Returns the election with proxies whose run-off this is.
+    pub(crate) fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
+        let has_proxies = |election: &ElectionState| election.terms().proxies().is_some() && !election.is_meeting();
+        if !has_proxies(run_off) {
+            return None;
+        }
+        let precedes = |earlier: &ElectionState| {
+            offers(earlier).any(|(contest, _)| self.current_run_off_id(earlier.id(), contest) == Some(run_off.id()))
+        };
+        let state = self.ledgers.chains().of(run_off.id()).replica.state();
+        state.elections().find(|earlier| has_proxies(earlier) && precedes(earlier)).cloned()
+    }
+
+    /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
+    pub(crate) fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
+        self.current_run_off_id(earlier, u16::MAX)
+    }
+
+    fn current_run_off_id(&self, earlier: ElectionId, contest: u16) -> Option<ElectionId> {
+        let is_usable = |id: &ElectionId| self.ledgers.chains().election(*id).is_none_or(|found| found.phase() != Phase::Cancelled);
+        (0..=u16::MAX).map(|attempt| self.run_off_id(earlier, contest, attempt)).find(is_usable)
+    }
+
+    /// Sets up a run-off as a draft, as far as an earlier attempt has not.
+    pub async fn create_run_off(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<(), Problem> {
+        let current = || self.ledgers.chains().election(run_off.id);
+        if current().is_none() {
+            let audience = self.rolls.inherited_audience(earlier, run_off.contest).await?;
+            let names = audience.iter().map(|audience| audience.name.clone()).collect();
+            self.create_like(self.run_off_charter(earlier, run_off, title, names)?, audience.as_slice(), earlier).await?;
+        }
+        // A roll that has voters may have been edited since.
+        if current().is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0) {
+            let (list, _) = self.rolls.as_list(earlier.id()).await?;
+            if !list.voters.is_empty() {
+                self.rolls.fill(run_off.id, &list, Unlisted::Kept).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a run-off's charter: the earlier one with a single question, and without a term for the key. It starts from the
+    /// whole, so that every other rule carries over.
+    pub(crate) fn run_off_charter(
+        &self,
+        earlier: &ElectionState,
+        run_off: &RunOff,
+        title: String,
+        audiences: Vec<String>,
+    ) -> Result<Charter, Problem> {
+        let before = ElectionDefinition::clone(earlier.definition());
+        let whole = before.contests.get(run_off.contest).ok_or(Code::NoRunOff)?;
+        let (contest, question) = narrowed(whole, earlier.terms().question(run_off.contest), run_off.seats, &run_off.options);
+        let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (run_off.contest, whole), &contest));
+        let opened = earlier.acts().iter().find(|act| act.phase == Phase::Open).map_or(before.opens_at, |act| act.timestamp);
+        let (opens_at, closes_at) = match before.timing {
+            Timing::Officer => (NO_START, NO_END),
+            Timing::Fixed => period(self.clock.now(), before.closes_at.since(opened)),
+        };
+        let (id, registrar) = (run_off.id, self.ledgers.registrar());
+        let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
+        let terms = earlier.terms().clone().with_key_terms_of(&Terms::default()).with_languages(languages);
+        Ok(Charter { definition, terms }.with_questions(audiences, vec![question]))
+    }
+
+    /// The secret keeps others from finding the id in advance.
+    fn run_off_id(&self, earlier: ElectionId, contest: u16, attempt: u16) -> ElectionId {
+        let Digest(hash) =
+            Digest::of_parts("voting/run-off/v1", &[&self.secret, &earlier.0, &attempt.to_be_bytes(), &contest.to_be_bytes()]);
+        let (chain, seed) = (PartitionId::of_election(earlier), std::array::from_fn(|at| hash[at]));
+        // A run-off from before elections had their own secrets keeps its id.
+        let older = ElectionId::on_chain(chain, seed);
+        if self.ledgers.chains().election(older).is_some() { older } else { marked(&self.secret, chain, seed) }
+    }
+}
+
+/// Returns the start and the end of a run-off with fixed times, in whole minutes. `length` is that of the earlier round.
+fn period(now: Timestamp, length: Duration) -> (Timestamp, Timestamp) {
+    let start = now.saturating_sub(Duration::from_millis(now.as_millis() % 60_000));
+    (start, start.saturating_add(Duration::from_secs(length.max(MIN_PERIOD).as_secs().div_ceil(60) * 60)))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_off_with_fixed_times_lasts_as_long_as_the_earlier_round_but_at_least_an_hour() {
+        let at = |time: &str| format!("2030-05-01T{time}Z").parse::<Timestamp>().unwrap();
+        assert_eq!(period(at("08:15:42"), Duration::from_secs(7_199)), (at("08:15:00"), at("10:15:00")));
+        assert_eq!(period(at("08:15:42"), Duration::from_secs(300)).1, at("09:15:00"));
+    }
+}

@@ -1,0 +1,207 @@
+//! Decides whether a counted contest needs a run-off, and who stands in it.
+//!
+//! No lot decides who stands: candidates with equal votes stay or go together.
+
+use std::cmp::Reverse;
+
+use voting_api::RunOffKeep;
+use voting_core::count::{Outcome, TieBreak, asks_a_question};
+use voting_core::election::{BallotForm, Contest, CountMethodId, Presentation, Question};
+use voting_core::tally::{ContestReport, Decision, OptionResult};
+
+/// The seats that a contest has left unfilled, and those who could fill them.
+#[derive(Debug)]
+pub struct Offer {
+    /// At least 1, and at most the number of candidates.
+    pub seats: u16,
+    /// Those who are neither elected nor withdrawn, each with their final total, the highest first.
+    candidates: Vec<(u16, u128)>,
+    /// The option that re-opens nominations. It is no candidate, and stays on every ballot.
+    reopen: Option<u16>,
+}
+
+impl Offer {
+    /// Returns the offer for a contest, if seats are unfilled for lack of a majority or because a tie failed.
+    pub(super) fn of(rules: &Contest, report: &ContestReport, outcome: &Outcome) -> Option<Self> {
+        let is_motion = rules.thresholds.is_motion() || asks_a_question(rules.options.iter().map(|option| &option.name));
+        let has_votes_that_count = !matches!(report.decision(), Decision::NoQuorum | Decision::NoVotes);
+        let has_failed_tie = outcome.ties.iter().any(|tie| tie.by == TieBreak::Fails);
+        if is_motion || !has_votes_that_count || (rules.thresholds.required().is_none() && !has_failed_tie) {
+            return None;
+        }
+        let stands = |option: &u16| !rules.withdrawn.contains(option);
+        let reopen = rules.thresholds.reopen().filter(stands);
+        let is_candidate = |line: &&OptionResult| stands(&line.option) && !line.elected() && Some(line.option) != reopen;
+        let mut candidates: Vec<_> =
+            report.options.iter().filter(is_candidate).map(|line| (line.option, line.total.units)).collect();
+        candidates.sort_by_key(|(_, total)| Reverse(*total));
+        let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
+        let seats = unfilled.min(u16::try_from(candidates.len()).unwrap_or(u16::MAX));
+        (seats > 0).then_some(Self { seats, candidates, reopen })
+    }
+
+    /// Returns the options on the run-off's ballot, ascending. `None` if dropping the last would leave voters no choice.
+    pub fn options(&self, keep: RunOffKeep) -> Option<Vec<u16>> {
+        let (seats, (_, lowest)) = (usize::from(self.seats), *self.candidates.last()?);
+        let needed = match keep {
+            RunOffKeep::All => lowest,
+            RunOffKeep::DropLast => lowest.saturating_add(1),
+            RunOffKeep::TopTwo => self.candidates.get(2 * seats - 1).map_or(lowest, |(_, total)| *total),
+        };
+        let mut options: Vec<u16> =
+            self.candidates.iter().filter(|(_, total)| *total >= needed).map(|(option, _)| *option).collect();
+        if keep == RunOffKeep::DropLast && options.len() <= seats {
+            return None;
+        }
+        options.extend(self.reopen);
+        options.sort_unstable();
+        Some(options)
+    }
+
+    /// Returns the ballot with all candidates, followed by those that leave somebody out.
+    pub fn choices(&self) -> impl Iterator<Item = (RunOffKeep, Vec<u16>)> + '_ {
+        let all = self.candidates.len() + usize::from(self.reopen.is_some());
+        let choices = [RunOffKeep::All, RunOffKeep::DropLast, RunOffKeep::TopTwo].into_iter();
+        choices
+            .filter_map(|keep| Some((keep, self.options(keep)?)))
+            .filter(move |(keep, options)| *keep == RunOffKeep::All || options.len() < all)
+    }
+}
+
+/// Returns a defined contest and its question with only these seats and options. The audience is the run-off's first.
+pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, options: &[u16]) -> (Contest, Question) {
+    let renumbered = |option: u16| (0..).zip(options).find(|(_, kept)| **kept == option).map(|(place, _)| place);
+    // A vote for each seat stays a vote for each seat. The limits of other methods do not depend on the seats.
+    let max = match contest.method {
+        CountMethodId::Plurality if contest.max <= contest.seats => contest.max.min(seats),
+        CountMethodId::Plurality => contest.max - contest.seats + seats,
+        _ => contest.max,
+    };
+    let max = max.min(u16::try_from(options.len()).unwrap_or(u16::MAX));
+    // Voters who had to choose between candidates must not now have to mark them all.
+    let min = if contest.method.form() == BallotForm::Marks { contest.min.min(seats) } else { contest.min };
+    let contest = Contest {
+        seats,
+        min: min.min(max),
+        max,
+        withdrawn: Vec::new(),
+        options: options.iter().filter_map(|option| contest.options.get(usize::from(*option)).cloned()).collect(),
+        ..contest.clone()
+    };
+    let presented =
+        |old: &Presentation| Some(Presentation { option: renumbered(old.option)?, photo: old.photo, statement: old.statement });
+    let question = Question {
+        reopen: question.reopen.and_then(renumbered),
+        audience: question.audience.map(|_| 0),
+        presentations: question.presentations.iter().filter_map(presented).collect(),
+        ..question.clone()
+    };
+    (contest, question)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use voting_core::Digest;
+    use voting_core::ballot::Selection;
+    use voting_core::count::{Lot, RequiredMajority, Roll, Thresholds, Ties};
+    use voting_core::tally::{ContestTally, count_method};
+
+    use super::*;
+
+    const NAMES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
+
+    fn majority() -> Thresholds {
+        Thresholds::default().with_required(RequiredMajority::SIMPLE)
+    }
+
+    fn contest(options: usize, seats: u16, thresholds: Thresholds) -> Contest {
+        Contest {
+            seats,
+            max: seats,
+            thresholds,
+            ..Contest::new("Board", CountMethodId::Plurality, NAMES[..options].iter().copied())
+        }
+    }
+
+    /// Counts ballots with one mark each, on a roll of 100.
+    fn offer(rules: &Contest, votes: &[u64]) -> Option<Offer> {
+        let mut tally = ContestTally::new(rules);
+        for (option, votes) in (0u16..).zip(votes).filter(|(option, _)| !rules.withdrawn.contains(option)) {
+            (0..*votes).for_each(|_| tally.add(rules, &Selection::Marks(vec![option]), 1).unwrap());
+        }
+        let (roll, lot) = (Roll { voters: 100, weight: Some(100) }, Lot { seed: Digest::ZERO, contest: 0 });
+        let (outcome, verdict) = count_method(rules.method).count_for(roll, rules, &tally, lot);
+        Offer::of(rules, &ContestReport::of(rules, &tally, &outcome, verdict), &outcome)
+    }
+
+    /// Returns the seats, and each choice with its candidates.
+    fn offered(rules: &Contest, votes: &[u64]) -> String {
+        let Some(offer) = offer(rules, votes) else { return String::new() };
+        let names = |options: Vec<u16>| options.into_iter().map(|option| NAMES[usize::from(option)]).collect::<String>();
+        let choices: Vec<_> = offer.choices().map(|(keep, options)| format!("{keep:?} {}", names(options))).collect();
+        format!("{}: {}", offer.seats, choices.join(", "))
+    }
+
+    #[test]
+    fn candidates_with_equal_votes_stay_or_go_together() {
+        let four = contest(4, 1, majority());
+        assert_eq!(offered(&four, &[1, 4, 2, 3]), "1: All ABCD, DropLast BCD, TopTwo BD");
+        assert_eq!(offered(&four, &[4, 3, 3, 1]), "1: All ABCD, DropLast ABC, TopTwo ABC");
+        assert_eq!(offered(&four, &[4, 3, 2, 2]), "1: All ABCD, DropLast AB, TopTwo AB");
+        assert_eq!(offered(&four, &[4, 3, 3, 3]), "1: All ABCD");
+        let level = offer(&four, &[4, 3, 3, 3]).unwrap();
+        assert_eq!((level.options(RunOffKeep::DropLast), level.options(RunOffKeep::TopTwo)), (None, Some(vec![0, 1, 2, 3])));
+    }
+
+    #[test]
+    fn only_a_missed_majority_or_a_failed_tie_leads_to_a_run_off() {
+        let ties_fail = Thresholds::default().with_ties(Ties::Fail);
+        assert_eq!(offered(&contest(3, 1, ties_fail), &[4, 4, 1]), "1: All ABC, DropLast AB, TopTwo AB");
+        for (thresholds, votes) in [
+            (majority(), [6, 4, 1]),
+            (majority(), [0, 0, 0]),
+            (ties_fail, [5, 4, 4]),
+            (Thresholds::default(), [4, 4, 1]),
+            (Thresholds { quorum_percent: 50, ..majority() }, [4, 3, 2]),
+        ] {
+            assert_eq!(offered(&contest(3, 1, thresholds), &votes), "", "{thresholds:?} {votes:?}");
+        }
+        let question = Contest { thresholds: majority(), ..Contest::new("Shed?", CountMethodId::Plurality, ["Yes", "No"]) };
+        assert!(offer(&question, &[3, 3]).is_none() && offer(&contest(2, 1, majority().as_motion()), &[3, 3]).is_none());
+    }
+
+    #[test]
+    fn the_elected_and_the_withdrawn_do_not_stand_again() {
+        assert_eq!(offered(&contest(6, 3, majority()), &[20, 5, 4, 3, 2, 1]), "2: All BCDEF, DropLast BCDE, TopTwo BCDE");
+        let withdrawn = |seats, withdrawn| Contest { withdrawn, ..contest(4, seats, majority()) };
+        assert_eq!(offered(&withdrawn(1, vec![0]), &[9, 4, 3, 2]), "1: All BCD, DropLast BC, TopTwo BC");
+        assert_eq!(offered(&withdrawn(3, vec![2, 3]), &[9, 4, 0, 0]), "1: All B");
+    }
+
+    #[test]
+    fn reopening_nominations_is_no_candidate_and_its_seats_are_not_contested_again() {
+        let rules = contest(4, 1, majority().with_reopen(3));
+        assert_eq!(offered(&rules, &[3, 2, 1, 4]), "1: All ABCD, DropLast ABD, TopTwo ABD");
+        assert_eq!(offered(&rules, &[3, 2, 1, 7]), "");
+        assert_eq!(offered(&Contest { withdrawn: vec![3], ..rules }, &[3, 2, 2, 9]), "1: All ABC");
+    }
+
+    #[test]
+    fn photos_and_limits_follow_the_options_and_the_seats() {
+        let photo = |option: u16, of: u8| Presentation { option, photo: Some(Digest([of; 32])), statement: None };
+        let presentations = vec![photo(0, 0), photo(2, 2), photo(4, 4)];
+        let question = Question { reopen: Some(5), audience: Some(3), presentations, ..Question::default() };
+        let board = Contest { withdrawn: vec![1], ..contest(6, 3, majority()) };
+        let (again, asked) = narrowed(&board, &question, 2, &[2, 3, 4, 5]);
+        assert_eq!((again.seats, again.max, again.options[0].name.as_str(), again.withdrawn.len()), (2, 2, "C", 0));
+        assert_eq!((asked.reopen, asked.audience, asked.presentations), (Some(3), Some(0), vec![photo(0, 2), photo(2, 4)]));
+
+        let limits = |method, min, max| {
+            let (again, _) = narrowed(&Contest { method, min, max, ..board.clone() }, &question, 1, &[2, 3, 4]);
+            (again.min, again.max)
+        };
+        assert_eq!([(1, 1), (3, 3), (1, 4)].map(|(min, max)| limits(CountMethodId::Plurality, min, max)), [(1, 1), (1, 1), (1, 2)]);
+        assert_eq!((limits(CountMethodId::Approval, 3, 6), limits(CountMethodId::Borda, 6, 6)), ((1, 3), (3, 3)));
+    }
+}

@@ -1,0 +1,74 @@
+//! The service that runs elections.
+
+use std::sync::Arc;
+
+use tokio::sync::{Notify, Semaphore};
+use voting_core::crypto::PublicKey;
+use voting_core::ids::{ElectionId, Pseudonym};
+use voting_core::seams::{Clock, Store};
+
+use super::custody::Custody;
+use super::opened::OpenedBallots;
+use crate::buckets::{Buckets, per_minute};
+use crate::files::Files;
+use crate::ledger::Ledgers;
+use crate::limits::Limits;
+use crate::proposals::Proposals;
+use crate::roll::Rolls;
+
+/// Counts that are computed at once. A large mix takes a core and much memory, but should not hold up a small one.
+const MAX_COUNTS: usize = 2;
+
+/// Carries out what organisers, trustees and voters do in an election. Whether they may is for its callers to check.
+pub struct Elections {
+    pub(super) clock: Arc<dyn Clock>,
+    /// Trustees' invitations are derived from it.
+    pub(super) secret: [u8; 32],
+    /// Trustees' links begin with it.
+    pub(super) public_url: Option<String>,
+    pub(super) ledgers: Arc<Ledgers>,
+    pub(super) rolls: Arc<Rolls>,
+    pub(super) proposals: Arc<Proposals>,
+    pub(super) files: Arc<Files>,
+    /// Ballots and challenges, by election, the voter's key and the number of the proxy.
+    pub(super) ballot_rates: Buckets<(ElectionId, PublicKey, u32)>,
+    /// Ballots that come with a new key, by voter.
+    pub(super) first_ballot_rates: Buckets<Pseudonym>,
+    pub(super) opened_ballots: OpenedBallots,
+    pub(super) custody: Custody,
+    /// Wakes the server's work as a trustee, if this gateway is on duty.
+    pub(super) work_for_server: Notify,
+    /// Limits the mixes and decryptions that this gateway computes at once.
+    pub(super) counts: Arc<Semaphore>,
+}
+
+impl Elections {
+    #[allow(clippy::too_many_arguments)] // one for each thing that the service uses
+    pub fn new(
+        store: Arc<dyn Store>,
+        clock: Arc<dyn Clock>,
+        secret: [u8; 32],
+        public_url: Option<String>,
+        limits: &Limits,
+        ledgers: Arc<Ledgers>,
+        rolls: Arc<Rolls>,
+        proposals: Arc<Proposals>,
+        files: Arc<Files>,
+    ) -> Self {
+        Self {
+            clock,
+            secret,
+            public_url,
+            ledgers,
+            rolls,
+            proposals,
+            files,
+            ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
+            first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
+            opened_ballots: OpenedBallots::default(),
+            custody: Custody::new(store, secret),
+            work_for_server: Notify::new(),
+            counts: Arc::new(Semaphore::new(MAX_COUNTS)),
+        }
+    }
+}

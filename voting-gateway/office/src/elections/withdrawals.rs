@@ -1,0 +1,100 @@
+//! Removes an option from the count after publication, for example when a candidate withdraws or dies.
+//!
+//! This is irreversible and can decide the election, so it needs two-person approval. The ledger makes the option, the time and
+//! the reason public.
+
+use serde::{Deserialize, Serialize};
+use voting_core::election::Phase;
+use voting_core::entry::{Act, MAX_REASON_BYTES};
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+use voting_core::text::check_line;
+
+use super::service::Elections;
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::proposals::{Proposal, Request, Resolution};
+
+/// A proposal to remove an option from the count.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Withdrawal {
+    /// Index of the contest.
+    pub contest: u16,
+    /// Index of the option.
+    pub option: u16,
+    /// The public reason.
+    pub reason: String,
+}
+
+impl Proposal for Withdrawal {
+    const PATH_PREFIX: &'static str = "withdrawal:";
+}
+
+impl Withdrawal {
+    fn is_applied(&self, election: &ElectionState) -> bool {
+        let rules = election.rules().contests.get(usize::from(self.contest));
+        rules.is_some_and(|rules| rules.withdrawn.contains(&self.option))
+    }
+
+    /// Checks that the ledger would accept it, so that a mistake shows before the second person is asked.
+    fn check(&self, election: &ElectionState) -> Result<(), Problem> {
+        match election.phase() {
+            Phase::Draft | Phase::Ready => {
+                let detail = "the election is not announced yet: edit its questions directly, without a second person";
+                return Err(Problem::new(Code::WrongPhase, detail));
+            }
+            Phase::Scheduled | Phase::Open | Phase::Closed => {}
+            phase => {
+                let detail = format!("the election is {phase}: nobody can be left out of its count any more");
+                return Err(Problem::new(Code::WrongPhase, detail));
+            }
+        }
+        check_line(&self.reason, MAX_REASON_BYTES)
+            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        Ok(election.check_withdrawal(self.contest, self.option)?)
+    }
+}
+
+impl Elections {
+    /// Requests approval for a withdrawal.
+    pub async fn request_withdrawal(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        withdrawal: Withdrawal,
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let withdrawal = Withdrawal { reason: withdrawal.reason.trim().to_owned(), ..withdrawal };
+        withdrawal.check(election)?;
+        self.proposals.propose(election.id(), account, withdrawal).await
+    }
+
+    /// Answers a request. An approval withdraws the option; if that fails, approving again resumes it.
+    pub async fn answer_withdrawal(
+        &self,
+        id: ElectionId,
+        account: &Account,
+        number: u32,
+        agrees: bool,
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let check = |withdrawal: &Withdrawal| withdrawal.check(self.ledgers.election(&id.to_string(), true)?.as_ref());
+        match self.proposals.answer(id, account, number, agrees, check).await? {
+            Resolution::Settled(request) => Ok(request),
+            Resolution::Agreed(request, version) => {
+                self.withdraw(id, &request.proposal).await?;
+                self.proposals.settle(id, request, version).await
+            }
+        }
+    }
+
+    /// Withdraws an option, unless that has already happened.
+    async fn withdraw(&self, id: ElectionId, withdrawal: &Withdrawal) -> Result<(), Problem> {
+        let Withdrawal { contest, option, reason } = withdrawal.clone();
+        self.ledgers.act_unless(id, Act::Withdraw { contest, option, reason }, &|now| withdrawal.is_applied(now)).await
+    }
+
+    /// Returns an election's requests for withdrawals, oldest first.
+    pub async fn withdrawal_requests(&self, id: ElectionId) -> Result<Vec<Request<Withdrawal>>, Problem> {
+        Ok(self.proposals.requests(id).await?)
+    }
+}

@@ -1,0 +1,84 @@
+//! Finds all that is stored about one member, and erases them from the member list.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use voting_api::full::MemberErased;
+use voting_api::{MemberItem, Remainder};
+use voting_core::state::ElectionState;
+
+use super::service::Erasures;
+use crate::codes::Code;
+use crate::kept_responses::forget_responses;
+use crate::mail::queue::Delivery;
+use crate::mail::template::Kind;
+use crate::problem::Problem;
+use crate::roll::{Voter, typed_label};
+
+/// What is stored about one member.
+pub struct Dossier {
+    pub member: Option<MemberItem>,
+    pub listings: Vec<Listing>,
+}
+
+/// A member's entry on one roll, with the mails to them.
+pub struct Listing {
+    pub election: Arc<ElectionState>,
+    pub voter: Voter,
+    pub mails: Vec<(Kind, Delivery)>,
+}
+
+impl Erasures {
+    /// Collects what is stored about the member with this number or address. They need not be in the member list.
+    pub async fn dossier(&self, typed: &str) -> Result<Dossier, Problem> {
+        let label = typed_label(typed);
+        let (member, labels) = match self.members.find(&label).await? {
+            Some((member, labels)) => (Some(member), labels),
+            None => (None, BTreeSet::from([label])),
+        };
+        let listings = self.listings(&labels).await?;
+        if member.is_none() && listings.is_empty() {
+            return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
+        }
+        Ok(Dossier { member, listings })
+    }
+
+    /// Erases a member from the member list. Rolls keep their copies, because their elections depend on them.
+    pub async fn erase_member(&self, typed: &str) -> Result<MemberErased, Problem> {
+        let (member, labels) = self.members.find(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
+        self.order_purge().await?;
+        self.members.remove(&member.label).await?;
+        self.erase_deleted_drafts().await?;
+        forget_responses(self.store.as_ref()).await?;
+        let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);
+        let mut erased = MemberErased::default();
+        erased.still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
+        erased.remains = in_files.into_iter().chain([Remainder::Backups]).collect();
+        Ok(erased)
+    }
+
+    /// Returns the entries of the person whom a roll may know by any of these labels, oldest election first.
+    async fn listings(&self, labels: &BTreeSet<String>) -> Result<Vec<Listing>, Problem> {
+        let mut listings = Vec::new();
+        for id in self.rolls.elections().await? {
+            let Some(election) = self.ledgers.chains().election(id) else { continue };
+            if let Some(voter) = self.voter_among(&election, labels).await? {
+                listings.push(Listing { mails: self.mail.deliveries_to(id, &voter.label).await?, election, voter });
+            }
+        }
+        listings.sort_by_key(|listing| listing.election.acts().first().map(|act| act.timestamp));
+        Ok(listings)
+    }
+
+    async fn voter_among(&self, election: &ElectionState, labels: &BTreeSet<String>) -> Result<Option<Voter>, Problem> {
+        for label in labels {
+            if let Some(voter) = self.rolls.voter(election.id(), label).await? {
+                return Ok(Some(voter));
+            }
+        }
+        match labels.iter().find(|label| label.contains('@')) {
+            Some(address) => Ok(self.rolls.only_voter_at(election, address).await?),
+            None => Ok(None),
+        }
+    }
+}

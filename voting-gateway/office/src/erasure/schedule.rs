@@ -1,0 +1,106 @@
+//! The scheduler's part: erasures that are due, unfinished, or undone by a restore.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
+use tracing::{info, warn};
+use voting_cluster::shutdown;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, StoreError};
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use super::service::Erasures;
+use super::storage::{self, PURGE_PATH, Stage};
+use crate::audit::Record;
+use crate::ledger::visibility::is_visible;
+use crate::problem::Problem;
+use crate::store::to_json;
+
+/// The shortest and the longest pause between two looks.
+const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
+/// A pause is this many times as long as the look before it, so that thousands of old elections cannot keep the store busy.
+const PAUSE_FACTOR: u32 = 100;
+/// By then, the remembered responses of jobs have expired. They may name members, and the store cannot list them.
+const SECOND_PURGE_DELAY: Duration = Duration::from_secs(180);
+
+impl Erasures {
+    /// Runs until `stop` becomes true. An erasure that this interrupts is finished by the next gateway on duty.
+    pub async fn run(&self, mut stop: watch::Receiver<bool>) {
+        let work = async {
+            loop {
+                let begun = Instant::now();
+                let pause = match self.look().await {
+                    Ok(()) => begun.elapsed().saturating_mul(PAUSE_FACTOR).clamp(PAUSE_RANGE.0, PAUSE_RANGE.1),
+                    Err(problem) => {
+                        warn!(?problem, "personal data was not erased; it will be tried again");
+                        PAUSE_RANGE.1
+                    }
+                };
+                sleep(pause).await;
+            }
+        };
+        tokio::select! {
+            _ = work => {}
+            () = shutdown::requested(&mut stop) => {}
+        }
+    }
+
+    /// Makes the scheduler purge the store later. Call it before deleting, so that a crash cannot leave the data in the files.
+    pub(super) async fn order_purge(&self) -> Result<(), StoreError> {
+        let due = self.clock.now().saturating_add(SECOND_PURGE_DELAY);
+        self.store.put(storage::key(PURGE_PATH)?, to_json(&due)?, Condition::Any, None).await
+    }
+
+    /// Carries out all that is due. One election's trouble holds up no other.
+    pub async fn look(&self) -> Result<(), Problem> {
+        let _one_at_a_time = self.lock.lock().await;
+        let (all, now) = (self.ledgers.chains().snapshot(), self.ledgers.earliest_now());
+        let (stages, period) = (storage::stages(self.store.as_ref()).await?, self.period().await?);
+        let has_own_data =
+            |one: &ElectionState| one.meeting_id().is_none() && is_visible(one, true) && self.ledgers.is_concluded(one);
+        let has_erased = stages.values().any(|stage| matches!(stage, Stage::Erased(_)));
+        let with_rolls = if has_erased { self.rolls.elections().await? } else { BTreeSet::new() };
+
+        let finished: Vec<_> = all.elections().filter(|one| has_own_data(one)).collect();
+        let mut outcome = Ok(());
+        for election in finished {
+            let id = election.id();
+            let cause = match stages.get(&id) {
+                Some(Stage::Erased(_)) if with_rolls.contains(&id) => "restored",
+                Some(Stage::Erased(_)) => continue,
+                Some(Stage::Erasing(_)) => "resumed",
+                _ if self.ledgers.erased_at(id).is_some() => "restored",
+                Some(Stage::Held(_)) => continue,
+                _ if period.and_then(|period| period.due_at(election)).is_some_and(|due| due <= now) => "retention period",
+                _ => continue,
+            };
+            match self.erase_locked(election).await {
+                Ok(_) => self.log(id, cause).await,
+                Err(problem) => outcome = Err(problem),
+            }
+        }
+        self.purge_if_due().await?;
+        outcome
+    }
+
+    async fn log(&self, election: ElectionId, cause: &str) {
+        info!(%election, cause, "personal data erased");
+        let about = Some(format!("election {election}"));
+        self.audit.record(vec![Record { about, ..Record::new(self.clock.now(), "erased", cause) }]).await;
+    }
+
+    async fn purge_if_due(&self) -> Result<(), StoreError> {
+        let (due, unchanged) = storage::read::<Timestamp>(self.store.as_ref(), PURGE_PATH).await?;
+        if due.is_none_or(|due| due > self.clock.now()) {
+            return Ok(());
+        }
+        self.store.purge().await?;
+        match self.store.delete(storage::key(PURGE_PATH)?, unchanged).await {
+            Err(StoreError::Conflict { .. }) => Ok(()), // another erasure has ordered the next one
+            deleted => deleted,
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Composes the mail for one voter.
+
+use std::collections::BTreeMap;
+
+use voting_api::{NO_START, VoterStanding};
+use voting_core::election::{Phase, Timing};
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::Letter;
+use super::service::Mail;
+use super::template::{Draft, Figures, Kind, Language, Period, Template, Values, meeting_values};
+use crate::keyring::ElectionSecret;
+use crate::ledger::restores;
+use crate::roll::Voter;
+
+/// The dummy access code in previews and test mails.
+const SAMPLE_CODE: &str = "00000-00000-00000-00000";
+
+/// Templates by language.
+pub type Templates = BTreeMap<Language, Template>;
+
+/// Whether a voter has voted, online or on paper.
+pub(super) fn has_voted(mail: &Mail, election: &ElectionState, label: &str) -> bool {
+    mail.rolls.pseudonym(election.id(), label).is_ok_and(|voter| VoterStanding::has_voted(election, &voter))
+}
+
+/// Returns the code of a voter's current ballot, if they have voted.
+pub(super) fn code_of(mail: &Mail, election: &ElectionState, label: &str) -> Option<String> {
+    let pseudonym = mail.rolls.pseudonym(election.id(), label).ok()?;
+    Some(election.voter(&pseudonym)?.counted?.hash.code())
+}
+
+/// Returns the kind whose default template a mail has. Once ballots may be lost, a reminder must say so: its reader may have voted.
+pub fn wording(kind: Kind, election: &ElectionState) -> Kind {
+    match kind {
+        Kind::Invitation | Kind::Reminder if election.is_meeting() => Kind::Meeting,
+        Kind::Reminder if restores::may_have_lost_ballots(election) => Kind::Restored,
+        _ => kind,
+    }
+}
+
+/// Composes a mail in the voter's language, from a custom template or the default one.
+pub(super) async fn letter(
+    mail: &Mail,
+    (election, secret): (&ElectionState, &ElectionSecret),
+    voter: &Voter,
+    kind: Kind,
+    words: Option<&Templates>,
+    language: Language,
+) -> Result<Letter, StoreError> {
+    let link = match kind {
+        // A published result needs no personal link, and the mail may be forwarded.
+        Kind::Result => page(mail, &mail.ledgers.privacy().viewing_path(election, &result_path(election))),
+        Kind::Recorded => page(mail, "/app/check"),
+        _ => mail.rolls.link_of(secret, voter).unwrap_or_default(),
+    };
+    let access_code = voter.key.is_none().then(|| voter.code(secret).to_string());
+    with_link(mail, election, voter, kind, words, language, (link, access_code)).await
+}
+
+/// The results of a meeting are in its minutes.
+fn result_path(election: &ElectionState) -> String {
+    let id = election.id();
+    if election.is_meeting() { format!("/app/meetings/{id}/minutes") } else { format!("/app/elections/{id}/result") }
+}
+
+/// Composes a preview, which has a dummy link.
+pub async fn sample(
+    mail: &Mail,
+    election: &ElectionState,
+    voter: &Voter,
+    kind: Kind,
+    words: &Templates,
+    language: Language,
+) -> Result<Letter, StoreError> {
+    let link = page(mail, &format!("/vote/{}#{SAMPLE_CODE}", election.id()));
+    with_link(mail, election, voter, kind, Some(words), language, (link, Some(SAMPLE_CODE.to_owned()))).await
+}
+
+pub(super) fn page(mail: &Mail, path: &str) -> String {
+    format!("{}{path}", mail.post().public_url.as_deref().unwrap_or_default())
+}
+
+async fn with_link(
+    mail: &Mail,
+    election: &ElectionState,
+    voter: &Voter,
+    kind: Kind,
+    words: Option<&Templates>,
+    language: Language,
+    (link, access_code): (String, Option<String>),
+) -> Result<Letter, StoreError> {
+    let language = language_for(voter.language.as_deref(), words, language);
+    let definition = election.charter().definition_in(language.as_str());
+    let fixed = (definition.timing == Timing::Fixed).then(|| (definition.opens_at, election.closes_at()));
+    let period = Period { fixed, is_open: election.phase() == Phase::Open };
+    let mut values = Values::from([
+        ("name", voter.name.clone()),
+        ("title", definition.title.clone()),
+        ("organiser", definition.created_by.clone()),
+        ("link", link),
+        ("code", code_of(mail, election, &voter.label).unwrap_or_default()),
+        ("code_page", page(mail, "/vote")),
+    ]);
+    values.extend(if election.is_meeting() {
+        let start = Some(definition.opens_at).filter(|start| *start != NO_START);
+        meeting_values(start, period.is_open, mail.post().zone(), language)
+    } else {
+        period.values(mail.post().zone(), language)
+    });
+    values.extend(access_code.map(|code| ("access_code", code)));
+    let mut draft = draft(wording(kind, election), words, language, values);
+    if kind == Kind::Result {
+        let votes: Vec<_> = election.votes().iter().filter_map(|vote| mail.ledgers.chains().election(*vote)).collect();
+        let scale = mail.rolls.units(election).await.scale();
+        draft.figures = Figures::published(std::iter::once(election).chain(votes.iter().map(|vote| &**vote)), scale, language);
+    }
+    if mail.rolls.shares_address(election, voter).await? {
+        draft.addressee = Some(if voter.name.is_empty() { &voter.label } else { &voter.name }.clone());
+    }
+    signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
+}
+
+/// Chooses a voter's language. An organiser's own text also goes to those in whose language they cannot write one.
+fn language_for(own: Option<&str>, words: Option<&Templates>, fallback: Language) -> Language {
+    let has_own_text = words.is_some_and(|words| words.contains_key(&fallback));
+    own.and_then(Language::of).filter(|own| !has_own_text || Language::EDITABLE.contains(own)).unwrap_or(fallback)
+}
+
+/// Starts a mail from the custom template for `language`, or else the default one.
+pub(super) fn draft(kind: Kind, words: Option<&Templates>, language: Language, values: Values) -> Draft {
+    let usual = Draft::new(kind.section(), language, values);
+    match words.and_then(|words| words.get(&language)) {
+        Some(own) => Draft { template: own.clone(), ..usual },
+        None => usual,
+    }
+}
+
+/// Writes a mail in the organisation's name, to the recipient with this name and address.
+pub(super) async fn signed(mail: &Mail, mut draft: Draft, to: (&str, &str)) -> Result<Letter, StoreError> {
+    draft.values.entry("organiser").or_insert_with(|| mail.office.clone());
+    Ok(draft.letter(&mail.organisation.profile().await?, to))
+}

@@ -1,0 +1,326 @@
+//! Notices: individual mails to account holders and trustees, and confirmations of recorded ballots.
+//!
+//! If an election sends confirmations, [`Mail::note_certified`] stores the label behind each certified pseudonym. When
+//! the ledger shows a ballot of that pseudonym, one atomic write queues the mail and marks the ballot as confirmed.
+
+use std::time::Duration;
+
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+use tokio::time::sleep;
+use tracing::warn;
+use voting_api::MailTrouble;
+use voting_core::election::{Phase, RevoteRule};
+use voting_core::ids::{BallotHash, ElectionId, Height, Pseudonym};
+use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
+use voting_core::state::{ElectionState, LedgerState};
+use voting_core::time::Timestamp;
+use voting_gateway_accounts::auth::mail::{AccountMail, PersonMail, SecurityEvent};
+
+use super::alerts::Alert;
+use super::doubts::Refusal;
+use super::person;
+use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, sortable_time, tag, truncate_reason};
+use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
+use super::service::Mail;
+use super::template::{Kind, Language};
+use super::trustees::{self, KeyDeletion, TurnMail};
+use super::{Letter, PostError, compose};
+use crate::accounts::is_placeholder;
+use crate::ledger::members::own_ballot;
+use crate::problem::Problem;
+use crate::secrets::{random_bytes, sha256_hex};
+use crate::store::{Pager, from_json, to_json};
+
+/// Maximum number of notices to send before mailings continue.
+const BATCH_LEN: usize = 50;
+/// Maximum number of elections to check per pass.
+const PAGE_LEN: usize = 1_000;
+/// How long confirmations wait for the continuous copy before other mails go on.
+const COPY_PATIENCE: Duration = Duration::from_millis(500);
+pub(super) const NOTICE_PREFIX: &str = "single:";
+const CERTIFIED_PREFIX: &str = "certified:";
+/// The path prefix of the elections that send confirmations.
+pub(super) const CONFIRMING_PREFIX: &str = "told:";
+/// The path of an election's [`MailSettings`].
+pub(super) const SETTINGS_PATH: &str = "settings";
+
+/// An election's settings for automatic mails.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MailSettings {
+    /// Whether voters get a confirmation when their ballot is recorded.
+    pub recorded: bool,
+    /// The language for voters who have none on the roll.
+    pub language: Language,
+}
+
+/// A voter who gets confirmations.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct CertifiedVoter {
+    label: String,
+    /// The last ballot confirmed.
+    told: Option<BallotHash>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Notice {
+    Person { email: String, mail: PersonMail },
+    Alert(Alert),
+    Link { election: ElectionId, label: String },
+    Recorded { election: ElectionId, label: String, language: Language },
+    Turn(TurnMail),
+    KeyDeletion(KeyDeletion),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct QueuedNotice {
+    notice: Notice,
+    tries: u32,
+    /// The sender that claimed it, and when.
+    claim: Option<(String, Timestamp)>,
+}
+
+fn settings_key(election: ElectionId) -> Result<StoreKey, StoreError> {
+    StoreKey::new(tag(election), KeyClass::Account, SETTINGS_PATH)
+}
+
+fn confirming_key(election: ElectionId) -> Result<StoreKey, StoreError> {
+    StoreKey::new(GLOBAL_TAG, KeyClass::Account, format!("{CONFIRMING_PREFIX}{election}"))
+}
+
+fn single(tag: &str, at: Timestamp, id: &str, single: &QueuedNotice) -> Result<Op, StoreError> {
+    let key = StoreKey::new(tag, KeyClass::Account, format!("{NOTICE_PREFIX}{}:{id}", sortable_time(at)))?;
+    Ok(Op::Put { key, value: to_json(single)?, condition: Condition::Any, expires_in: None })
+}
+
+/// Returns the write that puts a mail about a turn on the queue.
+pub(super) fn queued_turn(at: Timestamp, mail: TurnMail) -> Result<Op, StoreError> {
+    single(trustees::record::TAG, at, &mail.id(), &QueuedNotice { notice: Notice::Turn(mail), tries: 0, claim: None })
+}
+
+impl Mail {
+    /// Puts a voter's invitation on the queue.
+    pub(super) async fn send_link(&self, election: ElectionId, label: String) -> Result<(), Problem> {
+        self.queue_notice(Notice::Link { election, label }).await
+    }
+
+    pub(super) async fn send_key_deletion(&self, mail: KeyDeletion) -> Result<(), Problem> {
+        self.queue_notice(Notice::KeyDeletion(mail)).await
+    }
+
+    async fn queue_notice(&self, notice: Notice) -> Result<(), Problem> {
+        let lacks_address =
+            matches!(&notice, Notice::Person { email, .. } | Notice::Alert(Alert { email, .. }) if is_placeholder(email));
+        if lacks_address || !self.can_send().await? {
+            return Ok(());
+        }
+        let id = random_bytes::<12>().map_err(Problem::internal)?;
+        let tag = match notice {
+            // An erasure empties the other queues of its election.
+            Notice::Alert(_) | Notice::KeyDeletion(_) => ALERT_TAG,
+            Notice::Link { .. } => LINK_TAG,
+            Notice::Turn(_) => trustees::record::TAG,
+            Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
+        };
+        let waiting = QueuedNotice { notice, tries: 0, claim: None };
+        let op = single(tag, self.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
+        Ok(self.store.batch(vec![op]).await?)
+    }
+
+    /// Returns an election's mail settings. Until they are set, its language is that of its own texts, or else the server's.
+    pub async fn mail_settings(&self, election: ElectionId) -> Result<MailSettings, StoreError> {
+        if let Some(found) = self.store.get(&settings_key(election)?).await? {
+            return from_json(&found.value);
+        }
+        let election = self.ledgers.chains().election(election);
+        let original = election.and_then(|election| Language::of(&election.terms().languages()?.original));
+        Ok(MailSettings { recorded: false, language: original.unwrap_or_else(|| self.post().language()) })
+    }
+
+    pub async fn set_mail_settings(&self, election: ElectionId, settings: MailSettings) -> Result<(), StoreError> {
+        let store = &self.store;
+        if settings.recorded {
+            store.put(confirming_key(election)?, Vec::new(), Condition::Any, None).await?;
+        }
+        store.put(settings_key(election)?, to_json(&settings)?, Condition::Any, None).await
+    }
+
+    /// Stores the label behind a pseudonym, if the election sends confirmations.
+    pub async fn note_certified(&self, election: ElectionId, label: &str, pseudonym: Pseudonym) -> Result<(), StoreError> {
+        let never_sends = self.configured.postman.is_none() && !self.configured.is_open_to_setup();
+        if never_sends || !self.mail_settings(election).await?.recorded {
+            return Ok(());
+        }
+        let key = StoreKey::new(tag(election), KeyClass::Account, format!("{CERTIFIED_PREFIX}{pseudonym}"))?;
+        let value = to_json(&CertifiedVoter { label: label.to_owned(), told: None })?;
+        match self.store.put(key, value, Condition::Absent, None).await {
+            Err(StoreError::Conflict { .. }) => Ok(()), // already stored
+            noted => noted,
+        }
+    }
+}
+
+#[async_trait]
+impl AccountMail for Mail {
+    async fn can_send(&self) -> Result<bool, StoreError> {
+        Self::can_send(self).await
+    }
+
+    async fn send_to_person(&self, email: &str, mail: PersonMail) -> Result<(), Problem> {
+        self.queue_notice(Notice::Person { email: email.to_owned(), mail }).await
+    }
+
+    async fn send_alert(&self, email: &str, event: SecurityEvent, device: String) -> Result<(), Problem> {
+        self.queue_notice(Notice::Alert(Alert { email: email.to_owned(), event, device, at: self.clock.now() })).await
+    }
+}
+
+impl Sender {
+    /// Sends the due notices. Returns whether there were any.
+    pub(super) async fn notices(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
+        let mut has_sent = self.send_due(GLOBAL_TAG, stop).await?;
+        has_sent |= self.send_due(ALERT_TAG, stop).await?;
+        has_sent |= self.send_due(LINK_TAG, stop).await?;
+        has_sent |= self.send_due(trustees::record::TAG, stop).await?;
+        let state = self.mail.ledgers.chains().snapshot();
+        for (key, found) in self.mail.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
+            let election = key.path().strip_prefix(CONFIRMING_PREFIX).and_then(|id| state.election(id.parse().ok()?));
+            let Some(election) = election else { continue };
+            // The phase and the ballots come from one snapshot, so no ballot is missed.
+            let is_over = !matches!(election.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
+            let height = state.state_of(election.id()).map_or(Height(0), LedgerState::height);
+            if self.ballots.get(&election.id()) != Some(&election.ballots()) {
+                if !self.mail.ledgers.becomes_safe(election.id(), height, COPY_PATIENCE).await {
+                    continue; // no mail says "recorded" before a receipt would
+                }
+                self.queue_confirmations(election).await?;
+                self.ballots.insert(election.id(), election.ballots());
+            }
+            let had_some = self.send_due(&tag(election.id()), stop).await?;
+            has_sent |= had_some;
+            let waiting = self.mail.store.list(&tag(election.id()), KeyClass::Account, NOTICE_PREFIX, None, 1).await?;
+            if is_over && waiting.is_empty() {
+                let _ = self.mail.store.delete(key, Condition::Version(found.version)).await; // retried on the next pass
+                self.ballots.remove(&election.id());
+            }
+        }
+        Ok(has_sent)
+    }
+
+    /// Queues a confirmation for every ballot that has had none.
+    async fn queue_confirmations(&self, election: &ElectionState) -> Result<(), StoreError> {
+        let (store, tag) = (&self.mail.store, tag(election.id()));
+        let language = self.mail.mail_settings(election.id()).await?.language;
+        let may_vote_again = election.definition().revote != RevoteRule::FirstCounts;
+        let mut all = Pager::new(store.as_ref(), tag.as_str(), CERTIFIED_PREFIX);
+        while let Some(page) = all.page().await? {
+            for (key, found) in page {
+                let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED_PREFIX).and_then(|text| text.parse().ok());
+                let counted = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
+                let certified: CertifiedVoter = from_json(&found.value)?;
+                let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { continue };
+                let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };
+                let mail =
+                    single(&tag, self.mail.clock.now(), &ballot.hash.to_string(), &QueuedNotice { notice, tries: 0, claim: None })?;
+                let condition = Condition::Version(found.version);
+                let told = if may_vote_again {
+                    let value = to_json(&CertifiedVoter { told: Some(ballot.hash), ..certified })?;
+                    Op::Put { key, value, condition, expires_in: None }
+                } else {
+                    Op::Delete { key, condition }
+                };
+                match store.batch(vec![mail, told]).await {
+                    Err(StoreError::Conflict { .. }) => {} // another sender has done it
+                    done => done?,
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Sends the due notices under one store tag.
+    async fn send_due(&mut self, tag: &str, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
+        let store = self.mail.store.clone();
+        let mut has_sent = false;
+        for (key, found) in store.list(tag, KeyClass::Account, NOTICE_PREFIX, None, BATCH_LEN).await? {
+            let now = self.mail.clock.now();
+            let path = key.path().to_owned();
+            let (due, id) = path.trim_start_matches(NOTICE_PREFIX).split_once(':').unwrap_or_default();
+            if due > sortable_time(now).as_str() || *stop.borrow() || self.holds_notices() {
+                break;
+            }
+            let mut waiting: QueuedNotice = from_json(&found.value)?;
+            let is_others =
+                waiting.claim.as_ref().is_some_and(|(sender, at)| *sender != self.name && now.since(*at) < CLAIM_TIMEOUT);
+            if is_others && !self.is_new {
+                continue;
+            }
+            sleep(self.pace_wait()).await;
+            waiting.claim = Some((self.name.clone(), now));
+            match store.put(key.clone(), to_json(&waiting)?, Condition::Version(found.version), None).await {
+                Err(StoreError::Conflict { .. }) => continue, // another sender has it
+                claimed => claimed?,
+            }
+            let Some(mut letter) = self.compose(&waiting.notice).await? else {
+                store.delete(key, Condition::Any).await?;
+                continue;
+            };
+            let address = letter.address.clone();
+            if letter.id.is_empty() {
+                letter.id = format!("s.{}", sha256_hex(id).get(..24).unwrap_or_default());
+            }
+            let sent = self.deliver(&letter).await;
+            if let Notice::Turn(turn) = &waiting.notice
+                && let Err(error) = turn.note(&self.mail, &address, &sent).await
+            {
+                warn!(%error, "the outcome of a mail to a trustee cannot be noted");
+            }
+            has_sent = true;
+            let tries = waiting.tries + 1;
+            let mut ops = vec![Op::Delete { key, condition: Condition::Any }];
+            let refusal = sent.as_ref().err().and_then(Refusal::of).filter(Refusal::names_the_sender);
+            if let Some(limit) = refusal.as_ref().filter(|refusal| refusal.is_limit()) {
+                self.pause_for(MailTrouble::ProviderLimit, &limit.reason).await;
+            }
+            match sent {
+                Err(PostError::Closed(_)) => break, // this sender keeps the claim
+                Err(error) if (refusal.is_some() || matches!(error, PostError::Later(_))) && tries < MAX_ATTEMPTS => {
+                    let delay = self.mail.post().retry_delay(1, tries).max(Duration::from_millis(1));
+                    ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
+                }
+                Err(error) => {
+                    warn!(status = super::cause::codes_in(&error.to_string()), "a mail was refused");
+                    if let (PostError::Undeliverable(reason), Notice::Recorded { election, label, .. }) = (&error, &waiting.notice)
+                    {
+                        let noted =
+                            self.mail.rolls.set_undeliverable(*election, label, &address, Some(&truncate_reason(reason))).await;
+                        noted.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
+                    }
+                }
+                Ok(()) => {}
+            }
+            store.batch(ops).await?;
+        }
+        Ok(has_sent)
+    }
+
+    /// Composes a notice. Returns `None` if the election or the recipient is gone, or the address is undeliverable.
+    async fn compose(&self, notice: &Notice) -> Result<Option<Letter>, StoreError> {
+        match notice {
+            Notice::Person { email, mail } => person::compose(&self.mail, email, *mail).await,
+            Notice::Alert(alert) => alert.compose(&self.mail).await,
+            Notice::Turn(turn) => turn.compose(&self.mail).await,
+            Notice::KeyDeletion(deletion) => deletion.compose(&self.mail).await,
+            Notice::Link { election, label } => self.mail.link_letter(*election, label).await,
+            Notice::Recorded { election, label, language } => {
+                let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
+                let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();
+                let Some(election) = self.mail.ledgers.chains().election(*election).filter(|_| is_reached) else { return Ok(None) };
+                let Some(secret) = self.mail.rolls.keyring().load(election.id()).await? else { return Ok(None) };
+                compose::letter(&self.mail, (&election, &secret), &voter, Kind::Recorded, None, *language).await.map(Some)
+            }
+        }
+    }
+}

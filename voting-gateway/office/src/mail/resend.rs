@@ -1,0 +1,73 @@
+//! Sends a voter's invitation again, at anybody's request.
+//!
+//! The mail goes only to the address on the roll, and the caller never learns whether there is one. An organiser who has mailed
+//! no links may want voters to sign in instead, so nothing is sent for such an election.
+
+use std::sync::Arc;
+
+use tracing::warn;
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::queue::Mailing;
+use super::service::Mail;
+use super::template::Kind;
+use super::{Letter, compose};
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::roll::Voter;
+
+/// A family may share an address. More voters than this at one address get no mail: it is an office's.
+const MAX_VOTERS_AT_ADDRESS: usize = 10;
+
+const fn takes_votes(phase: Phase) -> bool {
+    matches!(phase, Phase::Scheduled | Phase::Open)
+}
+
+impl Mail {
+    /// Checks that an election's links can be sent again. The answer depends on no voter.
+    pub async fn check_can_resend(&self, election: &ElectionState) -> Result<(), Problem> {
+        if !takes_votes(election.phase()) {
+            return Err(Problem::new(Code::WrongPhase, format!("the election is {}", election.phase())));
+        }
+        let has_invited = self.can_send().await? && self.last_invitation(election.id()).await?.is_some();
+        if has_invited { Ok(()) } else { Err(Code::LinksNotMailed.into()) }
+    }
+
+    /// Queues the invitation for the voters at this address. It works in the background, or its duration would give them away.
+    pub fn resend_links(self: &Arc<Self>, election: Arc<ElectionState>, address: String) {
+        let mail = Arc::clone(self);
+        tokio::spawn(async move {
+            if let Err(problem) = mail.queue_links(&election, &address).await {
+                warn!(code = problem.code(), "a voting link was not sent again");
+            }
+        });
+    }
+
+    async fn queue_links(&self, election: &ElectionState, address: &str) -> Result<(), Problem> {
+        for voter in self.rolls.voters_at(election, address, MAX_VOTERS_AT_ADDRESS).await? {
+            self.send_link(election.id(), voter.label).await?;
+        }
+        Ok(())
+    }
+
+    /// Composes the mail in the words of the last invitation. Returns `None` if it is of no use any more.
+    pub(super) async fn link_letter(&self, election: ElectionId, label: &str) -> Result<Option<Letter>, StoreError> {
+        let has_link = |voter: &Voter| voter.key.is_none() && voter.mail_address().is_some() && voter.undeliverable.is_none();
+        let voter = self.rolls.voter(election, label).await?.filter(has_link);
+        let invitation = self.last_invitation(election).await?;
+        let election = self.ledgers.chains().election(election).filter(|election| takes_votes(election.phase()));
+        let (Some(voter), Some(invitation), Some(election)) = (voter, invitation, election) else { return Ok(None) };
+        let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
+        let letter =
+            compose::letter(self, (&election, &secret), &voter, Kind::Invitation, Some(&invitation.words), invitation.language)
+                .await?;
+        Ok(Some(Letter { reply_to: invitation.reply_to.or(letter.reply_to.clone()), ..letter }))
+    }
+
+    async fn last_invitation(&self, election: ElectionId) -> Result<Option<Mailing>, StoreError> {
+        Ok(self.mailings(election).await?.into_iter().rfind(|mailing| mailing.kind == Kind::Invitation))
+    }
+}

@@ -1,0 +1,54 @@
+//! Changes a vote so that every member has one vote, where their weights would reveal their choices.
+
+use voting_api::VoteTime;
+use voting_core::election::{Charter, Phase, Question, VoteOf};
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, MeetingRefusal, Refusal};
+
+use super::service::Meetings;
+use super::view::call_of;
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// The public reason for cancelling the weighted vote.
+const CALLED_AGAIN: &str = voting_api::ServerReason::CalledAgain.as_str();
+
+impl Meetings {
+    /// Returns the id of the vote that is counted by head. A vote on the agenda is changed. One that has been called is cancelled
+    /// unread, and called again, because its ballots are bound to its rules. Repeating it goes no further.
+    pub async fn count_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<ElectionId, Problem> {
+        if (0..vote.definition().contests.len()).all(|at| vote.terms().question(at).is_by_head) {
+            return Ok(vote.id());
+        }
+        let wrong_phase = |detail| Err(Problem::new(Code::WrongPhase, detail));
+        match vote.phase() {
+            Phase::Draft => self.replace_vote(meeting, vote, by_head(vote.charter())).await.map(|()| vote.id()),
+            Phase::Open if call_of(vote).is_none_or(|call| call.ahead.voters > 0) => {
+                wrong_phase("this vote was opened ahead of the meeting, and members who are not here could not vote again")
+            }
+            Phase::Open => self.call_again_by_head(meeting, vote).await,
+            Phase::Cancelled if vote.cancel_reason() == Some(CALLED_AGAIN) => self.call_again_by_head(meeting, vote).await,
+            _ => wrong_phase("this vote is closed, so its rules cannot change"),
+        }
+    }
+
+    async fn call_again_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<ElectionId, Problem> {
+        let mut charter = by_head(self.same_again(vote)?);
+        charter.terms = charter.terms.with_vote(VoteOf { meeting: meeting.id(), follows: Some(vote.id()) });
+        // A new vote that is sure to be refused must not cost the old one.
+        charter.check()?;
+        if let Some(quorum) = meeting.quorum().filter(|quorum| !quorum.is_met()) {
+            let inquorate = Problem::from(Refusal::from(MeetingRefusal::NoQuorum(quorum)));
+            return Err(self.in_votes(meeting, inquorate).await);
+        }
+        let id = charter.definition.id;
+        self.cancel_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;
+        self.create_vote(meeting, charter, VoteTime::Now).await.map(|()| id)
+    }
+}
+
+fn by_head(Charter { definition, terms }: Charter) -> Charter {
+    let questions = (0..definition.contests.len()).map(|at| Question { is_by_head: true, ..terms.question(at).clone() }).collect();
+    let audiences = terms.audiences().to_vec();
+    Charter { definition, terms: terms.with_questions(audiences, questions) }
+}

@@ -1,0 +1,147 @@
+//! Tells a hall full of phones when its meeting changes.
+//!
+//! A meeting's description is built and serialised once for each change, and shared by all requests. Of the requests that wait,
+//! only one follows the ledger; the others sleep until it has news for them. When it ends, the next takes its place. So a block of
+//! ballots wakes one request instead of thousands, and a meeting that nobody follows costs nothing.
+
+use std::num::NonZeroUsize;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use bytes::Bytes;
+use lru::LruCache;
+use parking_lot::Mutex;
+use tokio::sync::watch;
+use voting_api::RollUnits;
+use voting_api::full::Meeting;
+use voting_core::ids::{ElectionId, Height};
+
+use super::view::{agenda_height, disclosed_vote, meeting_model, vote_model};
+use crate::ledger::Ledgers;
+use crate::problem::Problem;
+
+/// Far more meetings than one gateway has in session. A feed that drops out goes on for the requests that have it.
+const MAX_FEEDS: NonZeroUsize = NonZeroUsize::new(256).expect("not zero");
+/// How long a request waits for attendance and turnout at least, so that a rush at the door costs four responses a second.
+pub(super) const TURNOUT_PAUSE: Duration = Duration::from_millis(250);
+
+/// The changes that a request waits for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Interest {
+    /// Phases, votes and calls.
+    Agenda,
+    /// Also attendance and turnout.
+    Turnout,
+}
+
+/// A meeting as it has been since the height in its model.
+pub struct View {
+    /// Without what its votes disclose, so that it is quick to build and compare.
+    pub model: Meeting,
+    pub disclosed: Meeting,
+    /// Its JSON, and the units in it.
+    pub json: OnceLock<(RollUnits, Bytes)>,
+}
+
+impl View {
+    /// Returns the meeting as `write` serialises it. All who wait for a meeting share one such text.
+    pub fn json(&self, units: RollUnits, write: fn(&Meeting) -> String) -> Bytes {
+        let serialise = || {
+            let mut meeting = self.disclosed.clone();
+            meeting.units = units;
+            Bytes::from(write(&meeting))
+        };
+        // A draft's voters, who have the units, are written after the act that changes the view.
+        let (written_with, json) = self.json.get_or_init(|| (units, serialise()));
+        if *written_with == units { json.clone() } else { serialise() }
+    }
+}
+
+/// The feeds of the meetings that were asked for last.
+pub struct Feeds {
+    pub ledgers: Arc<Ledgers>,
+    pub recent: Mutex<LruCache<ElectionId, Arc<Feed>>>,
+}
+
+#[derive(Default)]
+pub struct Feed {
+    /// The newest view, and the height up to which it is known to hold.
+    pub latest: Mutex<Option<(Arc<View>, Height)>>,
+    /// The heights of the last changes, by [`Interest`].
+    pub agenda: watch::Sender<u64>,
+    pub turnout: watch::Sender<u64>,
+    /// Held by the request that follows the ledger.
+    pub follower: tokio::sync::Mutex<()>,
+}
+
+impl Feeds {
+    pub(super) fn new(ledgers: Arc<Ledgers>) -> Self {
+        Self { ledgers, recent: Mutex::new(LruCache::sparse(MAX_FEEDS)) }
+    }
+
+    /// Returns a meeting as it is now.
+    pub fn view(&self, id: ElectionId) -> Result<Arc<View>, Problem> {
+        self.refresh(id, &self.of(id))
+    }
+
+    /// Returns once a meeting has changed after the height `after`, which may be never.
+    pub async fn changed(&self, id: ElectionId, after: u64, interest: Interest) -> Result<(), Problem> {
+        let feed = self.of(id);
+        self.refresh(id, &feed)?;
+        let turnout = async {
+            tokio::time::sleep(TURNOUT_PAUSE).await;
+            passes(&feed.turnout, after).await;
+        };
+        tokio::select! {
+            biased;
+            () = passes(&feed.agenda, after) => Ok(()),
+            () = turnout, if interest == Interest::Turnout => Ok(()),
+            outcome = self.follow(id, &feed) => outcome,
+        }
+    }
+
+    /// Keeps a feed up to date, once no other request does.
+    pub async fn follow(&self, id: ElectionId, feed: &Feed) -> Result<(), Problem> {
+        let _alone = feed.follower.lock().await;
+        let mut heights = self.ledgers.chains().of(id).replica.heights();
+        loop {
+            heights.mark_unchanged();
+            self.refresh(id, feed)?;
+            heights.changed().await.map_err(Problem::internal)?;
+        }
+    }
+
+    pub fn of(&self, meeting: ElectionId) -> Arc<Feed> {
+        Arc::clone(self.recent.lock().get_or_insert(meeting, Arc::default))
+    }
+
+    pub fn refresh(&self, id: ElectionId, feed: &Feed) -> Result<Arc<View>, Problem> {
+        let state = self.ledgers.chains().of(id).replica.state();
+        let mut latest = feed.latest.lock();
+        if let Some((view, _)) = latest.as_ref().filter(|(_, known_until)| *known_until >= state.height()) {
+            return Ok(Arc::clone(view));
+        }
+        let meeting = state.election(id).ok_or_else(|| Problem::no_election(id))?;
+        let (model, agenda) = (meeting_model(&state, meeting, vote_model), agenda_height(&state, meeting).0);
+        let still_holds = |view: &Arc<View>| {
+            let mut then = model.clone();
+            then.height = view.model.height;
+            agenda <= view.model.height && view.model == then
+        };
+        let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
+        // What the votes disclose changes only together with the agenda.
+        let view = unchanged.unwrap_or_else(|| {
+            let disclosed = meeting_model(&state, meeting, |vote| disclosed_vote(&state, vote));
+            Arc::new(View { model, disclosed, json: OnceLock::new() })
+        });
+        *latest = Some((Arc::clone(&view), state.height()));
+        for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {
+            sender.send_if_modified(|known| std::mem::replace(known, height) != height);
+        }
+        Ok(view)
+    }
+}
+
+pub(super) async fn passes(heights: &watch::Sender<u64>, after: u64) {
+    let _ = heights.subscribe().wait_for(|height| *height > after).await; // the sender is ours
+}

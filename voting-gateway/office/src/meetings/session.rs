@@ -1,0 +1,114 @@
+//! Takes a meeting through its phases. Every step can be repeated, so that a helper can take over from the chair at any point.
+//!
+//! ```text
+//!  draft ─▶ announce ─▶ scheduled ─▶ open ─▶ in session ─▶ close ─▶ closed ─ last vote counted ─▶ published
+//! ```
+
+use voting_api::VoteObstacle;
+use voting_core::election::Phase;
+use voting_core::entry::Act;
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, MeetingRefusal, Refusal};
+
+use super::service::Meetings;
+use super::view::{is_called, obstacle};
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// The public reasons for cancelling votes along with their meeting, or at its end.
+const NOT_CALLED: &str = voting_api::ServerReason::NotCalled.as_str();
+const TOO_FEW_BALLOTS: &str = voting_api::ServerReason::TooFewBallots.as_str();
+const MEETING_CANCELLED: &str = voting_api::ServerReason::MeetingCancelled.as_str();
+
+impl Meetings {
+    /// Publishes a meeting, so that its links work. With trustees, the first call only starts their ceremony.
+    pub async fn announce(&self, id: ElectionId) -> Result<(), Problem> {
+        let meeting = self.current(id)?;
+        match meeting.phase() {
+            Phase::Scheduled | Phase::Open => Ok(()),
+            Phase::Draft | Phase::Ready => {
+                // The audience of a vote that was taken off the agenda would be certified with every key.
+                self.set_audiences(&meeting, &self.audiences_beside(&meeting, &[], None).await?).await?;
+                self.elections.publish(&*self.current(id)?, None).await
+            }
+            _ => Err(Problem::new(Code::WrongPhase, "the meeting is over")),
+        }
+    }
+
+    /// Begins the session. A meeting that has not been announced is announced first.
+    pub async fn open(&self, id: ElectionId) -> Result<(), Problem> {
+        self.announce(id).await?;
+        let meeting = self.current(id)?;
+        match meeting.phase() {
+            Phase::Open => Ok(()),
+            Phase::Ready => Err(Problem::new(Code::WrongPhase, "the meeting can be opened once its trustees have made the key")),
+            _ => self.elections.open(&meeting).await,
+        }
+    }
+
+    /// Ends the session, and cancels the votes that can have no result. If another still waits for paper or trustees, the scheduler
+    /// publishes the meeting after it. With a [held](super::held) vote, the meeting stays closed.
+    pub async fn close(&self, id: ElectionId) -> Result<(), Problem> {
+        let meeting = self.current(id)?;
+        match meeting.phase() {
+            Phase::Published => return Ok(()),
+            Phase::Open | Phase::Closed => {}
+            phase => return Err(Refusal::Phase { phase, action: "closing the meeting" }.into()),
+        }
+        if self.ledgers.votes_of(&meeting).iter().any(|vote| vote.phase() == Phase::Open && is_called(vote)) {
+            return Err(Refusal::from(MeetingRefusal::VoteInProgress).into());
+        }
+        self.cancel_hopeless_votes(id).await?;
+        if meeting.phase() == Phase::Open {
+            self.ledgers.advance(&meeting, Phase::Closed).await?;
+            // Another chair may have added to the agenda meanwhile.
+            self.cancel_hopeless_votes(id).await?;
+        }
+        let closed = self.current(id)?;
+        if closed.phase() == Phase::Closed && self.ledgers.votes_of(&closed).iter().all(|vote| vote.phase().is_finished()) {
+            self.ledgers.advance(&closed, Phase::Published).await?;
+        }
+        Ok(())
+    }
+
+    async fn cancel_hopeless_votes(&self, id: ElectionId) -> Result<(), Problem> {
+        for vote in self.ledgers.votes_of(&*self.current(id)?) {
+            if !vote.phase().is_finished() && !is_called(&vote) {
+                self.cancel_vote(vote.id(), NOT_CALLED.to_owned()).await?;
+            } else if obstacle(&vote) == Some(VoteObstacle::Ballots) {
+                self.cancel_vote(vote.id(), TOO_FEW_BALLOTS.to_owned()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Cancels a meeting and its unfinished votes. Results that are published stay.
+    pub async fn cancel(&self, meeting: &ElectionState, reason: String) -> Result<(), Problem> {
+        if let Some(title) = self.held_title(meeting) {
+            let detail = format!(
+                "the figures of `{title}` are held back, and a counted vote cannot be cancelled: close the meeting instead"
+            );
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
+        // A reason that the ledger refuses must not cost the votes.
+        let now = self.ledgers.basis(meeting.id());
+        match now.refusal_of(&now.act(Act::Cancel { reason: reason.clone() }))? {
+            None | Some(Refusal::Meeting(MeetingRefusal::VotesUnfinished)) => {}
+            Some(refusal) => return Err(refusal.into()),
+        }
+        for vote in self.ledgers.votes_of(meeting).iter().filter(|vote| !vote.phase().is_finished()) {
+            self.cancel_vote(vote.id(), MEETING_CANCELLED.to_owned()).await?;
+        }
+        self.elections.cancel(meeting.id(), reason).await
+    }
+
+    /// Deletes the draft of a meeting, with its agenda.
+    pub async fn delete_draft(&self, meeting: &ElectionState) -> Result<(), Problem> {
+        if !meeting.was_announced() {
+            for vote in self.ledgers.votes_of(meeting) {
+                self.elections.delete_draft(&vote).await?;
+            }
+        }
+        self.elections.delete_draft(meeting).await
+    }
+}

@@ -1,0 +1,151 @@
+//! Takes a meeting's votes through their phases. A step that another chair has just taken counts as done.
+//!
+//! ```text
+//!  on the agenda ─▶ open ahead ─▶ called ─▶ closed ─▶ tallied ─▶ published ─▶ repeat
+//! ```
+//!
+//! A vote can begin at any of the first three.
+
+use voting_api::VoteTime;
+use voting_core::election::{Charter, Phase, Secrecy};
+use voting_core::entry::Act;
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, Refusal};
+
+use super::audiences::{is_still, sharing};
+use super::service::Meetings;
+use super::view::is_called;
+use crate::codes::Code;
+use crate::elections::phases::Publish;
+use crate::ledger::{ActCheck, Plan};
+use crate::problem::Problem;
+
+impl Meetings {
+    /// Sets up a vote, unless it exists. A sealed charter gets the meeting's trustees and key.
+    pub async fn create_vote(&self, meeting: &ElectionState, charter: Charter, when: VoteTime) -> Result<(), Problem> {
+        let id = charter.definition.id;
+        let exists = || self.ledgers.chains().election(id).is_some();
+        if exists() {
+            return Ok(());
+        }
+        let charter = fitted(meeting, charter)?;
+        let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
+        let outcome = match when {
+            VoteTime::Later => self.elections.define(charter, &is_new).await,
+            VoteTime::Now | VoteTime::Ahead => self.open_with(meeting, charter, when == VoteTime::Ahead, &is_new).await,
+        };
+        if exists() { Ok(()) } else { outcome }
+    }
+
+    /// Replaces a vote that is on the agenda. It keeps its id and its place.
+    pub async fn replace_vote(&self, meeting: &ElectionState, vote: &ElectionState, new: Charter) -> Result<(), Problem> {
+        let is_waiting = |now: Option<&ElectionState>| check_on_agenda(now.unwrap_or(vote));
+        self.elections.define(fitted(meeting, new)?, &is_waiting).await
+    }
+
+    /// Opens a vote that is on the agenda, or calls one that is open ahead.
+    pub async fn open_vote(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<(), Problem> {
+        let id = vote.id();
+        let is_done = |now: &ElectionState| now.phase() == Phase::Open && (is_ahead || is_called(now));
+        let outcome = match vote.phase() {
+            _ if is_done(vote) => Ok(()),
+            Phase::Draft => self.open_with(meeting, fitted(meeting, vote.charter())?, is_ahead, &is_still(vote)).await,
+            Phase::Open => self.act_now(meeting, id, Act::CallVote, &|_| Ok(())).await,
+            phase => Err(Refusal::Phase { phase, action: "opening the vote" }.into()),
+        };
+        if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
+    }
+
+    async fn open_with(
+        &self,
+        meeting: &ElectionState,
+        charter: Charter,
+        is_ahead: bool,
+        check: &ActCheck<'_>,
+    ) -> Result<(), Problem> {
+        self.elections.prepare(&charter).await?;
+        let Charter { definition, terms } = charter;
+        if definition.secrecy != Secrecy::Open {
+            self.elections.check_countable(meeting).await?;
+        }
+        self.act_now(meeting, definition.id, Act::OpenVote { definition, terms, is_ahead }, check).await
+    }
+
+    /// Carries out an act that opens or calls a vote, unless the authorities would hold it back in the hope of more members. The
+    /// chair would wait for nothing, or be surprised by a vote that opens later.
+    async fn act_now(&self, meeting: &ElectionState, id: ElectionId, act: Act, check: &ActCheck<'_>) -> Result<(), Problem> {
+        let mut early: Option<Refusal> = None;
+        let outcome = self
+            .ledgers
+            .ensure(id, &mut |now| {
+                check(now.find())?;
+                let entry = now.act(act.clone());
+                // This replica may lag, so the authorities judge the rest.
+                early = now.refusal_of(&entry)?.filter(|refusal| !refusal.is_permanent());
+                Ok(if early.is_some() { Plan::Done } else { Plan::submit(entry) })
+            })
+            .await;
+        match early {
+            Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
+            Some(Refusal::SealedWeight { weight, most, .. }) => {
+                let scale = self.rolls.units(meeting).await.scale();
+                let (weight, most) = (scale.format(weight), scale.format(most));
+                let detail = format!(
+                    "the members have {weight} votes, but this secret vote allows at most {most}: lower the highest score, or hold it by name"
+                );
+                Err(Problem::new(Code::SealedWeight, detail))
+            }
+            Some(refusal) => Err(refusal.into()),
+            None => match outcome {
+                Err(problem) if problem.code() == "inquorate" => Err(self.in_votes(meeting, problem).await),
+                outcome => outcome,
+            },
+        }
+    }
+
+    /// Restates the refusal for a missed quorum in votes. The ledger knows only its whole units.
+    pub(super) async fn in_votes(&self, meeting: &ElectionState, inquorate: Problem) -> Problem {
+        let scale = self.rolls.units(meeting).await.scale();
+        match self.current(meeting.id()).ok().and_then(|now| now.quorum()) {
+            Some(quorum) if !quorum.is_met() && quorum.counted.voters >= quorum.needed.voters => {
+                let (needed, counted) = (scale.format(quorum.needed.weight), scale.format(quorum.counted.weight));
+                inquorate.reworded(format!("the meeting has no quorum: it needs {needed} votes, and has {counted}"))
+            }
+            _ => inquorate,
+        }
+    }
+
+    /// Closes a vote, and publishes its result unless that is [held](super::held). If it needs paper or trustees, the scheduler
+    /// does the rest.
+    pub async fn close_vote(&self, id: ElectionId) -> Result<(), Problem> {
+        let before = self.current(id)?;
+        // A secret vote without ballots is cancelled when it closes.
+        let is_done = |now: &ElectionState| now.phase().is_finished() && now.closed_height().is_some();
+        if is_done(&before) {
+            return Ok(());
+        }
+        // A second request may be another chair's, or a retry, so it is no consent to publish.
+        let outcome = self.elections.close(&before, Publish::UnlessRevealing).await;
+        if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
+    }
+
+    /// Ends a vote without a result.
+    pub async fn cancel_vote(&self, id: ElectionId, reason: String) -> Result<(), Problem> {
+        let is_cancelled = || self.ledgers.chains().election(id).is_some_and(|vote| vote.phase() == Phase::Cancelled);
+        let outcome = if is_cancelled() { Ok(()) } else { self.elections.cancel(id, reason).await };
+        if is_cancelled() { Ok(()) } else { outcome }
+    }
+}
+
+/// Refuses a vote that can no longer be changed.
+pub fn check_on_agenda(vote: &ElectionState) -> Result<(), Problem> {
+    match vote.phase() {
+        Phase::Draft => Ok(()),
+        _ => Err(Problem::new(Code::WrongPhase, "a vote cannot be changed once it has been opened or cancelled")),
+    }
+}
+
+/// Gives a vote the key and the audiences that its meeting has now.
+fn fitted(meeting: &ElectionState, charter: Charter) -> Result<Charter, Problem> {
+    sharing(meeting.vote_charter(charter), meeting.terms().audiences())
+}

@@ -1,0 +1,193 @@
+//! Gathers the minutes of an election or a meeting from the ledger. The crate `voting-minutes` words them and makes the PDF.
+
+mod meeting;
+mod question;
+
+use chrono::{Datelike, TimeZone, Timelike};
+use chrono_tz::Tz;
+use voting_api::{ResultAccount, RollUnits, Scale};
+use voting_core::codec::Canonical as _;
+use voting_core::election::{Phase, SecrecyLevel};
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+use voting_minutes::{Count, Election, Headcount, Incident, Language, Logo, Minutes, Secrecy, Subject, Time, Units, Verification};
+
+use self::meeting::RollCalls;
+use crate::codes::Code;
+use crate::ledger::Ledgers;
+use crate::ledger::visibility::counted_voters;
+use crate::organisation::{Colour, Organisation};
+use crate::problem::Problem;
+
+/// The colour of headings if the organisation has chosen none.
+const DEFAULT_COLOUR: Colour = Colour([0x1f, 0x3a, 0x5f]);
+
+/// For whom minutes are written.
+#[derive(Clone, Copy)]
+pub struct Reader {
+    language: Language,
+    zone: Tz,
+}
+
+/// What minutes say about the server.
+pub struct Issuer<'a> {
+    pub ledgers: &'a Ledgers,
+    pub organisation: &'a Organisation,
+    /// Stands in for the organisation's name until that is set.
+    pub office: &'a str,
+    /// The address of the pages, without a final slash.
+    pub home: String,
+    /// What the weights of the roll stand for.
+    pub units: RollUnits,
+    pub is_single_server: bool,
+}
+
+impl Issuer<'_> {
+    /// Returns the PDF of a counted election or of a meeting. The caller has checked who may see it.
+    pub async fn minutes(&self, election: &ElectionState, names: RollCalls, reader: Reader) -> Result<Vec<u8>, Problem> {
+        let votes = self.ledgers.votes_of(election);
+        let held = reader.held(&self.ledgers.chains().of(election.id()).replica.state(), &votes);
+        let subject = if election.is_meeting() {
+            Subject::Meeting(reader.meeting(election, &votes, names))
+        } else {
+            Subject::Election(reader.election(election)?)
+        };
+        let texts = election.charter().definition_in(reader.language.tag());
+        // A vote is verified with its meeting.
+        let id = election.meeting_id().unwrap_or_else(|| election.id());
+        let verification = Verification {
+            address: format!("{}/app/elections/{id}/board", self.home),
+            id: id.to_string(),
+            network: self.ledgers.genesis().digest().to_string(),
+        };
+        let organisation = self.letterhead().await?;
+        let minutes = Minutes { organisation, title: texts.title, description: texts.description, subject, verification };
+        let units = if self.units.is_known() { Units::Decimals(self.units.scale().decimals()) } else { Units::Unknown };
+        let mut particulars = voting_minutes::Particulars::default();
+        (particulars.held, particulars.units) = (held, units);
+        particulars.has_weak_threshold = election.definition().secrecy.has_weak_threshold();
+        particulars.is_single_server = self.is_single_server;
+        particulars.majorities_include_absent = includes_absent(election) || votes.iter().any(|vote| includes_absent(vote));
+        let pdf = tokio::task::spawn_blocking(move || minutes.to_pdf_with(reader.language, &particulars)).await;
+        pdf.map_err(Problem::internal)?.map_err(Problem::internal)
+    }
+
+    async fn letterhead(&self) -> Result<voting_minutes::Organisation, Problem> {
+        let (profile, logo) = (self.organisation.profile().await?, self.organisation.logo().await?);
+        Ok(voting_minutes::Organisation {
+            name: if profile.name.is_empty() { self.office.to_owned() } else { profile.name },
+            address: profile.address,
+            colour: Colour::parse(&profile.colour).unwrap_or(DEFAULT_COLOUR).readable_on(Colour::WHITE).0,
+            logo: logo.map(|logo| Logo { width: logo.width, height: logo.height, jpeg: logo.jpeg }),
+        })
+    }
+}
+
+impl Reader {
+    /// Reads a request's language and time zone. `usual` are the server's, for a request that names none.
+    pub fn new(language: Option<&str>, zone: Option<&str>, usual: (&str, Tz)) -> Result<Self, Problem> {
+        let unknown_language = || {
+            let tags: Vec<_> = Language::all().map(Language::tag).collect();
+            Problem::invalid_at("language", format!("minutes are available in these languages: {}", tags.join(", ")))
+        };
+        let unknown_zone = |_| Problem::invalid_at("time_zone", "unknown time zone: write it like `Europe/Vienna`");
+        Ok(Self {
+            language: match language {
+                Some(tag) => Language::find(tag).ok_or_else(unknown_language)?,
+                None => Language::find(usual.0).unwrap_or(Language::ENGLISH),
+            },
+            zone: zone.map_or(Ok(usual.1), str::parse).map_err(unknown_zone)?,
+        })
+    }
+
+    /// Returns the wording for the places where the minutes' model takes a free text.
+    fn words(self) -> voting_wording::Language {
+        voting_wording::Language::find(self.language.tag()).unwrap_or(voting_wording::Language::ENGLISH)
+    }
+
+    fn election(self, election: &ElectionState) -> Result<Election, Problem> {
+        let not_counted = || Problem::new(Code::WrongPhase, "the minutes are available once the election is counted");
+        Ok(Election {
+            count: self.count(election).ok_or_else(not_counted)?,
+            opened: self.entered(election, Phase::Open),
+            closed: self.entered(election, Phase::Closed),
+            entitled: roll(election),
+            voted: counted_voters(election),
+            secrecy: secrecy(election),
+            is_unpublished: election.phase() != Phase::Published,
+        })
+    }
+
+    /// Returns the certified result, if there is one.
+    fn count(self, election: &ElectionState) -> Option<Count> {
+        let report = election.report().filter(|_| matches!(election.phase(), Phase::Tallied | Phase::Published))?;
+        let texts = election.charter().definition_in(self.language.tag());
+        Some(Count {
+            questions: accounts(election)
+                .iter()
+                .map(|account| question::of(account, election, &texts, self.words()))
+                .collect::<Option<_>>()?,
+            incidents: self.incidents(election),
+            is_mixed: election.definition().is_mixed(),
+            report: report.digest().to_string(),
+            lot_seed: report.seed.to_string(),
+        })
+    }
+
+    fn incidents(self, election: &ElectionState) -> Vec<Incident> {
+        let texts = election.charter().definition_in(self.language.tag());
+        let added = election.roll_extensions().iter().map(|added| Incident::VotersAdded {
+            at: self.time(added.timestamp),
+            voters: added.voters,
+            reason: added.reason.clone(),
+        });
+        let withdrawn = election.withdrawals().iter().map(|withdrawal| Incident::Withdrawal {
+            at: self.time(withdrawal.timestamp),
+            name: texts.option_name(withdrawal.contest, withdrawal.option).unwrap_or_default().to_owned(),
+            reason: withdrawal.reason.clone(),
+        });
+        let restored = election.restores().iter().map(|restore| Incident::Restore {
+            at: self.time(restore.timestamp),
+            copied: self.time(restore.copied_at),
+            may_have_lost_ballots: restore.may_have_lost_ballots(),
+            extended_until: restore.until.map(|until| self.time(until)),
+        });
+        added.chain(withdrawn).chain(restored).collect()
+    }
+
+    /// Returns when an election entered a phase.
+    fn entered(self, election: &ElectionState, phase: Phase) -> Option<Time> {
+        election.acts().iter().find(|act| act.phase == phase).map(|act| self.time(act.timestamp))
+    }
+
+    fn time(self, at: Timestamp) -> Time {
+        let utc = i64::try_from(at.as_millis()).ok().and_then(chrono::DateTime::from_timestamp_millis).unwrap_or_default();
+        let at = self.zone.from_utc_datetime(&utc.naive_utc());
+        Time { date: (at.year(), at.month(), at.day()), clock: (at.hour(), at.minute()), zone: at.format("%Z").to_string() }
+    }
+}
+
+/// The minutes apply the roll's units themselves.
+fn accounts(election: &ElectionState) -> Vec<ResultAccount> {
+    ResultAccount::of_election(election, Scale::WHOLE)
+}
+
+fn includes_absent(election: &ElectionState) -> bool {
+    accounts(election).iter().filter_map(|account| account.majority).any(|majority| majority.includes_absent)
+}
+
+fn roll(election: &ElectionState) -> Headcount {
+    Headcount { people: election.roll_size(), votes: election.roll_weight().unwrap_or_else(|| election.roll_size()) }
+}
+
+fn secrecy(election: &ElectionState) -> Secrecy {
+    let secrecy = &election.definition().secrecy;
+    match (secrecy.trustees(), secrecy.level()) {
+        (None, _) => Secrecy::Open,
+        (Some(_), SecrecyLevel::Secret) => Secrecy::Server,
+        (Some(board), _) => Secrecy::Trustees {
+            names: board.trustees.iter().map(|trustee| trustee.name.clone()).collect(),
+            threshold: board.threshold,
+        },
+    }
+}

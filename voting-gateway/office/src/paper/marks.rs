@@ -1,0 +1,121 @@
+//! Marks who has voted on paper, and settles that.
+
+use std::collections::BTreeSet;
+
+use voting_api::{MAX_PAPER_VOTERS, PaperMarks, PaperVoters};
+use voting_core::entry::{MAX_CERTIFIED_PER_ENTRY, PaperMark, PaperStep};
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, PaperState};
+
+use super::service::{Paper, paper_of};
+use crate::codes::Code;
+use crate::ledger::members::roll_id;
+use crate::problem::{LineError, Problem};
+use crate::roll::Voter;
+
+/// The most unknown voters that a refusal names.
+const MAX_NAMED: usize = 100;
+
+impl Paper {
+    /// Marks voters as having voted on paper. If one of them is unknown, nobody is marked.
+    pub async fn mark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
+        let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        let secret = self.rolls.secret(roll_id(election)).await?;
+        let mark_of = |voter: &Voter| PaperMark {
+            pseudonym: secret.pseudonym(&voter.label),
+            entitlement: self.rolls.entitlement(election, voter).to_certified(),
+        };
+        let mut marks: Vec<_> = voters.iter().map(mark_of).collect();
+        marks.sort_by_key(|mark| mark.pseudonym); // the order of the office's list would name them
+        let mut changed = 0;
+        for some in marks.chunks(MAX_CERTIFIED_PER_ENTRY) {
+            let missing = |paper: &PaperState| {
+                let voters: Vec<_> = some.iter().filter(|mark| !paper.is_marked(&mark.pseudonym)).copied().collect();
+                Ok((!voters.is_empty()).then_some(PaperStep::Mark { voters }))
+            };
+            if let Some(PaperStep::Mark { voters }) = self.take(id, missing).await? {
+                changed += voters.len() as u64;
+            }
+        }
+        self.outcome(id, changed, voters)
+    }
+
+    /// Takes voters' marks back. If one of them is unknown, nobody is unmarked.
+    pub async fn unmark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
+        let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        let secret = self.rolls.secret(roll_id(election)).await?;
+        let pseudonyms: BTreeSet<_> = voters.iter().map(|voter| secret.pseudonym(&voter.label)).collect();
+        let mut changed = 0;
+        for voter in pseudonyms {
+            let taken = self.take(id, |paper| Ok(paper.is_marked(&voter).then_some(PaperStep::Unmark { voter }))).await?;
+            changed += u64::from(taken.is_some());
+        }
+        self.outcome(id, changed, voters)
+    }
+
+    /// Makes the marks final, unless their number is not the `expected` one.
+    pub async fn settle(&self, id: ElectionId, expected: Option<u64>) -> Result<(), Problem> {
+        let due = |paper: &PaperState| match expected {
+            Some(expected) if expected != paper.marked() => {
+                let detail =
+                    format!("the number of marked voters is now {}, not {expected}; check the marks again", paper.marked());
+                Err(Problem::new(Code::ChangedMeanwhile, detail))
+            }
+            _ => match self.election(id)?.due_settlement() {
+                Some(PaperStep::SettleAlone) => self.check_can_count_alone(id).map(|()| Some(PaperStep::SettleAlone)),
+                step => Ok(step),
+            },
+        };
+        self.take(id, due).await.map(drop)
+    }
+
+    /// Refuses while an authority is known to run a version that would stop at the step. One that is away must not hold up a hall.
+    fn check_can_count_alone(&self, id: ElectionId) -> Result<(), Problem> {
+        let members = self.ledgers.chains().of(id).network.members();
+        let Some(outdated) =
+            members.iter().find(|member| member.heartbeat.as_ref().is_some_and(|beat| beat.format() < PaperStep::ALONE_FORMAT))
+        else {
+            return Ok(());
+        };
+        let detail = format!(
+            "too few have voted online for a decryption, and {} runs a version that cannot count the paper alone: \
+             ask the operator to upgrade it",
+            outdated.name
+        );
+        Err(Problem::new(Code::AuthoritiesOutdated, detail))
+    }
+
+    fn outcome(&self, id: ElectionId, changed: u64, voters: Vec<Voter>) -> Result<PaperMarks, Problem> {
+        let election = self.election(id)?;
+        Ok(PaperMarks { marked: paper_of(&election)?.marked(), changed, voters: self.describe(&election, voters)? })
+    }
+
+    /// Returns the named voters, each once. A refusal numbers the codes from 1, and then the labels.
+    async fn find_all(&self, election: &ElectionState, named: PaperVoters) -> Result<Vec<Voter>, Problem> {
+        paper_of(election)?;
+        let (codes, labels) = (named.codes.unwrap_or_default(), named.labels.unwrap_or_default());
+        let given = codes.len() + labels.len();
+        if !(1..=MAX_PAPER_VOTERS).contains(&given) {
+            return Err(Problem::new(Code::PaperSize, format!("name between 1 and {MAX_PAPER_VOTERS} voters, not {given}")));
+        }
+        let (mut voters, mut seen, mut unknown) = (Vec::new(), BTreeSet::new(), Vec::new());
+        for (at, text) in codes.iter().chain(&labels).enumerate() {
+            let found = if at < codes.len() {
+                self.rolls.by_code(roll_id(election), text).await?
+            } else {
+                self.rolls.by_label(roll_id(election), text).await?
+            };
+            match found {
+                Ok(voter) => voters.extend(seen.insert(voter.label.clone()).then_some(voter)),
+                Err((code, message)) => unknown.push((code, LineError { line: at as u64 + 1, message })),
+            }
+        }
+        let Some((code, first)) = unknown.first() else { return Ok(voters) };
+        if given == 1 {
+            return Err(Problem::new(*code, first.message.clone()));
+        }
+        let problem =
+            Problem::new(*code, format!("{} of the {given} voters could not be found, so nothing was changed", unknown.len()));
+        Err(problem.with_lines(unknown.into_iter().take(MAX_NAMED).map(|(_, error)| error).collect()))
+    }
+}

@@ -1,0 +1,383 @@
+//! Assigns the voters of a roll to the election's audiences, and keeps the sizes on the ledger in step.
+//!
+//! Each voter's record says which audiences they are in. That follows the member list until the roll is fixed, or until the voter's
+//! key is certified. After that, no import of members changes it. A late voter is assigned when somebody asks to add them.
+//!
+//! An assignment is a [change](super::change) of the roll, whose act states the sizes. Publication repeats it until it changes
+//! nothing, and then takes the next act number. So a published election has the audiences of its last draft.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use voting_core::election::{Entitlement, Headcount, Phase};
+use voting_core::entry::Act;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, Store, StoreError};
+use voting_core::state::ElectionState;
+
+use super::audience::{Audience, Record, Strictness, check_size};
+use super::change::{MAX_ATTEMPTS, check_changeable};
+use super::progress::Progress;
+use super::service::Rolls;
+use super::{Change, PATH_PREFIX, Voter, find, len, tag};
+use crate::codes::Code;
+use crate::jobs;
+use crate::ledger::members::roll_id;
+use crate::problem::Problem;
+use crate::store::{BUCKETS, Pager, from_json};
+
+/// Labels that an error lists.
+const MAX_NAMED: usize = 5;
+
+/// An audience and its voters.
+pub struct CountedAudience {
+    pub audience: Audience,
+    pub size: Headcount,
+    /// Why it cannot be used.
+    pub problem: Option<Problem>,
+}
+
+/// Who would be in each audience, as bit masks.
+#[derive(Default)]
+struct Membership {
+    /// The audiences without groups.
+    everyone: u32,
+    in_groups: HashMap<String, u32>,
+    excepted: HashMap<String, u32>,
+    /// The audiences whose groups cannot be found, by index. They have nobody.
+    problems: Vec<(usize, Problem)>,
+}
+
+/// What assigning a roll would do.
+#[derive(Default)]
+struct Survey {
+    changes: Vec<Change>,
+    sizes: Vec<Headcount>,
+    /// The audiences whose groups cannot be found, by index.
+    unknown_groups: Vec<(usize, Problem)>,
+    /// The audiences that leave out people who are not on the roll, by index.
+    unknown_people: Vec<(usize, Problem)>,
+}
+
+impl Membership {
+    fn of(&self, label: &str) -> u32 {
+        let bits = |labels: &HashMap<String, u32>| labels.get(label).copied().unwrap_or_default();
+        (self.everyone | bits(&self.in_groups)) & !bits(&self.excepted)
+    }
+}
+
+impl Rolls {
+    /// Returns what a voter on the roll is certified or marked with, or else would be.
+    pub fn entitlement(&self, election: &ElectionState, voter: &Voter) -> Entitlement {
+        // A draft may have had more audiences when the voter was last assigned.
+        let existing = (0..election.terms().audiences().len()).map(bit).sum::<u32>();
+        let on_roll = Entitlement { weight: voter.weight, audiences: voter.audiences & existing };
+        if election.phase().is_finished() {
+            return on_roll; // the ledger no longer knows the audiences
+        }
+        self.pseudonym(roll_id(election), &voter.label).ok().and_then(|voter| election.entitlement_of(&voter)).unwrap_or(on_roll)
+    }
+
+    /// Returns the audiences of a draft that is about to be replaced, as far as the store has them.
+    pub async fn drafted_audiences(&self, election: &ElectionState) -> Result<Vec<Audience>, Problem> {
+        Ok(self.stored_audiences(election).await?.into_iter().flatten().collect())
+    }
+
+    /// Returns a contest's audience for a later election with the same voters, such as a run-off.
+    pub(crate) async fn inherited_audience(&self, election: &ElectionState, contest: usize) -> Result<Option<Audience>, Problem> {
+        let Some(index) = election.terms().question(contest).audience else { return Ok(None) };
+        let audience = self.audiences(election).await?.into_iter().nth(index.into());
+        Ok(audience.map(|audience| audience.inherited(election.id(), index)))
+    }
+
+    /// Checks and stores the audiences of a draft. Call it before the draft is defined. `before` is the one that it replaces.
+    pub(crate) async fn draft_audiences(
+        &self,
+        id: ElectionId,
+        audiences: &[Audience],
+        before: Option<&ElectionState>,
+    ) -> Result<(), Problem> {
+        let earlier = match before {
+            Some(before) => self.drafted_audiences(before).await?,
+            None => Vec::new(),
+        };
+        if audiences == earlier {
+            return Ok(());
+        }
+        if before.is_some_and(|before| before.certified() > 0) {
+            let is_same = |(new, old): (&Audience, &Audience)| new.name == old.name && new.selects_like(old);
+            if audiences.len() != earlier.len() || !audiences.iter().zip(&earlier).all(is_same) {
+                let detail = "voters' keys are certified with the questions that they may answer, so the audiences cannot change";
+                return Err(Problem::new(Code::WrongPhase, detail));
+            }
+        }
+        check_size(audiences)?;
+        for audience in audiences {
+            self.check_new_audience(id, audience, &earlier).await?;
+        }
+        let replaced = earlier.into_iter().filter(|old| audiences.iter().all(|new| new.name != old.name));
+        let (store, drafted) = (self.store.as_ref(), audiences.iter().cloned().chain(replaced).collect::<Vec<_>>());
+        for _ in 0..MAX_ATTEMPTS {
+            let (record, condition) = Record::read(store, id).await?;
+            if (Record { drafted: drafted.clone(), ..record }).write(store, id, condition).await? {
+                return Ok(());
+            }
+        }
+        Err(busy())
+    }
+
+    /// Checks that the groups exist, and that newly named people are on the roll, unless that is still empty.
+    async fn check_new_audience(&self, id: ElectionId, audience: &Audience, earlier: &[Audience]) -> Result<(), Problem> {
+        if audience.earlier.is_some() || earlier.iter().any(|old| old.selects_like(audience)) {
+            return Ok(());
+        }
+        if !audience.groups.is_empty() {
+            self.groups.labels(audience.groups.clone()).await?;
+        }
+        if len(self.store.as_ref(), id).await? == 0 {
+            return Ok(());
+        }
+        let (known, mut absent): (HashSet<_>, _) = (earlier.iter().flat_map(|old| &old.except).collect(), Vec::new());
+        for label in &audience.except {
+            if !known.contains(label) && find(self.store.as_ref(), id, label).await?.is_none() {
+                absent.push(label.as_str());
+            }
+        }
+        not_on_roll(audience, &absent).map_or(Ok(()), Err)
+    }
+
+    /// Returns an election's audiences with the sizes that they have, or would have if it were published now.
+    pub async fn counted_audiences(&self, election: &ElectionState) -> Result<Vec<CountedAudience>, Problem> {
+        let audiences = self.audiences(election).await?;
+        let survey = if follows_members(election) && !audiences.is_empty() {
+            self.survey(election, &audiences).await?
+        } else {
+            Survey { sizes: election.audience_sizes().to_vec(), ..Survey::default() }
+        };
+        let counted = |(index, audience)| {
+            let problem = survey.unknown_groups.iter().chain(&survey.unknown_people).find(|(of, _)| *of == index);
+            let size = survey.sizes.get(index).copied().unwrap_or_default();
+            CountedAudience { audience, size, problem: problem.map(|(_, problem)| problem.clone()) }
+        };
+        Ok(audiences.into_iter().enumerate().map(counted).collect())
+    }
+
+    /// Assigns every voter, and brings the sizes on the ledger up to date. It does nothing in an election without audiences.
+    pub(crate) async fn assign_audiences(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
+        let election = self.current_election(id)?;
+        if election.terms().audiences().is_empty() {
+            return Ok(election);
+        }
+        let _one_at_a_time = self.lock.lock().await;
+        for _ in 0..MAX_ATTEMPTS {
+            let election = self.current_election(id)?;
+            let free = self.end_pending(id).await?;
+            if self.assignment_step(&election, free, Strictness::Draft).await? {
+                return Ok(election);
+            }
+        }
+        Err(busy())
+    }
+
+    /// Like [`Self::assign_audiences`], after a change of a draft that stands even if this fails. Publication does it again, and
+    /// reports what is wrong.
+    pub(crate) async fn try_assign_audiences(&self, id: ElectionId) {
+        if let Err(problem) = self.assign_audiences(id).await {
+            tracing::debug!(election = %id, code = problem.code(), "the audiences are not up to date");
+        }
+    }
+
+    /// Returns true if the voters' audiences and their sizes are those of this state of the election. Otherwise it submits an act,
+    /// and the caller must read the election again. The caller holds the lock, and has ended any pending change.
+    pub(super) async fn assignment_step(
+        &self,
+        election: &ElectionState,
+        free: Condition,
+        strictness: Strictness,
+    ) -> Result<bool, Problem> {
+        let (store, id) = (self.store.as_ref(), election.id());
+        if election.terms().audiences().is_empty() || election.phase() > Phase::Open {
+            return Ok(true);
+        }
+        let (record, condition) = Record::read(store, id).await?;
+        let is_drafted = matches!(election.phase(), Phase::Draft | Phase::Ready);
+        let audiences = if is_drafted { all_known(election, record.of(election))? } else { Vec::new() };
+        let survey = self.survey(election, &audiences).await?;
+        let is_final = strictness == Strictness::Publication;
+        if let Some((_, problem)) = survey.unknown_groups.iter().chain(survey.unknown_people.iter().filter(|_| is_final)).next() {
+            return Err(problem.clone());
+        }
+        let is_frozen = election.frozen_roll().is_some();
+        if is_final {
+            check_sizes(election, if is_frozen { election.audience_sizes() } else { &survey.sizes })?;
+        }
+        if is_drafted
+            && record.applied != audiences
+            && !(Record { applied: audiences, ..record }).write(store, id, condition).await?
+        {
+            return Ok(false);
+        }
+        if is_frozen || (survey.changes.is_empty() && survey.sizes == election.audience_sizes()) {
+            return Ok(true);
+        }
+        self.commit(election, free, Act::CountAudiences { sizes: survey.sizes }, &survey.changes, &Progress::default()).await?;
+        Ok(false)
+    }
+
+    /// Assigns voters who are about to be added to a published election.
+    pub(super) async fn assign_late_voters(&self, election: &ElectionState, voters: &mut [Voter]) -> Result<(), Problem> {
+        // An earlier election knows nothing of these voters.
+        let audiences = self.audiences(election).await?.into_iter().map(|audience| Audience { earlier: None, ..audience });
+        let membership = self.membership(&audiences.collect::<Vec<_>>()).await?;
+        for voter in voters {
+            voter.audiences = membership.of(&voter.label);
+        }
+        membership.problems.into_iter().next().map_or(Ok(()), |(_, problem)| Err(problem))
+    }
+
+    /// Returns the audiences that the ledger names, in its order.
+    pub async fn audiences(&self, election: &ElectionState) -> Result<Vec<Audience>, Problem> {
+        all_known(election, self.stored_audiences(election).await?)
+    }
+
+    pub(super) async fn stored_audiences(&self, election: &ElectionState) -> Result<Vec<Option<Audience>>, StoreError> {
+        if election.terms().audiences().is_empty() {
+            return Ok(Vec::new());
+        }
+        Ok(Record::read(self.store.as_ref(), election.id()).await?.0.of(election))
+    }
+
+    /// Reads the whole roll. `audiences` matters only until the election is published.
+    async fn survey(&self, election: &ElectionState, audiences: &[Audience]) -> Result<Survey, Problem> {
+        let (id, follows) = (election.id(), follows_members(election));
+        let membership = if follows { self.membership(audiences).await? } else { Membership::default() };
+        let secret = if follows && election.certified() > 0 { Some(self.secret(id).await?) } else { None };
+        let mut absent: HashSet<&str> = audiences.iter().flat_map(|audience| &audience.except).map(String::as_str).collect();
+        let (mut changes, mut sizes) = (Vec::new(), vec![Headcount::default(); election.terms().audiences().len()]);
+        each_voter(self.store.as_ref(), id, |stored, version| {
+            absent.remove(stored.label.as_str());
+            let certified = secret.as_ref().map(|secret| election.entitlement_of(&secret.pseudonym(&stored.label)));
+            let bits = match certified.flatten() {
+                Some(certified) => certified.audiences,
+                None if follows => membership.of(&stored.label),
+                None => stored.audiences,
+            };
+            for (_, size) in sizes.iter_mut().enumerate().filter(|(index, _)| bits & bit(*index) != 0) {
+                size.add_voter(stored.weight);
+            }
+            if bits != stored.audiences {
+                let (weighed, voter) = (stored.weight, Voter { audiences: bits, ..stored });
+                changes.push(Change { voter, replaces: Some(version), weighed, is_struck_out: false });
+            }
+        })
+        .await?;
+        let unknown_people = audiences.iter().enumerate().filter(|(_, audience)| audience.earlier.is_none());
+        let unknown_people = unknown_people.filter_map(|(index, audience)| {
+            let labels: Vec<_> = audience.except.iter().map(String::as_str).filter(|label| absent.contains(label)).collect();
+            Some((index, not_on_roll(audience, &labels)?))
+        });
+        Ok(Survey { changes, sizes, unknown_people: unknown_people.collect(), unknown_groups: membership.problems })
+    }
+
+    async fn membership(&self, audiences: &[Audience]) -> Result<Membership, Problem> {
+        let mut membership = Membership::default();
+        for (index, audience) in audiences.iter().enumerate() {
+            let labels = match audience.earlier {
+                Some((earlier, index)) => labels_in(self.store.as_ref(), earlier, index).await?,
+                None if audience.groups.is_empty() => {
+                    membership.everyone |= bit(index);
+                    Vec::new()
+                }
+                None => match self.groups.labels(audience.groups.clone()).await {
+                    Err(problem) if problem.is(Code::UnknownGroup) || problem.is(Code::NoMembers) => {
+                        let detail = format!("the audience `{}` needs its groups, but {}", audience.name, problem.detail());
+                        membership.problems.push((index, Problem::new(Code::UnknownGroup, detail)));
+                        Vec::new()
+                    }
+                    labels => labels?,
+                },
+            };
+            for label in labels {
+                *membership.in_groups.entry(label).or_default() |= bit(index);
+            }
+            for label in &audience.except {
+                *membership.excepted.entry(label.clone()).or_default() |= bit(index);
+            }
+        }
+        Ok(membership)
+    }
+}
+
+/// Returns the fewest voters that an audience of this election needs.
+pub fn min_audience(election: &ElectionState) -> u64 {
+    election.definition().secrecy.trustees().map_or(1, |trustees| trustees.min_ballots.max(1))
+}
+
+/// Whether the member list still decides who is in the audiences.
+fn follows_members(election: &ElectionState) -> bool {
+    check_changeable(election).is_ok()
+}
+
+fn bit(index: usize) -> u32 {
+    u32::try_from(index).ok().and_then(|index| 1_u32.checked_shl(index)).unwrap_or_default()
+}
+
+fn all_known(election: &ElectionState, stored: Vec<Option<Audience>>) -> Result<Vec<Audience>, Problem> {
+    let lost = |name: &String| {
+        Problem::new(Code::InvalidDefinition, format!("the store has lost who belongs to the audience `{name}`: choose it again"))
+    };
+    stored.into_iter().zip(election.terms().audiences()).map(|(audience, name)| audience.ok_or_else(|| lost(name))).collect()
+}
+
+fn check_sizes(election: &ElectionState, sizes: &[Headcount]) -> Result<(), Problem> {
+    let min = min_audience(election);
+    let detail = match election.terms().audiences().iter().zip(sizes).find(|(_, size)| size.voters < min) {
+        None => return Ok(()),
+        Some((name, Headcount { voters: 0, .. })) => format!(
+            "nobody on the roll is in the audience `{name}`: check that the roll has its members, under the same member numbers or \
+             addresses as the member list"
+        ),
+        Some((name, Headcount { voters, .. })) => format!(
+            "fewer than {min} ballots are not decrypted, and the audience `{name}` has only {voters}: widen it, or set up the \
+             election with a lower `min_ballots`"
+        ),
+    };
+    Err(Problem::new(Code::AudienceTooSmall, detail))
+}
+
+fn not_on_roll(audience: &Audience, labels: &[&str]) -> Option<Problem> {
+    let named: Vec<_> = labels.iter().take(MAX_NAMED).map(|label| format!("`{label:.80}`")).collect();
+    let who = match labels.len() {
+        0 => return None,
+        1 => format!("{}, who is", named.concat()),
+        2..=MAX_NAMED => format!("{}, who are", named.join(", ")),
+        all => format!("{} and {} more, who are", named.join(", "), all - MAX_NAMED),
+    };
+    Some(Problem::new(Code::ExceptionNotOnRoll, format!("the audience `{}` leaves out {who} not on the roll", audience.name)))
+}
+
+fn busy() -> Problem {
+    Problem::new(Code::ActSequence, "others keep changing this election; check it and try again")
+}
+
+/// Returns the labels of the voters in one audience of an election.
+async fn labels_in(store: &dyn Store, election: ElectionId, index: u8) -> Result<Vec<String>, StoreError> {
+    let mut labels = Vec::new();
+    each_voter(store, election, |voter, _| labels.extend((voter.audiences & bit(index.into()) != 0).then_some(voter.label)))
+        .await?;
+    Ok(labels)
+}
+
+/// Visits every voter, with the version of their record.
+async fn each_voter(store: &dyn Store, election: ElectionId, mut visit: impl FnMut(Voter, u64)) -> Result<(), StoreError> {
+    for bucket in BUCKETS.chars() {
+        let mut all = Pager::new(store, tag(election, bucket), PATH_PREFIX);
+        while let Some(page) = all.page().await? {
+            for (_, found) in page {
+                visit(from_json(&found.value)?, found.version);
+            }
+            jobs::pulse();
+        }
+    }
+    Ok(())
+}

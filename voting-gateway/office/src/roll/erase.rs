@@ -1,0 +1,52 @@
+//! Deletes a roll, and all that is kept beside it.
+
+use std::collections::BTreeSet;
+
+use data_encoding::HEXLOWER;
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::service::Rolls;
+use super::{INDEX_PREFIX, INDEX_TAG, audience, registered, tag, typed_label};
+use crate::problem::Problem;
+use crate::proposals::changes_tag;
+use crate::store::{BUCKETS, delete_all};
+
+/// As long as an account's id.
+const AUDIT_ID_BYTES: usize = 8;
+
+impl Rolls {
+    /// Returns the elections that have a roll.
+    pub async fn elections(&self) -> Result<BTreeSet<ElectionId>, StoreError> {
+        registered(self.store.as_ref()).await
+    }
+
+    /// Returns what the audit log calls a voter. It derives from the election's secret, and leads to no pseudonym.
+    pub async fn audit_id(&self, election: ElectionId, label: &str) -> Result<String, Problem> {
+        let secret = self.secret(election).await?;
+        let Digest(hash) = Digest::of_parts("voting/audit-id/v1", &[secret.bytes(), &election.0, typed_label(label).as_bytes()]);
+        Ok(HEXLOWER.encode(&hash[..AUDIT_ID_BYTES]))
+    }
+
+    /// Whether a draft takes the voters of an audience from an earlier election's roll.
+    pub(crate) async fn takes_audience_from(&self, draft: &ElectionState, earlier: ElectionId) -> Result<bool, StoreError> {
+        let audiences = self.stored_audiences(draft).await?;
+        Ok(audiences.iter().flatten().any(|audience| audience.earlier.is_some_and(|(election, _)| election == earlier)))
+    }
+
+    /// Deletes a finished election's voters, the marks of their letters, its audiences, pending changes and proposals.
+    pub async fn erase(&self, election: ElectionId) -> Result<(), Problem> {
+        let (store, _one_at_a_time) = (self.store.as_ref(), self.lock.lock().await);
+        // A pending change goes first, or somebody could still write its voters.
+        delete_all(store, &changes_tag(election), "").await?;
+        for bucket in BUCKETS.chars() {
+            delete_all(store, &tag(election, bucket), "").await?;
+        }
+        delete_all(store, audience::TAG, &format!("{}{election}", audience::PATH_PREFIX)).await?;
+        delete_all(store, INDEX_TAG, &format!("{INDEX_PREFIX}{election}")).await?;
+        self.addresses.forget(election);
+        self.weights.forget(election);
+        Ok(())
+    }
+}

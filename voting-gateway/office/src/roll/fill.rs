@@ -1,0 +1,66 @@
+//! Fills a roll with voters that the gateway already knows: members, or the voters of another election.
+
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::columns::Weight;
+use super::plan::{Edit, Unlisted};
+use super::progress::Progress;
+use super::service::Rolls;
+use super::{Difference, List, ListedVoter, READ_BATCH_LEN, Voter};
+use crate::jobs;
+use crate::problem::Problem;
+
+impl Rolls {
+    /// Copies voters onto a roll. Returns the changes, and the number of voters afterwards.
+    pub async fn fill(&self, id: ElectionId, list: &List, unlisted: Unlisted) -> Result<(Difference, u64), Problem> {
+        let progress = self.imports.begin(id, list.voters.len());
+        let (difference, size) = self.edit_roll(id, &Edit::Fill(list, unlisted), &progress).await?;
+        Ok((difference, size.voters))
+    }
+
+    /// Like [`Self::fill`], but changes nothing.
+    pub async fn preview_fill(
+        &self,
+        election: &ElectionState,
+        list: &List,
+        unlisted: Unlisted,
+    ) -> Result<(Difference, u64), Problem> {
+        let difference = self.plan_fill(election, list, unlisted, &Progress::default()).await?;
+        let total = (self.len(election.id()).await? + difference.added).saturating_sub(difference.removed);
+        Ok((difference, total))
+    }
+
+    /// Returns the voters of a roll as a list, and the number of those who are left out. A pre-registered key is not copied,
+    /// because it would link its voter's ballots in both elections.
+    pub async fn as_list(&self, id: ElectionId) -> Result<(List, u64), Problem> {
+        // Half of a pending change must not be copied.
+        let _one_at_a_time = self.lock.lock().await;
+        self.end_pending(id).await?;
+        let (mut list, mut skipped, mut after) = (List::default(), 0, None::<String>);
+        loop {
+            let voters = self.page(id, after.as_deref(), READ_BATCH_LEN).await?;
+            let Some((last, _)) = voters.last() else { return Ok((list, skipped)) };
+            after = Some(last.clone());
+            for (_, voter) in voters {
+                if voter.key.is_some() {
+                    skipped += 1;
+                } else {
+                    voter.copy_into(&mut list);
+                }
+            }
+            jobs::pulse();
+        }
+    }
+}
+
+impl Voter {
+    /// Appends the voter's details to a list. Their link and their bounces stay behind.
+    pub(crate) fn copy_into(self, list: &mut List) {
+        let Self { label, name, weight: units, decimals, email, language, postal, .. } = self;
+        let (line, name) = (list.voters.len() as u64 + 1, Some(name).filter(|name| !name.is_empty()));
+        list.decimals = list.decimals.max(decimals);
+        let weight = Some(Weight { units, decimals });
+        list.voters.push(ListedVoter { line, label, name, weight, email, language, postal, ..ListedVoter::default() });
+    }
+}

@@ -1,0 +1,96 @@
+//! Adds forgotten voters after publication, with two-person approval.
+//!
+//! The ledger makes their number, the time and the reason public. Only the roll names them. The audit log names the two people.
+
+use serde::{Deserialize, Serialize};
+use voting_core::entry::MAX_REASON_BYTES;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+use voting_core::text::check_line;
+
+use super::change::check_extendable;
+use super::issue::refused_list;
+use super::plan::Edit;
+use super::progress::Progress;
+use super::service::Rolls;
+use super::{List, Voter};
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::proposals::{Proposal, Request, Resolution};
+
+/// Maximum number of voters per request, so that it fits one value in the store.
+pub(crate) const MAX_LATE_VOTERS: usize = 300;
+
+/// A proposal to add voters.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LateVoters {
+    pub voters: Vec<Voter>,
+    /// The public reason why they were not on the roll.
+    pub reason: String,
+}
+
+impl Proposal for LateVoters {
+    const PATH_PREFIX: &'static str = "late:";
+}
+
+impl Rolls {
+    /// Requests approval to add voters to a published election.
+    pub async fn request_late_voters(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        list: &List,
+        reason: &str,
+    ) -> Result<Request<LateVoters>, Problem> {
+        let (id, reason) = (election.id(), reason.trim());
+        check_extendable(election)?;
+        check_line(reason, MAX_REASON_BYTES)
+            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        let difference = self.preview_import(id, list, &Progress::default()).await?;
+        if !difference.issues.is_empty() {
+            return Err(refused_list(&difference.issues));
+        }
+        let is_finer = difference.changes.iter().any(|change| change.replaces.is_some() && change.weighed != change.voter.weight);
+        let mut voters: Vec<_> =
+            difference.changes.into_iter().filter(|change| change.replaces.is_none()).map(|change| change.voter).collect();
+        let refused = |detail: String| Err(Problem::new(Code::InvalidVoters, detail));
+        match voters.len() {
+            _ if is_finer => {
+                return refused(
+                    "the weights of those who are on the roll are fixed: this list has others, or more decimals than the roll has"
+                        .to_owned(),
+                );
+            }
+            0 => return refused("everyone on this list is already on the roll".to_owned()),
+            1..=MAX_LATE_VOTERS => {}
+            more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),
+        }
+        self.assign_late_voters(election, &mut voters).await?;
+        self.proposals.propose(id, account, LateVoters { voters, reason: reason.to_owned() }).await
+    }
+
+    /// Answers a request. An approval adds the voters; if that fails, approving again resumes it.
+    pub async fn answer_late_voters(
+        &self,
+        id: ElectionId,
+        account: &Account,
+        number: u32,
+        agrees: bool,
+    ) -> Result<Request<LateVoters>, Problem> {
+        let check = |_: &LateVoters| check_extendable(self.ledgers.election(&id.to_string(), true)?.as_ref());
+        match self.proposals.answer(id, account, number, agrees, check).await? {
+            Resolution::Settled(request) => Ok(request),
+            Resolution::Agreed(request, version) => {
+                let LateVoters { voters, reason } = &request.proposal;
+                self.edit_roll(id, &Edit::Extend { voters, reason }, &Progress::default()).await?;
+                self.proposals.settle(id, request, version).await
+            }
+        }
+    }
+
+    /// Returns an election's requests for late voters, oldest first.
+    pub async fn late_requests(&self, id: ElectionId) -> Result<Vec<Request<LateVoters>>, Problem> {
+        Ok(self.proposals.requests(id).await?)
+    }
+}

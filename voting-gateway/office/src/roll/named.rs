@@ -1,0 +1,49 @@
+//! Finds the voter whom somebody names, by a scanned code, a typed label or a part of the name.
+
+use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
+
+use super::service::Rolls;
+use super::{AccessCode, CodeOwner, Voter};
+use crate::codes::Code;
+
+/// A voter, or the reason why a code or a label belongs to none.
+pub(super) type Found = Result<Voter, (Code, String)>;
+
+impl Rolls {
+    /// Finds a voter by their access code, or by the link that ends with it.
+    pub(crate) async fn by_code(&self, id: ElectionId, scanned: &str) -> Result<Found, StoreError> {
+        let mut reason = Code::PaperCodeMistyped;
+        for code in AccessCode::readings(scanned) {
+            match self.owner_of(id, code).await? {
+                CodeOwner::Voter(voter) => return Ok(Ok(*voter)),
+                CodeOwner::Replaced => return Ok(Err((Code::PaperCodeReplaced, Code::PaperCodeReplaced.detail().to_owned()))),
+                CodeOwner::Unknowable => reason = Code::ElectionSecretMissing,
+                CodeOwner::Nobody => reason = Code::PaperCodeUnknown,
+            }
+        }
+        Ok(Err((reason, reason.detail().to_owned())))
+    }
+
+    /// Returns the first `limit` voters whose name has all of these folded words.
+    pub(crate) async fn search_names(&self, id: ElectionId, words: &[String], limit: usize) -> Result<Vec<Voter>, StoreError> {
+        let directory = self.directory(id).await?;
+        let labels: Vec<_> = directory.named(words).take(limit).collect();
+        let mut voters = Vec::new();
+        for label in labels {
+            voters.extend(self.voter(id, label).await?);
+        }
+        Ok(voters)
+    }
+
+    /// Finds a voter by their label.
+    pub(crate) async fn by_label(&self, id: ElectionId, label: &str) -> Result<Found, StoreError> {
+        // Addresses are on the roll in lower case.
+        for spelling in [label.trim().to_owned(), label.trim().to_lowercase()] {
+            if let Some(voter) = self.voter(id, &spelling).await? {
+                return Ok(Ok(voter));
+            }
+        }
+        Ok(Err((Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))))
+    }
+}

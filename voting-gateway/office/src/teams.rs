@@ -1,0 +1,160 @@
+//! Teams: the organiser and the helpers of each election.
+//!
+//! A team is stored before its election is defined, so a crash can leave a team without an election, but never a draft that its
+//! organiser cannot see. Live updates cannot wait for the store, so they use a cache.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::RwLock;
+use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
+use tokio::time::Instant;
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+
+use crate::accounts::{Account, Role};
+use crate::secrets::sha256_hex;
+use crate::store::{Pager, from_json, to_json};
+
+/// The store tag of all teams. They are few, and are listed together.
+pub const TAG: &str = "teams";
+/// The prefix of a team's path in the store.
+pub const PATH_PREFIX: &str = "election:";
+/// Maximum age of the cache before a refresh reloads it.
+const CACHE_TTL: Duration = Duration::from_secs(1);
+/// Attempts to update a team during concurrent writes.
+const MAX_ATTEMPTS: usize = 8;
+
+/// The people of one election, by the addresses of their accounts.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Team {
+    /// The election's creator, unless that was the office.
+    pub organiser: Option<String>,
+    /// Further organisers who run it.
+    #[serde(default)]
+    pub helpers: BTreeSet<String>,
+    /// Whether the election is hidden from outsiders, if somebody has chosen that.
+    #[serde(default, rename = "members_only", skip_serializing_if = "Option::is_none")]
+    pub is_members_only: Option<bool>,
+    /// The first request with the idempotency key that leads to this record.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub creation: Option<Creation>,
+}
+
+/// A request to create an election, as far as its repetitions need to know it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Creation {
+    pub election: ElectionId,
+    /// The digest of the request's body.
+    pub request: Digest,
+}
+
+impl Team {
+    /// Returns a hash of the members, for `If-Match`.
+    pub fn version(&self) -> String {
+        let content = [self.organiser.as_slice(), &self.helpers.iter().cloned().collect::<Vec<_>>()].concat();
+        sha256_hex(&content.join("\n"))[..16].to_owned()
+    }
+
+    pub fn has(&self, email: &str) -> bool {
+        self.organiser.as_deref() == Some(email) || self.helpers.contains(email)
+    }
+}
+
+fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
+    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
+}
+
+/// Parses the election id in a team's path.
+pub fn parse_path(path: &str) -> Option<ElectionId> {
+    path.strip_prefix(PATH_PREFIX)?.parse().ok()
+}
+
+pub async fn find(store: &dyn Store, election: ElectionId) -> Result<Team, StoreError> {
+    let found = store.get(&key_of(election)?).await?;
+    Ok(found.map(|found| from_json(&found.value)).transpose()?.unwrap_or_default())
+}
+
+pub async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>, StoreError> {
+    let (mut teams, mut records) = (BTreeMap::new(), Pager::new(store, TAG, PATH_PREFIX));
+    while let Some(page) = records.page().await? {
+        for (key, found) in &page {
+            let election = parse_path(key.path()).ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?;
+            teams.insert(election, from_json(&found.value)?);
+        }
+    }
+    Ok(teams)
+}
+
+/// A cache of all teams.
+#[derive(Debug, Default)]
+pub struct Teams {
+    cached: RwLock<Arc<BTreeMap<ElectionId, Team>>>,
+    /// The time of the last reload. Writers hold this lock too, so that a reload cannot undo a write.
+    read_at: Mutex<Option<Instant>>,
+}
+
+impl Teams {
+    /// Whether the cached team of an election includes `account`.
+    pub fn has(&self, election: ElectionId, account: &Account) -> bool {
+        account.roles.contains(&Role::Organiser) && self.cached().get(&election).is_some_and(|team| team.has(&account.email))
+    }
+
+    /// Returns the elections whose cached team includes `account`.
+    pub fn of(&self, account: &Account) -> BTreeSet<ElectionId> {
+        let cached = self.cached();
+        cached.keys().copied().filter(|election| self.has(*election, account)).collect()
+    }
+
+    fn cached(&self) -> Arc<BTreeMap<ElectionId, Team>> {
+        Arc::clone(&self.cached.read())
+    }
+
+    fn replace(&self, teams: BTreeMap<ElectionId, Team>) {
+        *self.cached.write() = Arc::new(teams);
+    }
+
+    /// Reloads the cache if it is stale.
+    pub async fn refresh(&self, store: &dyn Store) -> Result<(), StoreError> {
+        let mut read_at = self.read_at.lock().await;
+        if read_at.is_none_or(|at| at.elapsed() >= CACHE_TTL) {
+            self.replace(all(store).await?);
+            *read_at = Some(Instant::now());
+        }
+        Ok(())
+    }
+
+    /// Updates an election's team and returns it. Returns `None` if `change` returns false.
+    pub async fn change(
+        &self,
+        store: &dyn Store,
+        election: ElectionId,
+        change: impl Fn(&mut Team) -> bool + Send + Sync,
+    ) -> Result<Option<Team>, StoreError> {
+        let _guard = self.read_at.lock().await;
+        let key = key_of(election)?;
+        for attempt in 1.. {
+            let found = store.get(&key).await?;
+            let (mut team, condition) = match &found {
+                Some(found) => (from_json::<Team>(&found.value)?, Condition::Version(found.version)),
+                None => (Team::default(), Condition::Absent),
+            };
+            if !change(&mut team) {
+                return Ok(None);
+            }
+            match store.put(key.clone(), to_json(&team)?, condition, None).await {
+                Err(StoreError::Conflict { .. }) if attempt < MAX_ATTEMPTS => {} // another gateway changed it at the same time
+                Err(error) => return Err(error),
+                Ok(()) => {
+                    let mut cached = BTreeMap::clone(&self.cached());
+                    cached.insert(election, team.clone());
+                    self.replace(cached);
+                    return Ok(Some(team));
+                }
+            }
+        }
+        unreachable!("the last attempt returns")
+    }
+}

@@ -1,0 +1,69 @@
+//! Logs requests that change something: administrative ones individually, and others only if refused, as totals per minute.
+
+use poem::Response;
+use poem::http::Method;
+
+use crate::audit::notes::{self, Notes};
+use crate::audit::refusals::Refusal;
+use crate::audit::{AuditLog, Record};
+
+/// Maximum number of path segments in a record.
+const MAX_SEGMENTS: usize = 5;
+/// Maximum length of a logged path segment: that of the longest id.
+const MAX_SEGMENT_BYTES: usize = 64;
+/// The endings of the paths that preview a list.
+const PREVIEWS: [&str; 4] = ["/voters/preview", "/fill/preview", "/members/preview", "/paper/ballot-file"];
+
+/// Runs a request, and logs it before the response is sent.
+pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request: impl Future<Output = Response>) -> Response {
+    if !matches!(*method, Method::POST | Method::PUT | Method::DELETE) {
+        return request.await; // other methods are read-only
+    }
+    let what = || request_line(method, path);
+    let (response, Notes { officer, about, refused }) = notes::collect(request).await;
+    let refused = refused.filter(|_| response.status().is_client_error() || response.status().is_server_error());
+    match (officer.filter(|_| !is_voter_action(path)), refused) {
+        // Skip noise: browsers refresh every few minutes, and a preview changes nothing.
+        (Some(_), None) if path == "/auth/refresh" || PREVIEWS.iter().any(|preview| path.ends_with(preview)) => {}
+        (officer @ Some(_), refused) => {
+            let outcome = refused.unwrap_or_else(|| "done".to_owned());
+            log.record(vec![Record { who: officer, about, ..Record::new(log.clock.now(), what(), outcome) }]).await;
+        }
+        (None, Some(code)) => log.refusals.add(Refusal { what: what(), about, code }),
+        (None, None) => {}
+    }
+    response
+}
+
+/// Whether the path is a voter's action. These are never logged with an account, whatever its roles.
+fn is_voter_action(path: &str) -> bool {
+    path.starts_with("/votes/") || ["/key", "/challenges", "/attendance"].iter().any(|end| path.ends_with(end))
+}
+
+/// Returns the method and the path, with voters' labels and unusual or overlong segments masked.
+fn request_line(method: &Method, path: &str) -> String {
+    let is_plain =
+        |part: &&str| part.len() <= MAX_SEGMENT_BYTES && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let mut parts: Vec<&str> =
+        path.split('/').skip(1).map(|part| Some(part).filter(is_plain).unwrap_or("…")).take(MAX_SEGMENTS).collect();
+    if let ["elections", _, "voters", label, rest @ ..] = parts.as_mut_slice()
+        && !(*method == Method::POST && *label == "preview" && rest.is_empty())
+    {
+        *label = "…";
+    }
+    format!("{method} /{}", parts.join("/"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_are_recorded_without_what_callers_make_up() {
+        let request_line = |path: &str| request_line(&Method::POST, path);
+        assert_eq!(request_line("/elections/0a1b/publish-result"), "POST /elections/0a1b/publish-result");
+        assert_eq!(request_line("/elections/0a1b/voters/ada-lovelace/link"), "POST /elections/0a1b/voters/…/link");
+        assert_eq!(request_line("/votes/<script>\n/x"), "POST /votes/…/x");
+        assert_eq!(request_line(&format!("/{}/a/b/c/d/e/f", "x".repeat(65))), "POST /…/a/b/c/d");
+    }
+}
