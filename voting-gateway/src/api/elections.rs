@@ -192,7 +192,8 @@ impl ElectionsApi {
     ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
-        self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await?;
+        let outcome = self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await;
+        self.unless_reached(headers, election.id(), Phase::Scheduled, outcome)?;
         self.0.door.carry_proxies_over(election.id()).await?;
         self.show(election.id(), Some(&caller)).await
     }
@@ -238,7 +239,8 @@ impl ElectionsApi {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
         self.0.door.carry_proxies_over(election.id()).await?;
-        self.0.elections.open(&election).await?;
+        let outcome = self.0.elections.open(&election).await;
+        self.unless_reached(headers, election.id(), Phase::Open, outcome)?;
         self.show(election.id(), Some(&caller)).await
     }
 
@@ -275,7 +277,10 @@ impl ElectionsApi {
         match (election.is_meeting(), election.meeting_id()) {
             (true, _) => self.0.meetings.close(id).await?,
             (_, Some(_)) => self.0.meetings.close_vote(id).await?,
-            _ => self.0.elections.close(&election, publish).await?,
+            _ => {
+                let outcome = self.0.elections.close(&election, publish).await;
+                self.unless_reached(headers, id, Phase::Closed, outcome)?;
+            }
         }
         self.show(election.id(), Some(&caller)).await
     }
@@ -288,7 +293,8 @@ impl ElectionsApi {
     async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_meeting(&election)?;
-        self.0.elections.publish_result(&election).await?;
+        let outcome = self.0.elections.publish_result(&election).await;
+        self.unless_reached(headers, election.id(), Phase::Published, outcome)?;
         self.show(election.id(), Some(&caller)).await
     }
 
@@ -299,11 +305,12 @@ impl ElectionsApi {
     async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
-        if election.is_meeting() {
-            self.0.meetings.cancel(&election, body.0.reason).await?;
+        let outcome = if election.is_meeting() {
+            self.0.meetings.cancel(&election, body.0.reason).await
         } else {
-            self.0.elections.cancel(id, body.0.reason).await?;
-        }
+            self.0.elections.cancel(id, body.0.reason).await
+        };
+        self.unless_reached(headers, id, Phase::Cancelled, outcome)?;
         self.show(id, Some(&caller)).await
     }
 }
@@ -361,6 +368,24 @@ pub(super) fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>,
 }
 
 impl ElectionsApi {
+    /// Drops the refusal of a resumed request if the election has reached `goal`: an earlier attempt may have taken it there.
+    fn unless_reached(
+        &self,
+        headers: &HeaderMap,
+        id: ElectionId,
+        goal: Phase,
+        outcome: Result<(), Problem>,
+    ) -> Result<(), Problem> {
+        let has_reached = |now: Arc<ElectionState>| match now.phase() {
+            // Closing cancels a secret election in which nobody voted.
+            Phase::Cancelled if goal == Phase::Closed => now.closed_height().is_some() && now.voted() == 0,
+            Phase::Cancelled => goal == Phase::Cancelled,
+            phase => phase >= goal,
+        };
+        let is_done = || is_resumed(headers) && self.0.ledgers.chains().election(id).is_some_and(has_reached);
+        outcome.or_else(|problem| if problem.is(Code::WrongPhase) && is_done() { Ok(()) } else { Err(problem) })
+    }
+
     async fn status(&self, caller: Option<&Caller>, election: &Arc<ElectionState>) -> Result<VoterStatus, Problem> {
         let account = self.0.access.identified(caller.map(|caller| caller.account.clone()), election).await?;
         let account = account.as_ref();

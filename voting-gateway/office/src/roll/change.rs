@@ -187,7 +187,7 @@ impl Rolls {
                 (Phase::Draft, _) => Phase::Ready,
                 // Somebody else has begun the ceremony, or published it, at the same moment.
                 (Phase::Ready, Phase::Draft) if is_sealed => return Ok(()),
-                (Phase::Scheduled, Phase::Draft | Phase::Ready) => return Ok(()),
+                (Phase::Scheduled | Phase::Open, Phase::Draft | Phase::Ready) => return Ok(()),
                 (Phase::Ready, _) => Phase::Scheduled,
                 _ => return Err(Refusal::Phase { phase, action: "publishing it" }.into()),
             };
