@@ -57,11 +57,25 @@ const eagerImports: Plugin = {
   },
 };
 
+/**
+ * A module goes into one chunk with every export that any page uses, so a ballot would load the count methods' descriptions, settings
+ * and statutes. The organiser's and the counter's forms get a copy of the generated tables, and each copy keeps only what is read of it.
+ */
+const tablesOfForms: Plugin = {
+  name: 'tables-of-forms',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /\/api\/counting$/ },
+    handler: (id, importer = '') => (/\/src\/pages\/(admin|count)\//.test(importer) ? `${id}.ts?forms` : null),
+  },
+};
+
 /** Plain assignments are shorter than the helpers that would imitate class fields exactly. */
 const transform = { assumptions: { setPublicClassFields: true } };
 
 export default defineConfig({
-  plugins: [react(), texts(fileURLToPath(new URL('src/locales', import.meta.url))), preloadApplication, classicWorkers],
+  plugins: [react(), texts(fileURLToPath(new URL('src/locales', import.meta.url))), preloadApplication, classicWorkers, tablesOfForms],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
   css: { postcss: { plugins: [logical()] } },
   // Relative URLs work below any base path. The gateway rewrites those in index.html.

@@ -1,18 +1,16 @@
 /** The texts of count methods. Where a catalogue has none, the English text generated from Rust is used. */
 import { useTranslations } from 'use-intl';
-import { DESCRIPTIONS, TITLES } from 'voting-sdk/api/counting';
+import { TITLES } from 'voting-sdk/api/counting';
 import type { Method } from 'voting-sdk/api/types';
 import type { MessageKey } from './messages';
 
-type MethodText = (method: Method) => string;
+export type MethodText = (method: Method) => string;
 
 /** Returns a function that gives a method's title. */
 export const useMethodTitle = (): MethodText => useMethodText('methods', TITLES);
 
-/** Returns a function that explains a method in one sentence. The translations are in the `admin` section. */
-export const useMethodHint = (): MethodText => useMethodText('admin.questions.explain', DESCRIPTIONS);
-
-function useMethodText(namespace: string, generated: Partial<Record<Method, string>>): MethodText {
+/** Returns a function that gives a method's text from a namespace, or else from a generated table. */
+export function useMethodText(namespace: string, generated: Partial<Record<Method, string>>): MethodText {
   const t = useTranslations();
   return (method) => {
     const key = `${namespace}.${method}` as MessageKey;

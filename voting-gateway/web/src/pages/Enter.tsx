@@ -1,10 +1,11 @@
 /** Signs in with the access code or key in a voting link's fragment, or with a typed code. */
-import { Suspense, useEffect, useRef, useState, type FormEvent } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation, useParams } from 'wouter';
 import { problemFrom, type Problem } from 'voting-sdk/api/problem';
 import { isKey } from 'voting-sdk/ballot/input';
 import { enterWith } from 'voting-sdk/vote/enter';
+import { withTexts } from '../i18n/sections';
 import { wallet } from '../services/wallet';
 import { session } from '../session';
 import { parseLink, secretOfLink } from 'voting-sdk/vote/link';
@@ -13,8 +14,9 @@ import { Field } from '../ui/Field';
 import { Page } from '../ui/Page';
 import { ProblemNotice, useProblemText } from '../ui/problems';
 import { Skeleton } from '../ui/Skeleton';
-import { ResendLink } from './elections/Access';
 import { GoneElection } from './elections/Restores';
+
+const ResendLink = lazy(() => withTexts('access', () => import('./access/ResendLink')));
 
 /** Whether the code caused the problem. The error is then shown beside the field. */
 const isCodeError = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;

@@ -4,13 +4,14 @@ import type { Method } from 'voting-sdk/api/types';
 import { METHODS } from 'voting-sdk/api/counting';
 import { factsOf, formOf, hasThresholds } from 'voting-sdk/ballot/form';
 import type { MessageKey } from '../../i18n/messages';
-import { useMethodHint, useMethodTitle } from '../../i18n/methods';
+import { useMethodTitle } from '../../i18n/methods';
 import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { NumberField, SelectField } from '../admin/fields';
 import { maxSeats } from '../admin/methods';
 import { SettingFields } from '../admin/SettingFields';
+import { useMethodHint } from '../admin/useMethodHint';
 import { CHOICES, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 import { CheckList, namesAt, placesOf } from './CheckList';
 

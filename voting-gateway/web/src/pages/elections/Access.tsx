@@ -1,7 +1,5 @@
-/** Help for a voter whose link or browser is in the way. The code and texts load only when they are needed. */
+/** Help for a voter whose browser is in the way. The code and texts load only when they are needed. */
 import { lazy } from 'react';
 import { withTexts } from '../../i18n/sections';
 
 export const NoStorage = lazy(() => withTexts('access', () => import('../access/NoStorage')));
-export const OtherLink = lazy(() => withTexts('access', () => import('../access/OtherLink')));
-export const ResendLink = lazy(() => withTexts('access', () => import('../access/ResendLink')));

@@ -13,12 +13,12 @@ import { ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { isHidden } from '../sealed/sealing';
-import { OtherLink } from './Access';
 import { Extra } from './Extras';
 import { OwnWeight } from './OwnWeight';
 import { Secrecy } from './Secrecy';
 
 const NotOnRoll = lazy(() => withTexts('signIn', () => import('../signIn/NotOnRoll')));
+const OtherLink = lazy(() => withTexts('access', () => import('../access/OtherLink')));
 
 /** The statuses that have a notice of their own. */
 const EXPLAINED = ['cancelled', 'closed', 'not-on-roll', 'not-open-yet', 'already-voted'] as const;
