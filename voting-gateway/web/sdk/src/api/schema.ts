@@ -8674,7 +8674,7 @@ export interface components {
             seats: number;
             /**
              * Format: uint64
-             * @description The number of votes that equals 100 %. Omitted if shares do not apply.
+             * @description The number of votes that equals 100 %: the base of the `majority`, or else the valid votes. Omitted if shares do not apply.
              */
             share_of?: number;
             /** @description The ties on which a seat may have depended, in the order of the count. */
@@ -10076,7 +10076,11 @@ export interface components {
             represented: boolean;
             /** @description Whether a ballot can be cast now, or else why not. */
             status: components["schemas"]["VotingStatus"] & unknown;
-            /** @description Who has cast a ballot for the voter, online or on paper. Omitted if nobody has. */
+            /**
+             * @description Who has cast the voter's ballot, online or on paper. Omitted if nobody has.
+             *
+             *     A voter who has two is told of the one that counts.
+             */
             voted?: components["schemas"]["VotedBy"] & unknown;
         };
         /**
