@@ -137,7 +137,7 @@ impl Wording<'_> {
         let name = names.into_iter().find(|(named, _)| *named == required);
         let rule = name.map_or_else(|| format!("majority ({required})"), |(_, name)| name.to_owned());
         Some(match majority.needed {
-            Some(needed) => format!("{rule} {reached}: it takes {}", self.votes(needed)),
+            Some(needed) => format!("{rule} {reached}: {} needed", self.votes(needed)),
             None => format!("{rule} {reached}: the roll's total weight is not known"),
         })
     }
@@ -213,15 +213,15 @@ pub(crate) fn describe_audience(name: &str, voters: u64) -> String {
 pub(crate) fn rules(contest: &Contest) -> Vec<String> {
     let thresholds = contest.thresholds;
     let votes = if contest.method.form() == BallotForm::Scores { "points" } else { "votes" };
-    let goal = if thresholds.is_motion() { "to carry the motion" } else { "to win" };
+    let who = if thresholds.is_motion() { "the motion" } else { "a winner" };
     let blank = if thresholds.is_motion() { "abstentions" } else { "blank ballots" };
     let majority = match thresholds.majority() {
-        Majority::Simple => Some(format!("{goal} takes more than half of the {votes}; {blank} do not count")),
-        Majority::TwoThirds => Some(format!("{goal} takes two thirds of the {votes}; {blank} do not count")),
-        Majority::Absolute => Some(format!("{goal} takes more than half of the {votes} of the whole roll, however many vote")),
+        Majority::Simple => Some(format!("{who} needs more than half of the {votes}; {blank} do not count")),
+        Majority::TwoThirds => Some(format!("{who} needs two thirds of the {votes}; {blank} do not count")),
+        Majority::Absolute => Some(format!("{who} needs more than half of the {votes} of the whole roll, however many vote")),
         _ => match thresholds.required() {
-            Some(required) => Some(format!("{goal} takes {required}")),
-            None => thresholds.is_motion().then(|| format!("{goal} takes more votes for it than against it")),
+            Some(required) => Some(format!("{who} needs {required}")),
+            None => thresholds.is_motion().then(|| format!("{who} needs more votes for than against")),
         },
     };
     let quorum = (thresholds.quorum_percent > 0).then(|| match thresholds.quorum_of() {
@@ -313,15 +313,15 @@ mod tests {
         assert_eq!(last(&motion, &[0, 1]), "No option has the required majority: the motion has failed.");
         assert_eq!(last(&people, &[0, 1]), "No option has the required majority: nobody is elected.");
         assert_eq!(last(&people, &[]), "No option received any votes: nobody is elected.");
-        assert_eq!(last(&people, &[0, 0, 1]), "majority of two thirds reached: it takes 2 votes");
+        assert_eq!(last(&people, &[0, 0, 1]), "majority of two thirds reached: 2 votes needed");
     }
 
     #[test]
     fn a_motion_is_rejected_even_if_its_opponents_have_the_majority() {
         let motion = asked(&["For", "Against"], Thresholds::default().with_required("3/4".parse().unwrap()).as_motion());
         let (carried, rejected) = (lines(&motion, &[0, 0]), lines(&motion, &[1, 1]));
-        assert!(carried.ends_with("(at least 3/4 of the votes cast) reached: it takes 2 votes\nThe motion is carried.\n"));
-        assert!(rejected.ends_with("(at least 3/4 of the votes cast) missed: it takes 2 votes\nThe motion is rejected.\n"));
+        assert!(carried.ends_with("(at least 3/4 of the votes cast) reached: 2 votes needed\nThe motion is carried.\n"));
+        assert!(rejected.ends_with("(at least 3/4 of the votes cast) missed: 2 votes needed\nThe motion is rejected.\n"));
     }
 
     #[test]
@@ -345,7 +345,7 @@ mod tests {
             "2 ballots with 90 votes, 20 of them blank\n\
              Percentages are of the total weight of the roll, cast or not: 100\n\
              quorum reached: 50 % of all votes on the roll (100 in total) are 50, and 90 were cast\n\
-             absolute majority reached: it takes 51 votes\n"
+             absolute majority reached: 51 votes needed\n"
         );
     }
 

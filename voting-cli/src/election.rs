@@ -1,7 +1,7 @@
 //! Explains how secret an election is, and whether and how the caller can vote in it.
 
 use voting_client::api::CannotVoteReason;
-use voting_core::election::{BallotForm, Secrecy, SecrecyLevel};
+use voting_core::election::{BallotForm, Contest, Secrecy, SecrecyLevel};
 
 use crate::output::sanitize;
 
@@ -32,6 +32,14 @@ pub(crate) fn explain_reason(reason: &str) -> &str {
     CannotVoteReason::named(reason).map_or(reason, |known| known.explanation())
 }
 
+/// Returns the options of `voting vote` that answer these contests.
+pub(crate) fn vote_options(contests: &[Contest]) -> &'static str {
+    match contests {
+        [contest] => vote_option(contest.method.form()),
+        _ => "--contest 1:NAME --contest 2:NAME",
+    }
+}
+
 /// Returns the option of `voting vote` for a ballot form.
 pub(crate) const fn vote_option(form: BallotForm) -> &'static str {
     match form {
@@ -43,7 +51,16 @@ pub(crate) const fn vote_option(form: BallotForm) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use voting_core::testing::definition;
+
     use super::*;
+
+    #[test]
+    fn several_questions_are_answered_with_contest() {
+        let contest = definition(1, &["Ada", "Bob"]).contests.remove(0);
+        assert_eq!(vote_options(std::slice::from_ref(&contest)), "--choice NAME");
+        assert!(vote_options(&[contest.clone(), contest]).starts_with("--contest 1:NAME"));
+    }
 
     #[test]
     fn a_reason_of_a_newer_gateway_is_shown_by_its_name() {

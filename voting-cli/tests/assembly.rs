@@ -23,7 +23,7 @@ const CASES: [Case; 4] = [
         said: "2 ballots with 90 votes, 20 of them blank\n\
                Percentages are of the total weight of the roll, cast or not: 100\n\
                quorum reached: 80 % of all votes on the roll (100 in total) are 80, and 90 were cast\n\
-               absolute majority reached: it takes 51 votes\n",
+               absolute majority reached: 51 votes needed\n",
     },
     Case {
         title: "Budget",

@@ -36,6 +36,7 @@ fn two_tellers_count_the_paper_across_restarts() {
     assert_eq!(ann.json(&["paper", "status", &id, "--search", "four"])[0]["marked"], false);
     let closed = ann.run(&["elections", "close", &id]).exits(0).stderr;
     assert!(closed.contains("settle who voted on paper") && closed.contains("voting paper settle"), "{closed}");
+    ann.run(&["elections", "show", &id]).exits(0).says("0 of 4 voters online");
 
     let server = server.kill_and_restart();
     assert!(ann.run(&["paper", "settle", &id]).exits(0).stdout.contains("voting paper count"));

@@ -11,7 +11,7 @@ use crate::support::{Ended, Person};
 const CLUB: &str = "Member no;Name;Section;Weight\n1;Ann;Youth;10\n2;Ben;Youth;1\n3;Cem;Youth;1\n4;Dan;Adults;1\n5;Eve;Adults;1\n";
 const PDF: &[u8] = b"%PDF-1.4\n%%EOF\n";
 pub(crate) const PHOTO: &[u8] = include_bytes!("../../voting-gateway/tests/photos/palette.png");
-const THREE_QUARTERS: &str = "to carry the motion takes at least 3/4 of the votes cast";
+const THREE_QUARTERS: &str = "the motion needs at least 3/4 of the votes cast";
 
 /// Starts a network whose office has imported the club's members.
 pub(crate) fn club() -> (Network, Office) {
@@ -59,8 +59,8 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
         let result = admin.run(command).exits(0).says("5 ballots, including 1 abstention").says("The motion is carried.");
-        let result = result.says("majority (at least 3/4 of the votes cast) reached: it takes 3 votes");
-        assert!(!result.stdout.contains("elected"), "{result:?}");
+        let result = result.says("majority (at least 3/4 of the votes cast) reached: 3 votes needed");
+        assert!(!result.stdout.contains("elected") && !result.stdout.contains("plurality"), "{result:?}");
     }
     assert_eq!(admin.json(&["elections", "results", &id])["contests"][0]["required_majority"]["denominator"], 4);
     let saved = admin.json(&["elections", "files", &id, "-o", &admin.path("papers").display().to_string()]);

@@ -9,6 +9,7 @@ use voting_client::sign_in::SignIn;
 
 use crate::client::Client;
 use crate::context::Context;
+use crate::election::vote_options;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
 use crate::session::account_name;
@@ -106,9 +107,17 @@ async fn sign_in_with_link(link: &Link, context: &Context) -> Result<()> {
     let user = client.sign_in_with_code(&link.code, link.election.as_deref()).await?;
     address::remember(client.address())?;
     let election = user.election_id.clone().unwrap_or_default();
+    // The sign-in has worked, so a hint that cannot be fetched must not fail the command.
+    let shown = match election.parse() {
+        Ok(id) => client.election(id).await.ok(),
+        Err(_) => None,
+    };
+    // A meeting has no questions of its own.
+    let shown = shown.filter(|shown| shown.election.full.quorum_rule.is_none());
+    let how = shown.map_or("--choice NAME", |shown| vote_options(&shown.election.contests));
     context.out.result(&user, || {
         let voter = if user.name.is_empty() { "a voter".to_owned() } else { user.name.clone() };
-        format!("signed in at {} as {voter}, for one election; to vote: voting vote {election} --choice NAME", client.address())
+        format!("signed in at {} as {voter}, for one election; to vote: voting vote {election} {how}", client.address())
     })
 }
 

@@ -9,7 +9,7 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_client::api::{LevelOfSecrecy, ResultAccount, Scale};
+use voting_client::api::{LevelOfSecrecy, QuestionKind, ResultAccount, Scale};
 use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
@@ -203,7 +203,10 @@ fn describe_contest(account: &ResultAccount) -> String {
         return format!("\n{title}\n{}", words.lines());
     }
     let (options, method) = (options_table(account), CountMethodId::from(account.method));
-    let mut text = format!("\n{title}, recounted here by {method}\n{options}\n{}", words.lines());
+    // A proposal is decided by its majority, which the lines below state. The method's name would suggest another rule.
+    let is_by_majority = account.kind == QuestionKind::Motion || (account.kind.is_proposal() && account.majority.is_some());
+    let by = if is_by_majority { String::new() } else { format!(" by {method}") };
+    let mut text = format!("\n{title}, recounted here{by}\n{options}\n{}", words.lines());
     if account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(
             "This contest has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
@@ -239,7 +242,8 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, votes: 
     if is_meeting {
         rows.extend([("members", format!("{} on the roll", counts.roll_size)), ("votes", votes.len().to_string())]);
     } else {
-        let voters = format!("{} voted, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size);
+        let online = if election.is_some_and(|election| election.terms().paper().is_some()) { " online" } else { "" };
+        let voters = format!("{} voted{online}, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size);
         rows.extend([("ballots", counts.ballots.to_string()), ("voters", voters)]);
     }
     rows.extend(election.map(|election| ("roll", describe_roll(election).to_owned())));

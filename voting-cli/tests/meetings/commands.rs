@@ -72,10 +72,10 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     dan.line("meetings proxy LINK --holder ben").exits(0).says("held by Ben");
     dan.line("meetings proxy LINK --revoke").exits(0).says("none").says("still counts");
     dan.line("meetings proxy LINK --holder Ann").exits(0);
-    admin.line("meetings proxy Spring 5 --holder 1").exits(0).says("held by 1 Ann");
+    admin.line("meetings proxy Spring 5 --holder 1").exits(0).says("(1) now holds the proxy for");
     admin.line("meetings proxy Spring 6 --holder 1").exits(3).says("proxy_cap");
     admin.line("meetings proxy Spring 6 --holder 2").exits(0);
-    admin.line("meetings proxy Spring 6 --revoke").exits(0).says("The proxy of 6 is revoked");
+    admin.line("meetings proxy Spring 6 --revoke").exits(0).says("(6) is revoked");
     assert_eq!(admin.json(&["meetings", "proxy", "Spring"]).as_array().unwrap().len(), 2);
 
     admin.line("meetings open Spring").exits(0).says("NOT met: 0 members, 3 needed");
@@ -129,8 +129,9 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     // Three of five are less than two thirds of those present, although nobody is against.
     admin.line("meetings ask Spring --title Boat --motion --majority 2/3 --majority-of present --by-name").exits(0);
     ann.line("vote LINK --choice For --for-all").exits(0);
-    admin.line("meetings close-vote Spring").exits(0).says("it takes 4").says("The motion is rejected.");
+    admin.line("meetings close-vote Spring").exits(0).says("4 votes needed").says("The motion is rejected.");
     assert_eq!(votes_for(&admin.json(&["elections", "results", "Boat"]), "For"), 3);
+    admin.line("elections results Spring").exits(3).says("is a meeting").says("voting meetings show");
     admin.line("meetings ask Spring --title Oars --motion").exits(0).says("from the floor");
     admin.line("meetings cancel-vote Spring --reason Withdrawn").exits(0).says("cancelled");
     admin.line("meetings check-out Spring 2").exits(0).says("absent");
@@ -140,7 +141,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     ann.line(&format!("export Spring -o {bundle}")).exits(0);
     let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows").says("in the minutes");
     let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted ahead");
-    let verified = verified.says("12 steps, of which members signed 5. 7 steps rest on the officer's word");
+    let verified = verified.says("12 steps recorded, 5 signed by members. 7 steps rest on the officer's word");
     assert_eq!(verified.stderr.matches("is in the bundle").count(), 12, "{verified:#?}");
     let shown = ann.person.json(&["verify", &bundle]);
     assert_eq!((&shown["votes"][0]["prepared"], &shown["votes"][0]["represented"]["voters"]), (&json!(true), &json!(2)));
@@ -285,5 +286,5 @@ fn in_an_ordinary_election_a_member_who_votes_in_person_overrules_their_proxy() 
     assert_eq!((votes_for(&result, "Ada"), votes_for(&result, "Bob")), (json!(2), json!(1)));
     let bundle = admin.path("bundle").display().to_string();
     admin.line(&format!("export {id} -o {bundle}")).exits(0);
-    admin.line(&format!("verify {bundle}")).exits(0).says("2 steps, of which members signed 1. 1 step rests");
+    admin.line(&format!("verify {bundle}")).exits(0).says("2 steps recorded, 1 signed by members. 1 step rests");
 }

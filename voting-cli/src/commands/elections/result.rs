@@ -2,13 +2,14 @@
 
 use serde::Serialize;
 use voting_core::election::Phase;
-use voting_gateway::api::RestoreModel;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
+use voting_gateway::api::{AwaitedPaper, ParsedElection, RestoreModel};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 use crate::naming::readable;
+use crate::output::Format;
 
 /// A result, and the restores that its reader should know of.
 #[derive(Serialize)]
@@ -23,7 +24,11 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
     let client = &client;
     let election = client.election(id).await?.election;
-    let (result, text) = crate::result::fetch(client, &election).await?;
+    let (result, text) = match crate::result::fetch(client, &election).await {
+        // Programs get the server's own words.
+        Err(error) if context.out.format() != Format::Json => return Err(explain(error, &election)),
+        fetched => fetched?,
+    };
     context.out.result(&Shown { result: &result, restores: &election.full.restores }, || text)?;
     let has_unfilled = |contest: &ContestResult| contest.options.iter().map(|option| option.seats).sum::<u16>() < contest.seats;
     if election.full.managed
@@ -34,4 +39,25 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
         run_off::mention(&client.office().election(id), context).await;
     }
     Ok(())
+}
+
+/// Rewords a refusal if the election shows why it has no result.
+fn explain(error: CliError, election: &ParsedElection) -> CliError {
+    let (id, title) = (election.id, &election.full.title);
+    let (what, next) = match (error.code.as_deref(), election.full.awaits_paper) {
+        (Some("not_in_a_meeting"), _) => (
+            format!("`{title}` is a meeting, and each of its votes has its own result"),
+            format!("run the command again with the title of a vote; to list them: voting meetings show {id}"),
+        ),
+        (Some("results_hidden"), Some(AwaitedPaper::Settlement)) => (
+            "voting has closed, but there is no result yet: the list of who voted on paper is not final".to_owned(),
+            format!("an organiser makes it final, and two tellers then count the paper ballots: voting paper settle {id}"),
+        ),
+        (Some("results_hidden"), Some(AwaitedPaper::Figures)) => (
+            "voting has closed, but there is no result yet: the paper ballots are still being counted".to_owned(),
+            format!("wait for the tellers; an organiser can see which figures are missing: voting paper status {id}"),
+        ),
+        _ => return error,
+    };
+    CliError { what, next, ..error }
 }

@@ -9,7 +9,7 @@ use voting_gateway::api::{
 use super::{ElectionArg, format_time};
 use crate::context::Context;
 use crate::decision::describe_audience;
-use crate::election::{describe_secrecy, vote_option};
+use crate::election::{describe_secrecy, vote_options};
 use crate::exit::{CliError, Result};
 use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
@@ -78,14 +78,15 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
         ("closes", format_time(election.closes_at, out)),
     ];
     if election.phase != Phase::Cancelled {
-        rows.push(("turnout", format!("{} of {} voters", election.full.voted, election.full.roll_size)));
+        let online = if terms.paper().is_some() { " online" } else { "" };
+        rows.push(("turnout", format!("{} of {} voters{online}", election.full.voted, election.full.roll_size)));
     }
     rows.extend(
         election
             .full
             .roll_weight
             .filter(|weight| scale.is_weighted(election.full.roll_size, *weight))
-            .map(|weight| ("roll weighs", scale.format(weight))),
+            .map(|weight| ("total votes", scale.format(weight))),
     );
     let secrecy = election.secrecy().map_or_else(|| election.full.secrecy.clone(), describe_secrecy);
     rows.extend([("set up by", election.full.created_by.clone()), ("ballots", secrecy)]);
@@ -133,10 +134,7 @@ fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
     let standing = election.standing();
     let mut lines = standing::describe(&standing, election.full.reason.as_deref());
     if standing.status == VotingStatus::CanVote && election.full.reason.is_none() {
-        let how = match election.contests.as_slice() {
-            [contest] => vote_option(contest.method.form()),
-            _ => "--contest 1:NAME --contest 2:NAME",
-        };
+        let how = vote_options(&election.contests);
         let weight = election.full.my_weight.filter(|weight| *weight != scale.one());
         lines.extend(weight.map(|weight| format!("Your votes: {}.", scale.format(weight))));
         lines.push(format!("Vote with: voting vote {} {how}", election.id));

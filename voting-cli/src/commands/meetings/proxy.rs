@@ -37,15 +37,22 @@ pub(super) struct Args {
     revoke: bool,
 }
 
+/// Names a member in a sentence.
+fn named(name: &str, label: &str) -> String {
+    if name.is_empty() { label.to_owned() } else { format!("{name} ({label})") }
+}
+
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     if let Some(member) = &args.member {
         refuse_link(&args.meeting)?;
         let member = managed(&context.client()?, &args.meeting).await?.record_proxy_full(member, args.holder.as_deref()).await?;
         context.out.result(&member, || match &member.holder {
-            Some(_) => format!("The proxy of {} is held by {}.", member.label, holder_of(&member)),
+            Some(holder) => {
+                format!("{} now holds the proxy for {}.", named(&holder.name, &holder.label), named(&member.name, &member.label))
+            }
             None => format!(
-                "The proxy of {} is revoked. A ballot already cast for them still counts, unless they vote themselves.",
-                member.label
+                "The proxy for {} is revoked. A ballot already cast for them still counts, unless they vote themselves.",
+                named(&member.name, &member.label)
             ),
         })?;
         warn_of_proxies(&member.warnings, context);

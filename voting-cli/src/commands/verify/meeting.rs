@@ -78,7 +78,11 @@ impl Steps {
     pub(super) fn describe(self) -> String {
         let Self { signed_by_members, on_officers_word } = self;
         let all = pluralize(signed_by_members + on_officers_word, "step", "steps");
-        let text = format!("Attendance and proxies: {all}, of which members signed {signed_by_members}.");
+        let text = match (signed_by_members, on_officers_word) {
+            (0, 0) => "Attendance and proxies: nothing was recorded.".to_owned(),
+            (0, _) => format!("Attendance and proxies: {all} recorded, none signed by a member."),
+            (signed, _) => format!("Attendance and proxies: {all} recorded, {signed} signed by members."),
+        };
         match on_officers_word {
             0 => text + "\n",
             steps => {
