@@ -110,7 +110,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
             <RelevantDate election={election} group={group} />
           </p>
           {group !== 'upcoming' && !isCancelled(election.phase) && (
-            <p>{t('turnout', { voted: formatNumber(election.voted, region), roll: formatNumber(election.roll_size, region) })}</p>
+            <p>{t(election.standing?.paper ? 'turnoutOnline' : 'turnout', { voted: formatNumber(election.voted, region), roll: formatNumber(election.roll_size, region) })}</p>
           )}
         </div>
       </div>

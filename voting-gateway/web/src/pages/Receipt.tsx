@@ -42,6 +42,11 @@ export default function Receipt() {
   const standing = election?.standing;
   const onPaper = standing?.paper && <Extra part="standing" of={standing.paper} />;
   const mayVote = canVote({ standing });
+  const toResult = election?.phase === 'published' && (
+    <p className="no-print">
+      <Link href={`${path}/result`}>{about('result')}</Link>
+    </p>
+  );
 
   if (error && problemFrom(error).code === 'unknown_election') {
     return (
@@ -89,6 +94,7 @@ export default function Receipt() {
                 )}
               </div>
             )}
+            {toResult}
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
             <Stub receipt={found} election={election} />
             <MissingBallots election={election} showsReplaced />
@@ -97,13 +103,14 @@ export default function Receipt() {
             </p>
           </Page>
         ) : (
-          <Page title={t('missingTitle')} back={back} narrow>
+          <Page title={t(onPaper ? 'title' : 'missingTitle')} back={back} narrow>
             {onPaper || (
               <Notice title={t(election?.hasVoted ? 'elsewhereTitle' : 'notVotedTitle')}>
                 <p>{t(election?.hasVoted ? 'elsewhereBody' : 'notVotedBody')}</p>
                 <ButtonLink to={election?.hasVoted ? '/app/check' : path}>{t(election?.hasVoted ? 'toCheck' : 'toElection')}</ButtonLink>
               </Notice>
             )}
+            {toResult}
           </Page>
         )
       }

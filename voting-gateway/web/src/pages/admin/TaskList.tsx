@@ -134,7 +134,7 @@ function Item({ task, isNext, election, voted, roll, onAsk, onChanged }: ItemPro
         {issues.map((issue) => (
           <p key={`${issue.question ?? ''} ${issue.code}`}>{issueText(issue)}</p>
         ))}
-        {name === 'open' && phase === 'open' && <Turnout phase={phase} voted={voted} roll={roll} />}
+        {name === 'open' && phase === 'open' && <Turnout phase={phase} voted={voted} roll={roll} isOnlineOnly={!!election.paper} />}
         {note.textKey && <TaskDescription note={note} election={election} />}
         {name === 'key' && state !== 'done' && <Visits election={election} />}
         {actions[0] === 'trustees' && sealing && <TrusteeLinks title={election.title} sealing={sealing} />}

@@ -20,7 +20,7 @@ export function Facts({ election }: { election: Election }) {
         <dt>{t('createdBy')}</dt>
         <dd>{election.created_by}</dd>
       </dl>
-      <Turnout phase={election.phase} voted={turnout.voted} roll={turnout.roll_size} />
+      <Turnout phase={election.phase} voted={turnout.voted} roll={turnout.roll_size} isOnlineOnly={!!election.paper} />
     </>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslations } from 'use-intl';
+import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
@@ -8,13 +9,15 @@ export function Secrecy({ election, before }: { election: Election; before?: str
   const t = useTranslations('election');
   const level = secrecyLevel(election);
   if (!election.weights_may_reveal) {
+    // The gateway warns of revealing weights only until voting ends. After that, its silence promises nothing.
+    const hasEnded = isOver(election.phase) || isCancelled(election.phase);
     return (
       <p>
         {before && `${before} `}
-        {t(`secrecy.${level}`)}
+        {!hasEnded && t(`secrecy.${level}`)}
         {level === 'secret' && ` ${t('secrecy.operator')}`}
         {hasWeakThreshold(election) && ` ${t('secrecy.weak')}`}
-        {isMixed(election) && ` ${t('secrecy.mixed')}`}
+        {!isCancelled(election.phase) && isMixed(election) && ` ${t('secrecy.mixed')}`}
       </p>
     );
   }

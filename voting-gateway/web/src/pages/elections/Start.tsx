@@ -31,14 +31,16 @@ interface StartProps {
 /** The voting period and the main button, or the reason why the user cannot vote. */
 export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
-  const { status, paper, online } = election.standing ?? {};
+  const { status, paper, online, proxies_left: left = 0 } = election.standing ?? {};
   const account = useAccount();
   useAnnounceOpening(status);
   const links = <ResultLinks election={election} path={path} />;
+  const due = left > 0 && <Extra part="proxiesLeft" count={left} />;
 
   if (paper || status === 'no-question') {
     return (
       <Extra part="standing" of={paper ?? 'no-question'}>
+        {due}
         <div className="row">
           {links}
           {canVote(election) && <ButtonLink to={`${path}/vote`}>{t(online ? 'again' : 'start')}</ButtonLink>}
@@ -48,7 +50,8 @@ export function Start({ election, path }: StartProps) {
   }
   if (status === 'can-vote-again') {
     return (
-      <Notice tone="success" title={t('againTitle')}>
+      <Notice tone={due ? 'info' : 'success'} title={t('againTitle')}>
+        {due}
         <p>{t('againBody')}</p>
         <VotingPeriod election={election} />
         <div className="row">
@@ -80,9 +83,10 @@ export function Start({ election, path }: StartProps) {
   }
   const known = EXPLAINED.find((one) => one === status);
   return (
-    <Notice tone={known === 'already-voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
+    <Notice tone={known === 'already-voted' && !due ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
       {known === 'not-open-yet' && hasFixedDates(election) && <VotingPeriod election={election} />}
       {known && <p>{t(`reasons.${known}.body`)}</p>}
+      {due}
       {known === 'not-on-roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
       {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
       {!isOver(election.phase) && <OwnWeight election={election} />}

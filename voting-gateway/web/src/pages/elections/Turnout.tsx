@@ -8,17 +8,19 @@ interface TurnoutProps {
   phase: string;
   voted: number;
   roll: number;
+  /** Whether there may be paper ballots, which `voted` leaves out. */
+  isOnlineOnly?: boolean;
 }
 
 /** How many have voted, in words and as a bar; a cancelled election has no figures. */
-export function Turnout({ phase, voted, roll }: TurnoutProps) {
+export function Turnout({ phase, voted, roll, isOnlineOnly }: TurnoutProps) {
   const t = useTranslations('elections');
   const locale = useRegion();
   if (isCancelled(phase)) return null;
   return (
     <div className="turnout">
       <p className="small">
-        {t('turnout', { voted: formatNumber(voted, locale), roll: formatNumber(roll, locale) })}{' '}
+        {t(isOnlineOnly ? 'turnoutOnline' : 'turnout', { voted: formatNumber(voted, locale), roll: formatNumber(roll, locale) })}{' '}
         <span className="muted">({formatShare(shareOf(voted, roll), locale)})</span>
       </p>
       <div className="meter" aria-hidden="true">

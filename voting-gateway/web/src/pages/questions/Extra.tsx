@@ -3,7 +3,7 @@ import { type ComponentProps, type ComponentType, lazy, type ReactNode } from 'r
 import { withTexts } from '../../i18n/sections';
 import { LinkedText } from '../files';
 import { Candidate, ReopenNote } from './Candidate';
-import { Precedence, StandingNotice } from './StandingNotice';
+import { Precedence, ProxiesLeft, StandingNotice } from './StandingNotice';
 import { Terms, Weight, Wording } from './Terms';
 
 const PARTS = {
@@ -12,6 +12,7 @@ const PARTS = {
   precedence: Precedence,
   // As large as all the rest, and rarely needed.
   proxies: lazy(() => withTexts('phone', () => import('../meeting/phone/ElectionProxies'))),
+  proxiesLeft: ProxiesLeft,
   reopen: ReopenNote,
   standing: StandingNotice,
   terms: Terms,

@@ -20,6 +20,16 @@ export function StandingNotice({ of, children }: StandingProps): ReactNode {
   );
 }
 
+/** Tells a holder of proxies that they are not done yet. */
+export function ProxiesLeft({ count }: { count: number }): ReactNode {
+  const t = useTranslations('questions');
+  return (
+    <p>
+      <strong>{t('proxiesLeft', { count })}</strong>
+    </p>
+  );
+}
+
 /** Says which ballot counts if somebody votes both ways. */
 export function Precedence({ paper }: { paper: NonNullable<Election['paper']> }): ReactNode {
   const t = useTranslations('questions.precedence');

@@ -82,7 +82,7 @@ function Uncounted({ election }: { election: Election }) {
   return (
     <Page title={t('title')} back={{ to: `/app/elections/${id}`, label: title }}>
       {election.awaits_paper ? <PaperWait election={election} /> : <ResultNote election={election} />}
-      <Turnout phase={phase} voted={election.voted} roll={election.roll_size} />
+      <Turnout phase={phase} voted={election.voted} roll={election.roll_size} isOnlineOnly={!!election.paper} />
       {election.sealing && (
         <Details>
           <SealingCard election={election} />
@@ -185,7 +185,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
         </dl>
       )}
       <div className="card">
-        <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} />
+        <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} isOnlineOnly={!!election.paper && result.phase === 'open'} />
       </div>
       {accounts.map((account) => (
         <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />

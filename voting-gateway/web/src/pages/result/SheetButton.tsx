@@ -39,13 +39,20 @@ export function SheetButton({ election, accounts }: { election: Election; accoun
     const words = {
       question: election.title,
       option: t('option'),
-      votes: t('votes'),
+      figures: {
+        votes: t('votes'),
+        'first-preferences': t('firstPreferences'),
+        'final-round': t('total'),
+        points: t('points'),
+        victories: t('columns.victories'),
+      },
       share: t('share'),
       outcome: t('outcome'),
       blank: t('blank'),
       abstentions: t('abstentions'),
       invalid: t('invalid'),
-      won: (seats: number) => (seats > 1 ? t('seatsWon', { count: seats }) : t('won')),
+      won: (seats: number, kind: Account['kind']) =>
+        kind === 'lists' ? t('seatsWon', { count: seats }) : t(kind === 'candidates' ? 'elected' : 'won'),
       vacant: (seats: number) => t('vacant', { count: seats }),
     };
     const text = sheetOf(accounts, words, decimalSign(region), factsOf);

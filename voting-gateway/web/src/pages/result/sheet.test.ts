@@ -3,7 +3,8 @@ import type { Account } from './account';
 import { cell, sheetOf } from './sheet';
 import { accountOf } from './testing';
 
-const WORDS = { question: 'Question', option: 'Option', votes: 'Votes', share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant' };
+const figures = { votes: 'Votes', 'first-preferences': 'First preferences', 'final-round': 'Final count', points: 'Points', victories: 'Wins' };
+const WORDS = { question: 'Question', option: 'Option', figures, share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant' };
 const account = accountOf([{ name: '=HYPERLINK("x")', votes: 5, share: '62.5', mark: 'won', seats: 1 }, { name: 'Ann; Lee', votes: 3 }], { title: 'Who, or what?', blank: 2 });
 
 it('keeps text text, whatever a spreadsheet makes of it', () => {
@@ -16,6 +17,18 @@ it('keeps text text, whatever a spreadsheet makes of it', () => {
     '"Who, or what?",Ann; Lee,3,,',
     '"Who, or what?",Blank,2,,',
     '',
+  ]);
+});
+
+it('has the figures that decide a ranking beside the first preferences', () => {
+  const ranked = accountOf([{ name: 'Ada', votes: 3, deciding: '5.00000', mark: 'won', seats: 1 }, { name: 'Bob', votes: 3, deciding: '3.5' }], { method: 'instant-runoff', figure: 'final-round' });
+  expect(sheetOf([ranked, accountOf([{ name: 'Cem', votes: 8 }], { title: 'Clerk' })], WORDS, ',').trim().split('\r\n')).toEqual([
+    'Question;Option;Votes;First preferences;Final count;Share;Outcome',
+    'Chair;Ada;;3;5;;Elected',
+    'Chair;Bob;;3;3,5;;',
+    'Chair;Blank;;0;;;',
+    'Clerk;Cem;8;;;;',
+    'Clerk;Blank;0;;;;',
   ]);
 });
 

@@ -1,17 +1,22 @@
 /** Exports a result as CSV. */
-import { type Account, scaleOf } from './account';
+import { formOf } from 'voting-sdk/ballot/form';
+import { type Account, decidingOf, hasTotals, scaleOf } from './account';
+
+/** The kinds of figure, in the order of their columns. */
+const FIGURES = ['votes', 'first-preferences', 'final-round', 'points', 'victories'] as const;
+type Figure = Account['figure'];
 
 interface SheetWords {
   question: string;
   option: string;
-  votes: string;
+  figures: Record<Figure, string>;
   share: string;
   outcome: string;
   blank: string;
   abstentions: string;
   invalid: string;
   /** Returns the label of a winner. */
-  won: (seats: number) => string;
+  won: (seats: number, kind: Account['kind']) => string;
   /** Returns the label of re-open nominations, if it won. */
   vacant: (seats: number) => string;
 }
@@ -33,33 +38,43 @@ export function csvOf(rows: readonly (readonly (string | number)[])[], decimal: 
   return `\uFEFF${rows.map((row) => row.map((value) => cell(value, separator)).join(separator)).join('\r\n')}\r\n`;
 }
 
-/** Returns a question's rows, each with an option, its votes, its share and its outcome. */
-function rowsOf(account: Account, words: SheetWords, decimal: string): string[][] {
+/** The column of a question's sums from the ballots. */
+const sumOf = ({ method }: Account): Figure => (formOf(method) === 'ranking' ? 'first-preferences' : 'votes');
+
+/** The column of a question's deciding figures, if they are not those sums. */
+const totalOf = (account: Account): Figure | undefined => (hasTotals(account) ? account.figure : undefined);
+
+/** Returns a question's rows, each with an option, its figures, its share and its outcome. */
+function rowsOf(account: Account, columns: readonly Figure[], words: SheetWords, decimal: string): string[][] {
   const { verdict, kind, options, blank, invalid } = account;
-  if (verdict === 'withheld') return [['', '', '', '']];
-  const write = (units: number): string => scaleOf(account).text(units, decimal);
-  const rows = options.map(({ name, votes, share, mark, seats }) => [
-    name,
-    write(votes),
-    share ? `${share.replace('.', decimal)} %` : '',
-    mark === 'won' || mark === 'vacant' ? words[mark](seats) : '',
-  ]);
-  rows.push([kind === 'motion' ? words.abstentions : words.blank, write(blank), '', '']);
-  if (invalid > 0) rows.push([words.invalid, write(invalid), '', '']);
+  if (verdict === 'withheld') return [['', ...columns.map(() => ''), '', '']];
+  const write = (units: number, total = ''): string[] =>
+    columns.map((column) => {
+      if (column === sumOf(account)) return scaleOf(account).text(units, decimal);
+      return column === totalOf(account) ? total.replace('.', decimal) : '';
+    });
+  const rows = options.map((option) => {
+    const { name, votes, share, mark, seats } = option;
+    const outcome = mark === 'won' ? words.won(seats, kind) : mark === 'vacant' ? words.vacant(seats) : '';
+    return [name, ...write(votes, decidingOf(option)), share ? `${share.replace('.', decimal)} %` : '', outcome];
+  });
+  rows.push([kind === 'motion' ? words.abstentions : words.blank, ...write(blank), '', '']);
+  if (invalid > 0) rows.push([words.invalid, ...write(invalid), '', '']);
   return rows;
 }
 
 /**
  * Formats a result as CSV, with the user's decimal separator. A question's facts are repeated on each of its rows, so that they
- * survive sorting and filtering. Facts that no question has get no column.
+ * survive sorting and filtering. Figures and facts that no question has get no column.
  */
 export function sheetOf(accounts: readonly Account[], words: SheetWords, decimal: string, factsOf: (account: Account) => QuestionFacts = () => []): string {
   const facts = accounts.map(factsOf);
   const inUse = (of: QuestionFacts = []): QuestionFacts => of.filter((_, column) => facts.some((other) => other[column]?.[1] !== undefined));
-  const headings = [words.question, words.option, words.votes, words.share, words.outcome, ...inUse(facts[0]).map(([heading]) => heading)];
+  const columns = FIGURES.filter((figure) => accounts.some((account) => figure === sumOf(account) || figure === totalOf(account)));
+  const headings = [words.question, words.option, ...columns.map((figure) => words.figures[figure]), words.share, words.outcome, ...inUse(facts[0]).map(([heading]) => heading)];
   const rows = accounts.flatMap((account, place) => {
     const values = inUse(facts[place]).map(([, value = '']) => value);
-    return rowsOf(account, words, decimal).map((row) => [account.title, ...row, ...values]);
+    return rowsOf(account, columns, words, decimal).map((row) => [account.title, ...row, ...values]);
   });
   return csvOf([headings, ...rows], decimal);
 }

@@ -35,6 +35,8 @@ export default function ElectionProxies(props: Props) {
 const proxiesLeft = (standing: Standing, { id }: Election): number =>
   mandatesIn(standing, id).filter((mandate) => mandate.for !== undefined && isDue(mandate)).length;
 
+const hasVoted = ({ standing }: Election): boolean => standing?.voted === 'voter';
+
 function Own({ election, brief, accountId }: Props & { accountId: string }) {
   const t = useTranslations('phone.proxies');
   const seat = useOwnSeat(election.id, accountId);
@@ -42,7 +44,7 @@ function Own({ election, brief, accountId }: Props & { accountId: string }) {
   if (!standing) return null;
   if (!brief) return <Whole seat={seat} election={election} standing={standing} />;
   const count = proxiesLeft(standing, election);
-  if (election.phase !== 'open' || (count === 0 && election.hasVoted)) return null;
+  if (election.phase !== 'open' || (count === 0 && hasVoted(election))) return null;
   return (
     <>
       <ProxyWarnings warnings={standing.warnings} />
@@ -82,7 +84,9 @@ function Whole({ seat, election, standing }: { seat: Seat; election: Election; s
         isMeeting={false}
       />
       {lostStep && election.restores && !isOver(election.phase) && <LostSteps step={lostStep} />}
-      {(isOpen || election.phase === 'scheduled') && <ProxyPanel seat={seat} standing={standing} isMeeting={false} />}
+      {(isOpen || election.phase === 'scheduled') && (
+        <ProxyPanel seat={seat} standing={standing} isMeeting={false} hasVoted={hasVoted(election)} />
+      )}
       {hasProxyVoted && <p>{t('byProxy')}</p>}
       <Ballots
         seat={seat}

@@ -16,10 +16,13 @@ export function ProxyPanel({
   seat,
   standing: { holder, holds, warnings },
   isMeeting,
+  hasVoted = false,
 }: {
   seat: Seat;
   standing: Standing;
   isMeeting: boolean;
+  /** Whether the member has cast their own ballot, so that a proxy would be of no use. */
+  hasVoted?: boolean;
 }) {
   const t = useTranslations('phone.proxies');
   const id = useId();
@@ -32,6 +35,8 @@ export function ProxyPanel({
     onSettled: refresh,
     gcTime: 0,
   });
+  // After a step, the heading has the focus and must stay.
+  if (hasVoted && holder === undefined && holds.length === 0 && !warnings?.length && step.isIdle) return null;
   return (
     <section className="stack-tight" aria-labelledby={id}>
       <h2 id={id} ref={heading} tabIndex={-1} className="h3 outcome">
@@ -40,10 +45,12 @@ export function ProxyPanel({
       <ProxyWarnings warnings={warnings} />
       {holds.length > 0 && <p>{t('holds', { count: holds.length, names: holds.map(({ name }) => name).join(', ') })}</p>}
       {holder === undefined ? (
-        <Fold title={t('appoint')}>
-          <p>{t(isMeeting ? 'appointInMeeting' : 'appointInElection')}</p>
-          <HolderSearch seat={seat} isBusy={step.isPending} onChoose={step.mutate} />
-        </Fold>
+        !hasVoted && (
+          <Fold title={t('appoint')}>
+            <p>{t(isMeeting ? 'appointInMeeting' : 'appointInElection')}</p>
+            <HolderSearch seat={seat} isBusy={step.isPending} onChoose={step.mutate} />
+          </Fold>
+        )
       ) : (
         <>
           <p>{t(isMeeting ? 'heldInMeeting' : 'heldInElection', { name: holder })}</p>
