@@ -4,10 +4,7 @@ import {
   api,
   arrivesAt,
   cast,
-  closeElection,
   emailOf,
-  eventually,
-  finalResult,
   find,
   heading,
   openBallot,
@@ -19,7 +16,6 @@ import {
   shownText,
   signIn,
   user,
-  VOTERS,
   visit,
 } from './kit';
 
@@ -41,23 +37,6 @@ it('tells a voter on their receipt that the election was cancelled', async () =>
   await heading('This election was cancelled');
   await sees('Reason: A name was wrong');
   expect(shownText()).not.toMatch(/You have voted|nothing more to do/);
-});
-
-it('promises no secrecy once voting has ended, and links a receipt to the result', async () => {
-  const weighted = VOTERS.map((person, at) => ({ email: emailOf(person), weight: 2 ** at }));
-  const id = await openElection('With telling weights', { secrecy: 'secret' }, weighted);
-  await voteAsAlice(id);
-  await sees('Your vote may not stay secret');
-  await closeElection(id);
-  await eventually(() => api('POST', `/elections/${id}/publish-result`, {}));
-  await finalResult(id);
-  await visit(`/app/elections/${id}/receipt`);
-  const toResult = await find('link', /result/i);
-  await sees(/could decrypt your ballot/);
-  expect(shownText()).not.toContain('learn only the result');
-  await user.click(toResult);
-  await sees(/could have decrypted ballots/);
-  expect(shownText()).not.toContain('learn only the result');
 });
 
 it('leads a holder to the ballots that are left, and only then says that all is done', async () => {
