@@ -1,6 +1,6 @@
 //! What this gateway knows about which elections are for members only, and their passes.
 //!
-//! The setting is in the store, where [`Access`](crate::access::Access) reads it. It cannot change once an election is announced,
+//! The setting is in the store, where `Access` reads it. It cannot change once an election is announced,
 //! so it is remembered here for those who cannot wait for the store. An election whose setting is unknown counts as hidden.
 
 use std::collections::HashMap;

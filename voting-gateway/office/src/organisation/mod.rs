@@ -4,6 +4,7 @@ mod profile;
 mod service;
 mod shades;
 
+#[cfg(feature = "minutes")]
 pub(crate) use colour::Colour;
 pub use service::{Organisation, TAG, is_record};
 pub use voting_gateway_mail::Logo;

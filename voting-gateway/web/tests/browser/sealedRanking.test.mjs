@@ -81,7 +81,7 @@ test.describe('a secret ranking', () => {
       await button(page, 'Verify everything').click();
       await page.getByText('All checks passed', { exact: true }).waitFor({ timeout: 60_000 });
       const findings = await page.getByRole('region', { name: 'Verify everything' }).innerText();
-      assert.match(findings, /whoever operates the server could decrypt/);
+      assert.match(findings, /Whoever operates the server could decrypt/);
       assert.match(findings, /Chair: the rankings were shuffled, with proof/);
       assert.match(findings, /Ada\s+0\s+Bob\s+1\s+Cem\s+2/);
       assert.doesNotMatch(findings, /trustee/i);

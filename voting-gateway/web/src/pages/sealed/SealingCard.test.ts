@@ -41,7 +41,7 @@ it('shows who has shuffled the rankings, and who can act now', async () => {
 it('does not call an election guarded if the server can decrypt without its trustees', async () => {
   const box = await card(1, ['Ann', SERVER_TRUSTEE], {});
   expect(box.querySelector('h2')?.textContent).toBe('Secret');
-  expect(box.textContent).toContain('whoever operates the server could decrypt');
+  expect(box.textContent).toContain('Whoever operates the server could decrypt');
 });
 
 it('says what a weak threshold allows, and promises no more', async () => {
