@@ -1,1 +1,0 @@
-import{Jt as e,Pt as t,st as n,xn as r}from"./application-Bc1a2WJc.js";var i=r();function a({at:r}){let a=e(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:t(r,n())})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Jt as e,ft as t,xn as n}from"./application-Bc1a2WJc.js";import r from"./ShortcutTable-BPZvVA3N.js";var i=n();function a(){let n=e(`keyboard`);return(0,i.jsx)(t,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Jt as e,xn as t}from"./application-Bc1a2WJc.js";import{_ as n,g as r,h as i}from"./index-DqF0DSsj.js";var a=t();function o(e){return r(e)?`draft`:n(e)?i(e)?`cancelled`:`over`:e===`open`?`open`:`announced`}function s({phase:t}){let n=e(`admin.meetings.stages`);return(0,a.jsx)(`span`,{className:`chip chip-${t}`,children:n(o(t))})}export{s as t};

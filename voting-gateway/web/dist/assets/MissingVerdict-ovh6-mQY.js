@@ -1,1 +1,0 @@
-import{Jt as e,ft as t,wt as n,xn as r}from"./application-Bc1a2WJc.js";import i from"./MissingNotice-B8_qETXc.js";var a=r();function o({ballot:r,onAgain:o}){let s=e();return(0,a.jsxs)(t,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:r}),(0,a.jsx)(`div`,{children:(0,a.jsx)(n,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

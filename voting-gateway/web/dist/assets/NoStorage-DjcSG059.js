@@ -1,1 +1,0 @@
-import{Jt as e,at as t,xn as n}from"./application-Bc1a2WJc.js";var r=n();function i({of:n}){let i=e(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(t,{tone:`warning`,title:i(`${n}.title`),children:(0,r.jsx)(`p`,{children:i(`${n}.body`)})})})}export{i as default};

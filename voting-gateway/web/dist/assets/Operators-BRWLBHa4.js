@@ -1,1 +1,0 @@
-import{Jt as e,Vt as t,ln as n,xn as r}from"./application-Bc1a2WJc.js";var i=r();function a(){let r=e(`receipt`),{data:a}=n(t);return(0,i.jsx)(`p`,{children:r(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

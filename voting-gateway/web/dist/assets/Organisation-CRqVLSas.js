@@ -1,1 +1,0 @@
-import{Jt as e,ft as t,xn as n}from"./application-Bc1a2WJc.js";import{t as r}from"./OrganisationForm-DJ1QqUxM.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),back:{to:`/app/admin`,label:n(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

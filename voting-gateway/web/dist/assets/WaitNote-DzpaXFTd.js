@@ -1,1 +1,0 @@
-import{Jt as e,at as t,xn as n}from"./application-Bc1a2WJc.js";var r=n();function i({awaited:n}){let i=e(`paper.wait`);return(0,r.jsx)(t,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(n)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Jt as e,at as t,xn as n}from"./application-Bc1a2WJc.js";import{T as r}from"./ballot-BXc8M-cS.js";var i=n();function a({threshold:n,trustees:a}){let o=e(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?(0,i.jsx)(t,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,0 +1,1 @@
+export{default}from"./count.en-75cce2db.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-75cce2db.js"

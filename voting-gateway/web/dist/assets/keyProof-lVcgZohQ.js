@@ -1,1 +1,0 @@
-import{Ht as e,Nt as t,bt as n}from"./ballot-BXc8M-cS.js";import{n as r,r as i}from"./strict-CPdhIYXZ.js";async function a(a,o){let s=r(o),c=i(o,e(await n(`voting/key-proof/v1`,e(a),s)));return`key.${a}.${t(s)}.${t(c)}`}export{a as keyProof};

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-5532df72.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-75cce2db.js"

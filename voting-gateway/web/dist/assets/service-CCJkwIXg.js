@@ -1,1 +1,0 @@
-import{Y as e,w as t,z as n}from"./index-DqF0DSsj.js";var r=e({queryKey:[`mail-setup`],queryFn:()=>n(t.GET(`/mail/setup`))}),i=e=>n(t.PUT(`/mail/setup`,{body:e})),a=()=>n(t.DELETE(`/mail/setup`)),o=()=>n(t.POST(`/mail/setup/consent`)),s=e=>n(t.PUT(`/mail/setup/consent`,{body:e})),c=()=>n(t.POST(`/mail/test`,{body:{}}));export{c as a,i,s as n,r as o,a as r,o as t};

@@ -1,0 +1,1 @@
+export{default}from"./start.en-75cce2db.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-5532df72.js"

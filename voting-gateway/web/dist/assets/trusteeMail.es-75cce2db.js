@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-75cce2db.js"

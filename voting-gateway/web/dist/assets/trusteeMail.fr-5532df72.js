@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-5532df72.js"
