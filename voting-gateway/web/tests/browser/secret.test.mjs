@@ -158,13 +158,16 @@ test('takes a club from an empty server to a secret ranked result, with no step 
   await page.getByText('The rankings were shuffled').waitFor();
   await readMinutes(page, 'Elected: Grace', 'its operator could have decrypted ballots', 'Rankings were shuffled');
 
-  // No honest client seals an invalid ranking, so this one is put into the gateway's answer.
-  await page.route(`**/elections/${id}/secrecy`, async (route) => {
-    const status = await (await route.fetch()).json();
-    await route.fulfill({ json: { ...status, mixes: status.mixes.map((mix) => ({ ...mix, invalid: mix.invalid + 1 })) } });
+  // No honest client seals an invalid ranking, so this one is put into the account that the gateway sends.
+  const forged = await page.context().newPage();
+  await forged.routeWebSocket('**/ws', (socket) => socket.close());
+  await forged.route(`**/elections/${id}/results`, async (route) => {
+    const result = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...result, accounts: result.accounts.map((account) => ({ ...account, invalid: 1 })) } });
   });
-  await page.reload();
-  await page.getByText('11 ballots, 0 blank, 1 invalid').waitFor();
+  await forged.goto(page.url());
+  await forged.getByText('11 ballots, 0 blank, 1 invalid').waitFor();
+  await forged.close();
 
   await page.goto(`/app/admin/new?from=${id}&step=rules`);
   assert.equal(await level(page, 'Secret').isChecked(), true, 'a copy keeps the level');
