@@ -65,19 +65,16 @@ fn title(status: u16) -> &'static str {
 
 impl Problem {
     /// Returns the problem for `code` with a specific explanation. For a code with a fixed text, use `code.into()`.
-    #[doc(hidden)]
     pub fn new(code: Code, detail: impl Into<String>) -> Self {
         Self::build(code.status(), code.as_str(), detail.into()).retry_after(code.retry_after())
     }
 
     /// Like [`Self::new`], with the second status of a code that has two.
-    #[doc(hidden)]
     pub fn with_second_status(code: Code, detail: impl Into<String>) -> Self {
         Self::build(code.second_status(), code.as_str(), detail.into())
     }
 
     /// Returns the problem for a refusal by the authorities, whose code arrives as text. An unknown code gives 422.
-    #[doc(hidden)]
     pub fn refused(code: &str, reason: String) -> Self {
         let known = Code::parse(code);
         debug_assert!(known.is_some(), "`{code}` is missing in codes.rs");
@@ -85,60 +82,51 @@ impl Problem {
     }
 
     /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.
-    #[doc(hidden)]
     pub fn internal(reason: impl std::fmt::Display) -> Self {
         tracing::error!(reason = %crate::log_text::without_addresses(&reason.to_string()), "a request failed by a fault of this server");
         Code::Internal.into()
     }
 
     /// Returns the problem for a request that needs the result of a cancelled election.
-    #[doc(hidden)]
     pub fn cancelled(reason: Option<&str>) -> Self {
         let reason = reason.unwrap_or_default();
         Self::new(Code::Cancelled, format!("the election was cancelled, so it has no result: {reason}"))
     }
 
     /// Returns the problem for a draft that was replaced after the caller read it.
-    #[doc(hidden)]
     pub fn draft_changed(context: Digest) -> Self {
         let detail = format!("somebody else has replaced this draft meanwhile; its context is now \"{context}\"");
         Self::with_second_status(Code::ChangedMeanwhile, detail)
     }
 
     /// Returns the problem for an election that is not in the replica.
-    #[doc(hidden)]
     pub fn no_election(id: ElectionId) -> Self {
         Self::new(Code::UnknownElection, format!("there is no election {id}"))
     }
 
     /// Returns the problem for a body of more than `max` bytes.
-    #[doc(hidden)]
     pub fn too_large(max: usize) -> Self {
         Self::new(Code::BodyTooLarge, format!("the body may take at most {max} bytes"))
     }
 
     /// Returns the problem for an exceeded rate limit.
-    #[doc(hidden)]
     pub fn too_many(detail: impl Into<String>, after: Duration) -> Self {
         Self::new(Code::TooManyRequests, detail).retry_after(after)
     }
 
     /// Adds the errors in individual lines of an uploaded list.
-    #[doc(hidden)]
     pub fn with_lines(mut self, errors: Vec<LineError>) -> Self {
         self.0.body.errors = Some(errors);
         self
     }
 
     /// Replaces the explanation.
-    #[doc(hidden)]
     pub fn reworded(mut self, detail: String) -> Self {
         self.0.body.detail = detail;
         self
     }
 
     /// Returns the stable code as text.
-    #[doc(hidden)]
     pub fn code(&self) -> &str {
         &self.0.body.code
     }
@@ -157,13 +145,11 @@ impl Problem {
     }
 
     /// Returns the explanation.
-    #[doc(hidden)]
     pub fn detail(&self) -> &str {
         &self.0.body.detail
     }
 
     /// Whether this problem has `code`.
-    #[doc(hidden)]
     pub fn is(&self, code: Code) -> bool {
         self.code() == code.as_str()
     }

@@ -30,7 +30,6 @@ impl Field {
 
 impl Problem {
     /// Returns the problem for a field of an election, given by its path in the request.
-    #[doc(hidden)]
     pub fn invalid_field(field: impl Into<String>, reason: impl Display) -> Self {
         let field = field.into();
         let detail = format!("{field}: {reason}");
@@ -38,19 +37,16 @@ impl Problem {
     }
 
     /// Like [`Self::invalid_field`], for a request that is not an election.
-    #[doc(hidden)]
     pub fn about_field(code: Code, field: &str, reason: impl Display) -> Self {
         Self::new(code, format!("{field}: {reason}")).at(field.to_owned(), None)
     }
 
     /// Like [`Self::invalid_field`], with the whole detail.
-    #[doc(hidden)]
     pub fn invalid_at(field: impl Into<String>, detail: impl Into<String>) -> Self {
         Self::new(Code::InvalidDefinition, detail).at(field.into(), None)
     }
 
     /// Returns the problem for a definition with these contests. With them, it can name the field that does not suit a method.
-    #[doc(hidden)]
     pub fn invalid_definition(error: &DefinitionError, contests: &[Contest]) -> Self {
         let problem = Self::new(Code::InvalidDefinition, error.to_string());
         match locate(error, contests) {
