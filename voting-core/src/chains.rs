@@ -12,7 +12,7 @@
 
 use crate::codec::Canonical as _;
 use crate::epoch::Genesis;
-use crate::ids::{ChainId, Digest, ElectionId, EntryHash, PartitionId};
+use crate::ids::{ChainId, Digest, ElectionId, EntryHash, ItemId, PartitionId};
 use crate::state::Position;
 use crate::time::Timestamp;
 
@@ -86,6 +86,27 @@ impl ElectionId {
             }
         }
         id
+    }
+
+    /// Makes an id on a chain from a hash, so that whoever repeats a step arrives at the same one.
+    ///
+    /// ```
+    /// # use voting_core::ids::{Digest, ElectionId, PartitionId};
+    /// assert_eq!(ElectionId::derived(PartitionId(3), Digest([7; 32])), ElectionId::on_chain(PartitionId(3), [7; 16]));
+    /// ```
+    #[must_use]
+    pub fn derived(partition: PartitionId, digest: Digest) -> Self {
+        let mut bytes = [0; Self::LEN];
+        bytes.copy_from_slice(&digest.0[..Self::LEN]);
+        Self::on_chain(partition, bytes)
+    }
+}
+
+impl ItemId {
+    /// Makes the id of a meeting's item from a hash. It names the meeting's chain, because a vote on the item gets the same bytes.
+    #[must_use]
+    pub fn derived(meeting: ElectionId, digest: Digest) -> Self {
+        ElectionId::derived(PartitionId::of_election(meeting), digest).into()
     }
 }
 

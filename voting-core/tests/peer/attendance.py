@@ -62,7 +62,7 @@ class Attendance:
         self.steps[member] += 1
         self.unsigned += step["signed"] is None
 
-    def check_everybody_out(self) -> None:
+    def end_everybodys_attendance(self) -> None:
         self.steps.update(self.present)
         self.unsigned += len(self.present)
         self.present = set()

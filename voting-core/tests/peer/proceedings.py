@@ -111,7 +111,7 @@ class Proceedings:
         if not self.is_adjourned:
             self.sittings.append((len(self.all) + 1, len(self.meeting.attendance.attendees()), self.meeting.has_quorum()))
         self.is_adjourned = True
-        self.meeting.attendance.check_everybody_out()
+        self.meeting.attendance.end_everybodys_attendance()
 
     def resumption(self, _nothing: None) -> None:
         refuse_unless(self.is_adjourned, "out_of_order")

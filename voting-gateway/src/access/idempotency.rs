@@ -58,8 +58,7 @@ impl Access {
             None => random_bytes().map_err(Problem::internal)?,
         };
         let body = serde_json::to_vec(body).map_err(Problem::internal)?;
-        let Digest(hash) = Digest::of_parts("voting/new-item/v1", &[&seed, &meeting.0, &body]);
-        Ok(ElectionId::on_chain(PartitionId::of_election(meeting), std::array::from_fn(|at| hash[at])).into())
+        Ok(ItemId::derived(meeting, Digest::of_parts("voting/new-item/v1", &[&seed, &meeting.0, &body])))
     }
 
     /// Returns what takes the place of the random bytes in the id. The secret keeps others from testing guesses at the key.

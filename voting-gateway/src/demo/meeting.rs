@@ -34,8 +34,8 @@ pub(super) fn seed<'a>(state: &'a GatewayState, id: ElectionId, members: &'a [Vo
         let needs_majority = Question { majority: Some(RequiredMajority::SIMPLE), ..Question::default() };
         let motion = Question { is_motion: true, ..needs_majority.clone() };
         for (contest, question, secrecy) in [(accounts(), motion, Secrecy::Open), (treasurer, needs_majority, secret)] {
-            let Digest(hash) = Digest::of_parts("voting/demo-vote/v1", &[&id.0, contest.title.as_bytes()]);
-            let vote = ElectionId::on_chain(PartitionId::of_election(id), std::array::from_fn(|at| hash[at]));
+            let digest = Digest::of_parts("voting/demo-vote/v1", &[&id.0, contest.title.as_bytes()]);
+            let vote = ElectionId::derived(PartitionId::of_election(id), digest);
             let charter = Charter::from(definition(state, vote, &contest.title.clone(), contest, secrecy));
             state.meetings.create_vote(&meeting, charter.with_questions(Vec::new(), vec![question]), VoteTime::Later).await?;
         }

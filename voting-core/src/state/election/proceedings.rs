@@ -41,7 +41,7 @@ impl ElectionState {
         self.check_in_order(proceeding, votes)?;
         let (present, represented) = (self.attendance.present(), self.attendance.represented());
         match *proceeding {
-            Proceeding::Adjournment { .. } => self.check_everybody_out(timestamp),
+            Proceeding::Adjournment { .. } => self.end_everybodys_attendance(timestamp),
             Proceeding::Representative { pseudonym, key } => self.keys.add_new(key, pseudonym),
             _ => {}
         }
@@ -153,7 +153,7 @@ impl ElectionState {
         if self.proceedings.decision(subject, contest).is_some() { Err(MeetingRefusal::Decided) } else { Ok(()) }
     }
 
-    fn check_everybody_out(&mut self, timestamp: Timestamp) {
+    fn end_everybodys_attendance(&mut self, timestamp: Timestamp) {
         let present: Vec<_> = self.attendance.members().filter(|(_, member)| member.is_present).map(|(member, _)| member).collect();
         for member in present {
             self.attendance.apply(member, StepRecord { change: AttendanceChange::Leave, is_signed: false, timestamp });

@@ -50,8 +50,7 @@ pub(crate) struct Moved<'a> {
 
 /// Returns the id of the vote that takes the place of one that cannot be put as it was set up, because it was amended.
 pub fn successor_id(vote: ElectionId) -> ElectionId {
-    let Digest(hash) = Digest::of_parts("voting/amended-vote/v1", &[&vote.0]);
-    ElectionId::on_chain(PartitionId::of_election(vote), std::array::from_fn(|at| hash[at]))
+    ElectionId::derived(PartitionId::of_election(vote), Digest::of_parts("voting/amended-vote/v1", &[&vote.0]))
 }
 
 /// Whether a question is carried or rejected, and elects nobody.

@@ -84,7 +84,7 @@ export class Attendance {
   }
 
   /** Each departure is a step on the officer's word, even beyond the member's limit. */
-  checkEverybodyOut(): void {
+  endEverybodysAttendance(): void {
     for (const member of this.members.values()) {
       if (!member.isPresent) continue;
       member.isPresent = false;

@@ -173,7 +173,7 @@ export class Proceedings {
     // Only the end of a sitting says whether it had a quorum. Moving the date of an adjourned meeting does not.
     if (!this.isAdjourned && !isMet(this.countQuorum())) this.inquorate.add(adjournment);
     this.isAdjourned = true;
-    this.meeting.attendance.checkEverybodyOut();
+    this.meeting.attendance.endEverybodysAttendance();
   }
 
   private admit({ pseudonym, key }: ProceedingOf<'representative'>): void {
