@@ -16,6 +16,7 @@
 //! may make this entry now.
 
 mod attendance;
+mod correction;
 mod paper;
 mod proceeding;
 mod verified;
@@ -27,6 +28,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
 pub use self::attendance::{AttendanceChange, AttendanceStep, MAX_ATTENDANCE_STEPS};
+pub use self::correction::{Correction, Wording};
 pub use self::paper::{PaperMark, PaperStep};
 pub use self::proceeding::{Amendment, Decision, Hands, Manner, Notice, Procedure, Proceeding, Ruling, Topic};
 pub use self::verified::{EntryError, VerifiedEntry};

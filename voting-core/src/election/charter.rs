@@ -17,7 +17,7 @@ use crate::sealed::SealedContest;
 use crate::sealed::ceremony::CeremonySetup;
 
 /// The newest format of elections that this program understands.
-pub const NEWEST_FORMAT: u8 = 6;
+pub const NEWEST_FORMAT: u8 = 7;
 
 /// Everything about an election that ballots are bound to.
 ///
@@ -59,6 +59,15 @@ impl Charter {
         Self { terms: self.terms.with_meeting(quorum), ..self }
     }
 
+    /// Takes over the [nominations' hash](Terms::nominations) of the election that this one is made from, if their options are the
+    /// same. Otherwise the record does not account for this ballot, and the charter has no hash.
+    #[must_use]
+    pub fn with_nominations_of(self, earlier: &Self) -> Self {
+        let [own, others] = [&self, earlier].map(|charter| charter.definition.contests.iter().map(|contest| &contest.options));
+        let record = if own.eq(others) { earlier.terms.nominations() } else { None };
+        Self { terms: self.terms.with_nominations(record), ..self }
+    }
+
     /// Returns the definition as a count needs it: its thresholds also carry the majorities, motions and re-opened nominations of
     /// the terms. It is not a definition that a ledger accepts.
     #[must_use]
@@ -91,6 +100,9 @@ impl Charter {
     /// The lowest format version that can hold this election. All authorities must understand it.
     #[must_use]
     pub fn format(&self) -> u8 {
+        if self.terms.nominations().is_some() {
+            return 7;
+        }
         if self.terms.languages().is_some() {
             return 4;
         }

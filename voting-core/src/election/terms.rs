@@ -25,6 +25,7 @@ enum Term {
     Meeting(Quorum),
     Vote(VoteOf),
     Languages(Languages),
+    Nominations(Digest),
 }
 
 /// The kinds of terms, in their order. An election has at most one of each.
@@ -36,6 +37,7 @@ enum Subject {
     Proxies,
     Role,
     Languages,
+    Nominations,
 }
 
 impl Term {
@@ -47,6 +49,7 @@ impl Term {
             Self::Proxies(_) => Subject::Proxies,
             Self::Meeting(_) | Self::Vote(_) => Subject::Role,
             Self::Languages(_) => Subject::Languages,
+            Self::Nominations(_) => Subject::Nominations,
         }
     }
 }
@@ -129,6 +132,13 @@ impl Terms {
         self.with(Subject::Languages, languages.filter(|languages| !languages.translations.is_empty()).map(sorted))
     }
 
+    /// Commits to the record of the nominations that led to the options, by its salted hash. The record itself names those who
+    /// proposed, and stays off the ledger.
+    #[must_use]
+    pub fn with_nominations(self, record: Option<Digest>) -> Self {
+        self.with(Subject::Nominations, record.map(Term::Nominations))
+    }
+
     fn with(mut self, subject: Subject, term: Option<Term>) -> Self {
         self.0.retain(|other| other.subject() != subject);
         self.0.extend(term);
@@ -188,6 +198,12 @@ impl Terms {
         if let Some(Term::Languages(languages)) = self.about(Subject::Languages) { Some(languages) } else { None }
     }
 
+    /// The salted hash of the nominations' record, if the election has one.
+    #[must_use]
+    pub fn nominations(&self) -> Option<Digest> {
+        if let Some(Term::Nominations(record)) = self.about(Subject::Nominations) { Some(*record) } else { None }
+    }
+
     /// Whether members take steps in this election: it is a meeting, or has proxies.
     #[must_use]
     pub fn have_attendance(&self) -> bool {
@@ -222,9 +238,9 @@ impl Terms {
         self.of_questions().map_or(&[], |term| &term.audiences)
     }
 
-    /// Whether the terms affect who is counted or how, and not only the key or the texts.
+    /// Whether the terms affect who is counted or how, and not only the key, the texts or their origin.
     pub(crate) fn affect_the_count(&self) -> bool {
-        self.0.iter().any(|term| !matches!(term.subject(), Subject::Key | Subject::Languages))
+        self.0.iter().any(|term| !matches!(term.subject(), Subject::Key | Subject::Languages | Subject::Nominations))
     }
 
     /// Reads the weight field of a certification or a mark. Without audiences, all of it is the weight.

@@ -3,7 +3,7 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
-use super::Proceeding;
+use super::{Correction, Proceeding};
 use crate::ids::Pseudonym;
 use crate::tally::PaperFigures;
 
@@ -51,6 +51,8 @@ pub enum PaperStep {
     /// Has nothing to do with paper. It is the envelope of a [`Record::Proceeding`](crate::state::Record::Proceeding), because
     /// [`Act`](super::Act) cannot grow.
     Proceeding(Box<Proceeding>),
+    /// Likewise the envelope of a [`Record::Correction`](crate::state::Record::Correction).
+    Correction(Box<Correction>),
 }
 
 impl PaperStep {

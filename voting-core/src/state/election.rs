@@ -8,6 +8,7 @@ mod attendance;
 mod audiences;
 mod ballots;
 mod breaches;
+mod corrections;
 mod counting;
 mod duties;
 mod paper;
@@ -28,6 +29,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use archived::{ArchivedElection, ArchivedVersion2};
 pub(super) use breaches::charter_breach;
+pub use corrections::Corrected;
 pub use duties::{Duty, DutyError};
 pub use paper_alone::StrandedPaper;
 pub use records::{ActRecord, CountedBallot, RollExtension, VoterRecord, Withdrawal};
@@ -58,7 +60,7 @@ pub struct ElectionState {
     /// The definition with its questions' rules, and with all later withdrawals applied.
     rules: Arc<ElectionDefinition>,
     terms: Arc<Terms>,
-    /// The highest format version of any definition or proceeding so far.
+    /// The highest format version of any definition, proceeding or correction so far.
     format: u8,
     context: Digest,
     phase: Phase,
@@ -83,6 +85,7 @@ pub struct ElectionState {
     paper: Option<PaperState>,
     attendance: Attendance,
     proceedings: Proceedings,
+    corrections: Arc<Vec<Corrected>>,
     /// The votes of a meeting.
     votes: Arc<Vec<ElectionId>>,
     vote: Option<VoteState>,
@@ -159,6 +162,7 @@ impl ElectionState {
             paper: None,
             attendance: Attendance::default(),
             proceedings: Proceedings::default(),
+            corrections: Arc::default(),
             votes: Arc::default(),
             vote: None,
             ballots: Records::default(),
@@ -273,7 +277,8 @@ impl ElectionState {
         Charter { definition: ElectionDefinition::clone(&self.definition), terms: Terms::clone(&self.terms) }
     }
 
-    /// The format version that a program needs to replay this election. It covers earlier drafts too.
+    /// The format version that a program needs to replay this election. It covers earlier drafts too and, from version 7
+    /// on, a meeting's votes.
     #[must_use]
     pub const fn format(&self) -> u8 {
         self.format

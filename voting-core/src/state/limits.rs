@@ -27,6 +27,9 @@ pub const MAX_MEETING_ROLL: u64 = 100_000;
 /// Maximum number of votes in one meeting. Every act on one of them looks at the others.
 pub const MAX_VOTES: usize = 1_000;
 
+/// Maximum number of corrections in one election. They are for typos, and every page that shows the ballot loads them all.
+pub const MAX_CORRECTIONS: u32 = 100;
+
 /// Maximum number of proceedings in one meeting. Every authority holds them in memory.
 pub const MAX_PROCEEDINGS: u32 = 10_000;
 /// Maximum number of people in one meeting who hold proxies without being members.

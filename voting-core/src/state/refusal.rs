@@ -1,12 +1,14 @@
 //! The reasons for which the state machine refuses an entry.
 
 mod audiences;
+mod correction;
 mod meeting;
 mod paper;
 
 use thiserror::Error;
 
 pub use self::audiences::AudienceRefusal;
+pub use self::correction::CorrectionRefusal;
 pub use self::meeting::MeetingRefusal;
 pub use self::paper::PaperRefusal;
 use crate::ballot::{BallotError, SelectionError};
@@ -481,6 +483,9 @@ pub enum Refusal {
     /// The entry is valid, but must not go into a new block.
     #[error(transparent)]
     Breach(#[from] Breach),
+    /// The correction does not fit the election's wording.
+    #[error(transparent)]
+    Correction(#[from] CorrectionRefusal),
 }
 
 impl Refusal {
@@ -625,6 +630,7 @@ impl Refusal {
             Self::Paper(refusal) => refusal.code(),
             Self::Meeting(refusal) => refusal.code(),
             Self::Breach(breach) => breach.code(),
+            Self::Correction(refusal) => refusal.code(),
         }
     }
 }

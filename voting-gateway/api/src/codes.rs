@@ -416,6 +416,8 @@ codes! {
     OutOfOrder = "out_of_order", 409, "this does not fit the meeting's rules, or what has happened in it";
     InvalidProceeding = "invalid_proceeding", 422, "the decision, amendment or item contradicts itself, or is beyond a limit";
     TooManyProceedings = "too_many_proceedings", 409, "the meeting has as many proceedings or representatives as it may";
+    InvalidCorrection = "invalid_correction", 422, "the correction names no text of the election, changes nothing, gives an option another one's name, or is beyond a limit";
+    TooManyCorrections = "too_many_corrections", 409, "the election has as many corrections as it may";
     EarlyBallots = "early_ballots", 409, "members have voted early on this item, and their ballots would not count";
     NoItem = "no_item", 404, "the meeting has no such item, amendment or decision";
 

@@ -69,6 +69,9 @@ impl ElectionState {
             Act::Paper(PaperStep::Proceeding(proceeding)) => {
                 self.proceed(proceeding, &around.votes, (act.officer, position, now))?
             }
+            Act::Paper(PaperStep::Correction(correction)) => {
+                self.correct(correction, around.meeting.as_deref(), (act.officer, position, now))?;
+            }
             Act::Paper(step) => self.apply_paper(step, around.meeting.as_deref())?,
             Act::CloseCeremonyPhase => self.close_ceremony_phase()?,
             &Act::Restore { copied_at, waited, until } => {
@@ -104,6 +107,7 @@ impl ElectionState {
             return Err(self.wrong_phase("changing who may answer a question after voters were given keys"));
         }
         self.vote = self.vote_under(&charter, around)?;
+        self.keep_corrections_under(&charter);
         self.headcounts.redefine(&self.terms, &charter.terms);
         self.paper = charter.terms.paper().map(PaperState::new);
         self.context = charter.context(self.chain);

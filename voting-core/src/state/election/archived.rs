@@ -7,7 +7,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::audiences::Headcounts;
 use super::breaches::Watch;
-use super::{ActRecord, ElectionState, Restore, RollExtension, Withdrawal};
+use super::{ActRecord, Corrected, ElectionState, Restore, RollExtension, Withdrawal};
 use crate::count::Outcome;
 use crate::crypto::PublicKey;
 use crate::election::{ElectionDefinition, Phase, Terms};
@@ -56,6 +56,7 @@ macro_rules! archived_election {
                     paper: None,
                     attendance: Attendance::default(),
                     proceedings: Proceedings::default(),
+                    corrections: Arc::default(),
                     votes: Arc::default(),
                     vote: None,
                     voters: Records::archived(self.voters, reader),
@@ -94,9 +95,9 @@ archived_election! {
     log: Digest,
 }
 
-/// What format versions 2, 3 and 6 add to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
+/// What format versions 2, 3, 6 and 7 add to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
 /// whose archives are therefore those of earlier programs.
-pub(crate) struct ArchivedVersion2(Option<Additions>, Option<Version3>, Option<Proceedings>);
+pub(crate) struct ArchivedVersion2(Option<Additions>, Option<Version3>, Option<Proceedings>, Option<Arc<Vec<Corrected>>>);
 
 #[derive(BorshSerialize, BorshDeserialize)]
 struct Version3 {
@@ -128,7 +129,10 @@ impl ArchivedVersion2 {
             headcounts: election.headcounts.clone(),
             paper: election.paper.clone(),
         });
-        Self(version_2, version_3, Some(&election.proceedings).filter(|all| !all.is_empty()).cloned())
+        let corrections = Some(&election.corrections).filter(|all| !all.is_empty()).cloned();
+        // The parts have no tags, so none can be left out before a later one.
+        let proceedings = Some(&election.proceedings).filter(|all| !all.is_empty() || corrections.is_some()).cloned();
+        Self(version_2, version_3, proceedings, corrections)
     }
 
     pub(crate) fn complete(self, mut election: ElectionState) -> ElectionState {
@@ -143,6 +147,7 @@ impl ArchivedVersion2 {
             (election.attendance, election.votes, election.vote) = (attendance, votes, vote);
         }
         election.proceedings = self.2.unwrap_or_default();
+        election.corrections = self.3.unwrap_or_default();
         election
     }
 }
@@ -151,7 +156,8 @@ impl BorshSerialize for ArchivedVersion2 {
     fn serialize<W: io::Write>(&self, writer: &mut W) -> io::Result<()> {
         self.0.iter().try_for_each(|added| added.serialize(writer))?;
         self.1.iter().try_for_each(|added| added.serialize(writer))?;
-        self.2.iter().try_for_each(|added| added.serialize(writer))
+        self.2.iter().try_for_each(|added| added.serialize(writer))?;
+        self.3.iter().try_for_each(|added| added.serialize(writer))
     }
 }
 
@@ -162,7 +168,8 @@ impl BorshDeserialize for ArchivedVersion2 {
         let mut rest = rest.as_slice();
         let version_2 = (!rest.is_empty()).then(|| Additions::deserialize(&mut rest)).transpose()?;
         let version_3 = (!rest.is_empty()).then(|| Version3::deserialize(&mut rest)).transpose()?;
-        Ok(Self(version_2, version_3, (!rest.is_empty()).then(|| borsh::from_slice(rest)).transpose()?))
+        let proceedings = (!rest.is_empty()).then(|| Proceedings::deserialize(&mut rest)).transpose()?;
+        Ok(Self(version_2, version_3, proceedings, (!rest.is_empty()).then(|| borsh::from_slice(rest)).transpose()?))
     }
 }
 

@@ -20,7 +20,7 @@ impl ElectionState {
         match step {
             PaperStep::Count { contest, teller, figures } => self.take_figures(&mut paper, *contest, teller, figures)?,
             PaperStep::SettleAlone => *self = self.clone().settled_alone(&mut paper)?,
-            PaperStep::Proceeding(_) => return Err(PaperRefusal::NoPaper.into()),
+            PaperStep::Proceeding(_) | PaperStep::Correction(_) => return Err(PaperRefusal::NoPaper.into()),
             _ if paper.is_settled() => return Err(PaperRefusal::Settled.into()),
             PaperStep::Mark { voters } => {
                 let mut marked = self.clone();

@@ -8,7 +8,7 @@ use super::proceedings::check_no_vote_is_open;
 use super::records::VoterRecord;
 use crate::count::Roll;
 use crate::election::{Charter, Entitlement, Headcount, Phase, Secrecy, Terms, Timing, VoteOf};
-use crate::entry::{Act, PaperMark};
+use crate::entry::{Act, Correction, PaperMark};
 use crate::ids::{Digest, ElectionId, Pseudonym};
 use crate::state::sealed::SealedState;
 use crate::state::{Call, MAX_VOTES, MeetingRefusal, Position, Refusal, VoteState};
@@ -236,6 +236,14 @@ impl ElectionState {
             return Err(MeetingRefusal::NotCalled);
         }
         marks.iter().try_for_each(|mark| self.entitled_member(meeting, mark.pseudonym, 0).map(|member| self.join(meeting, &member)))
+    }
+
+    /// Lets a meeting's bundle, which has the entries of its votes, claim their format. Released verifiers expect a meeting to
+    /// keep its own version while theirs is below 7.
+    pub(in crate::state) fn cover_format(&mut self, of_vote: u8) {
+        if of_vote >= Correction::FORMAT_VERSION {
+            self.format = self.format.max(of_vote);
+        }
     }
 
     pub(in crate::state) fn add_vote(&mut self, vote: ElectionId) {

@@ -85,9 +85,12 @@ impl LedgerState {
 
     /// Adds an accepted entry of a vote to its meeting's log, so that the meeting's bundle cannot leave it out.
     pub(super) fn extend_meeting_log(&mut self, vote: ElectionId, entry: EntryHash) {
-        let meeting = self.election(vote).and_then(|vote| vote.meeting_id());
-        if let Some(meeting) = meeting.and_then(|meeting| self.elections.get_mut(&meeting)) {
-            Arc::make_mut(meeting).extend_log(entry);
+        let Some((meeting, format)) = self.election(vote).and_then(|vote| Some((vote.meeting_id()?, vote.format()))) else {
+            return;
+        };
+        if let Some(meeting) = self.elections.get_mut(&meeting).map(Arc::make_mut) {
+            meeting.extend_log(entry);
+            meeting.cover_format(format);
         }
     }
 }

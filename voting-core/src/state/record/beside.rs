@@ -57,14 +57,14 @@ impl Label {
             Record::WeightDecimals(2) => ("voting/weight-decimals-2/v1", "Weights with 2 decimals", DECIMALS),
             Record::WeightDecimals(3) => ("voting/weight-decimals-3/v1", "Weights with 3 decimals", DECIMALS),
             Record::WeightDecimals(4) => ("voting/weight-decimals-4/v1", "Weights with 4 decimals", DECIMALS),
-            Record::WeightDecimals(_) | Record::Proceeding { .. } => return None,
+            Record::WeightDecimals(_) | Record::Proceeding { .. } | Record::Correction { .. } => return None,
         };
         Some(Self { tag, title, reason })
     }
 
     /// Returns the id of an election's envelope.
     pub(super) fn id(self, election: ElectionId) -> ElectionId {
-        derived_id(PartitionId::of_election(election), Digest::of_parts(self.tag, &[&election.0]))
+        ElectionId::derived(PartitionId::of_election(election), Digest::of_parts(self.tag, &[&election.0]))
     }
 
     /// Returns the two acts of an election's envelope.
@@ -97,7 +97,7 @@ pub(super) fn open(draft: &ElectionState) -> Option<Recorded> {
 
 /// Returns the id of the draft that holds a restore made at `now`.
 pub(super) fn restore_id(now: Timestamp) -> ElectionId {
-    derived_id(PartitionId::MAIN, Digest::of_parts("voting/restore-holder/v1", &[&now.as_millis().to_le_bytes()]))
+    ElectionId::derived(PartitionId::MAIN, Digest::of_parts("voting/restore-holder/v1", &[&now.as_millis().to_le_bytes()]))
 }
 
 /// Returns the three acts of that draft.
@@ -111,12 +111,6 @@ pub(super) fn restore_acts(restore: Act, registrar: PublicKey, now: Timestamp) -
 pub(super) fn holds_restore(draft: &ElectionState) -> bool {
     let definition = draft.definition();
     definition.created_by == RESTORE_TITLE && !draft.was_announced() && restore_id(definition.opens_at) == draft.id()
-}
-
-fn derived_id(partition: PartitionId, Digest(hash): Digest) -> ElectionId {
-    let mut bytes = [0; ElectionId::LEN];
-    bytes.copy_from_slice(&hash[..ElectionId::LEN]);
-    ElectionId::on_chain(partition, bytes)
 }
 
 fn define(id: ElectionId, title: &str, description: String, registrar: PublicKey, now: Timestamp) -> Act {

@@ -7,7 +7,7 @@
 //!  Record ──Recorder::acts_for──▶ OfficerAct… ──sign, submit──▶ ledger ──LedgerState::records_of──▶ Recorded
 //! ```
 //!
-//! A meeting's proceedings are [within] it, where verifiers read them. The other kinds stand [beside] their election, and so are
+//! Proceedings and corrections are [within] their election, where verifiers read them. The other kinds stand [beside] it, and so are
 //! not in its bundle. `docs/adr/0048-one-door-for-new-kinds-of-record.md` compares the two.
 
 mod beside;
@@ -19,11 +19,12 @@ use thiserror::Error;
 
 use super::{ElectionState, LedgerState, Position, Restore};
 use crate::crypto::PublicKey;
-use crate::entry::{Act, OfficerAct, Proceeding};
+use crate::entry::{Act, Correction, OfficerAct, Proceeding};
 use crate::ids::{ChainId, ElectionId};
 use crate::time::Timestamp;
 
-/// A statement about an election that an officer signs. The authorities order it and keep it. They judge only a proceeding.
+/// A statement about an election that an officer signs. The authorities order it and keep it. They judge only a proceeding
+/// or a correction.
 ///
 /// An election has each record at most once. So a kind that can recur has a number among its contents.
 ///
@@ -60,6 +61,13 @@ pub enum Record {
         /// What happened.
         proceeding: Box<Proceeding>,
     },
+    /// A text of an election, a meeting or a vote should read otherwise. [`ElectionState::corrections`] has them all.
+    Correction {
+        /// Its number in the election, from 1.
+        number: u32,
+        /// The place and its new wording.
+        correction: Box<Correction>,
+    },
 }
 
 impl Record {
@@ -70,7 +78,7 @@ impl Record {
     const fn covers_votes(&self) -> bool {
         match self {
             Self::Erased | Self::MembersOnly | Self::WeightDecimals(_) => true,
-            Self::VerdictOnly | Self::Proceeding { .. } => false,
+            Self::VerdictOnly | Self::Proceeding { .. } | Self::Correction { .. } => false,
         }
     }
 
@@ -108,8 +116,8 @@ pub enum RecordError {
     /// An officer has defined a real election under the id that the record needs.
     #[error("the election {0} has the id that this record needs")]
     IdTaken(ElectionId),
-    /// The election is no meeting, or its next proceeding has another number.
-    #[error("the proceeding number {0} is not the meeting's next")]
+    /// The election's next proceeding or correction has another number, or it can have none.
+    #[error("the record number {0} is not the election's next of its kind")]
     NotNext(u32),
 }
 
@@ -129,15 +137,19 @@ impl Recorder {
     }
 
     /// Returns the acts that the election's chain still lacks for a record: none, once it is complete. So a writer who is
-    /// interrupted, or loses a race, simply asks again. Except for a proceeding, the election need not be defined yet.
+    /// interrupted, or loses a race, simply asks again. Except for a proceeding or a correction, the election need not
+    /// be defined yet.
     ///
     /// # Errors
     /// [`RecordError`].
     pub fn acts_for(&self, state: &LedgerState, election: ElectionId, record: &Record) -> Result<Vec<OfficerAct>, RecordError> {
-        if let Record::Proceeding { number, proceeding } = record {
-            let meeting = state.election(election).ok_or(RecordError::NotNext(*number))?;
-            let missing = within::missing_act(meeting, *number, proceeding)?;
-            return Ok(self.numbered(state.chain(), election, meeting.acts().len(), missing));
+        if let Some(number) = within::number_of(record) {
+            let holder = state.election(election).ok_or(RecordError::NotNext(number))?;
+            if within::find(holder, record).is_some() {
+                return Ok(Vec::new());
+            }
+            let act = within::next_act(holder, record).ok_or(RecordError::NotNext(number))?;
+            return Ok(self.numbered(state.chain(), election, holder.acts().len(), [act]));
         }
         let label = beside::Label::of(record).ok_or_else(|| RecordError::Contents(record.clone()))?;
         let (id, [define, cancel]) = (label.id(election), label.acts(election, self.registrar, self.now));
@@ -192,7 +204,7 @@ impl LedgerState {
     #[must_use]
     pub fn records_of(&self, election: ElectionId) -> Vec<Recorded> {
         let mut records: Vec<_> = beside::kinds().filter_map(|record| beside::find(self, election, &record)).collect();
-        records.extend(self.election(election).into_iter().flat_map(|meeting| within::all(meeting)));
+        records.extend(self.election(election).into_iter().flat_map(|holder| within::all(holder)));
         records.sort_by_key(|recorded| recorded.position);
         records
     }
@@ -200,8 +212,8 @@ impl LedgerState {
     /// Returns a record, if it holds for an election. For a vote, the records about the roll are those of its meeting.
     #[must_use]
     pub fn find_record(&self, election: ElectionId, record: &Record) -> Option<Recorded> {
-        if let Record::Proceeding { number, .. } = record {
-            return within::find(self.election(election)?, *number).filter(|found| found.record == *record);
+        if within::number_of(record).is_some() {
+            return within::find(self.election(election)?, record);
         }
         let meeting = self.election(election).and_then(|vote| vote.meeting_id()).filter(|_| record.covers_votes());
         beside::find(self, meeting.unwrap_or(election), record)

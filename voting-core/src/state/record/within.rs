@@ -1,31 +1,57 @@
 //! The envelope within an election: an act that poses as a step with paper ballots.
 
-use super::{Record, RecordError, Recorded};
-use crate::entry::{Act, PaperStep, Proceeding};
-use crate::state::{ElectionState, Minuted};
+use super::{Record, Recorded};
+use crate::entry::{Act, Correction, PaperStep, Proceeding};
+use crate::state::{Corrected, ElectionState, Minuted};
 
-/// Returns the act that writes a proceeding, unless the meeting has it under this number.
-pub(super) fn missing_act(meeting: &ElectionState, number: u32, proceeding: &Proceeding) -> Result<Option<Act>, RecordError> {
-    let so_far = meeting.proceedings();
-    match so_far.get(number) {
-        Some(written) if written.proceeding == *proceeding => Ok(None),
-        _ if meeting.is_meeting() && number == so_far.next_number() => Ok(Some(proceeding.clone().into_act())),
-        _ => Err(RecordError::NotNext(number)),
+/// Returns the number of a record that stands within its election.
+pub(super) const fn number_of(record: &Record) -> Option<u32> {
+    match record {
+        Record::Proceeding { number, .. } | Record::Correction { number, .. } => Some(*number),
+        Record::Erased | Record::MembersOnly | Record::VerdictOnly | Record::WeightDecimals(_) => None,
     }
 }
 
-pub(super) fn all(meeting: &ElectionState) -> impl Iterator<Item = Recorded> {
-    meeting.proceedings().iter().map(|minuted| recorded(meeting, minuted))
+/// Returns the act that writes a record, if that is the election's next of its kind.
+pub(super) fn next_act(election: &ElectionState, record: &Record) -> Option<Act> {
+    match record {
+        Record::Proceeding { number, proceeding } if election.is_meeting() && *number == election.proceedings().next_number() => {
+            Some(proceeding.clone().into_act())
+        }
+        Record::Correction { number, correction } if *number as usize == election.corrections().len() + 1 => {
+            Some(correction.clone().into_act())
+        }
+        _ => None,
+    }
 }
 
-pub(super) fn find(meeting: &ElectionState, number: u32) -> Option<Recorded> {
-    meeting.proceedings().get(number).map(|minuted| recorded(meeting, minuted))
+pub(super) fn all(election: &ElectionState) -> impl Iterator<Item = Recorded> {
+    let proceedings = election.proceedings().iter().map(|minuted| of_proceeding(election, minuted));
+    proceedings.chain(election.corrections().iter().map(|corrected| of_correction(election, corrected)))
 }
 
-fn recorded(meeting: &ElectionState, minuted: &Minuted) -> Recorded {
+/// Returns a record, if the election has it under its number.
+pub(super) fn find(election: &ElectionState, record: &Record) -> Option<Recorded> {
+    let found = match *record {
+        Record::Proceeding { number, .. } => of_proceeding(election, election.proceedings().get(number)?),
+        Record::Correction { number, .. } => {
+            of_correction(election, election.corrections().iter().find(|corrected| corrected.number == number)?)
+        }
+        _ => return None,
+    };
+    (found.record == *record).then_some(found)
+}
+
+fn of_proceeding(meeting: &ElectionState, minuted: &Minuted) -> Recorded {
     let Minuted { number, officer, position, timestamp, .. } = *minuted;
     let record = Record::Proceeding { number, proceeding: Box::new(minuted.proceeding.clone()) };
     Recorded { election: meeting.id(), record, officer, position, timestamp }
+}
+
+fn of_correction(election: &ElectionState, corrected: &Corrected) -> Recorded {
+    let Corrected { number, officer, position, timestamp, .. } = *corrected;
+    let record = Record::Correction { number, correction: Box::new(corrected.correction.clone()) };
+    Recorded { election: election.id(), record, officer, position, timestamp }
 }
 
 impl Proceeding {
@@ -36,10 +62,24 @@ impl Proceeding {
     }
 }
 
+impl Correction {
+    /// Returns the act that makes this an election's next correction.
+    #[must_use]
+    pub fn into_act(self) -> Act {
+        Act::Paper(PaperStep::Correction(Box::new(self)))
+    }
+}
+
 impl Act {
     /// The proceeding, if this act carries one.
     #[must_use]
     pub fn proceeding(&self) -> Option<&Proceeding> {
         if let Self::Paper(PaperStep::Proceeding(proceeding)) = self { Some(proceeding) } else { None }
+    }
+
+    /// The correction, if this act carries one.
+    #[must_use]
+    pub fn correction(&self) -> Option<&Correction> {
+        if let Self::Paper(PaperStep::Correction(correction)) = self { Some(correction) } else { None }
     }
 }

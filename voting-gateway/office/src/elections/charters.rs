@@ -9,7 +9,7 @@ use tokio::time::{Instant, sleep};
 use voting_cluster::membership::{HEARTBEAT_EVERY, Member, SUSPECT_AFTER};
 use voting_core::crypto::PublicKey;
 use voting_core::election::{Charter, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Terms};
-use voting_core::entry::Proceeding;
+use voting_core::entry::{Correction, Proceeding};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
@@ -248,6 +248,7 @@ fn check_authorities(members: &[Member], format: u8, trusts_unheard: bool) -> Re
         2 => "secret rankings, the short ceremony, shared keys, paper ballots and a question's further rules",
         3 => "meetings and proxies",
         Proceeding::FORMAT => "a meeting's place, further rules, topics, amendments, adjournments and decisions without ballots",
+        Correction::FORMAT_VERSION => "corrections and nominations",
         _ => "translations",
     };
     let detail = format!(

@@ -176,7 +176,7 @@ fn amendment_charter(
     charter.definition.contests = vec![Contest::motion(title.clone(), ["For", "Against"])];
     charter.definition.title = title;
     charter.definition.secrecy = if is_secret { meeting.definition().secrecy.clone() } else { Secrecy::Open };
-    charter.terms = charter.terms.with_paper(ballot.paper.map(Into::into).or(motion.terms().paper()));
+    charter.terms = charter.terms.with_paper(ballot.paper.map(Into::into).or(motion.terms().paper())).with_nominations(None);
     let question = Question {
         is_motion: true,
         text: amendment.wording.clone(),

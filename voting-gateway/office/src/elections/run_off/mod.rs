@@ -136,7 +136,7 @@ impl Elections {
         let (id, registrar) = (run_off.id, self.ledgers.registrar());
         let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
         let terms = earlier.terms().clone().with_key_terms_of(&Terms::default()).with_languages(languages);
-        Ok(Charter { definition, terms }.with_questions(audiences, vec![question]))
+        Ok(Charter { definition, terms }.with_questions(audiences, vec![question]).with_nominations_of(&earlier.charter()))
     }
 
     /// The secret keeps others from finding the id in advance.

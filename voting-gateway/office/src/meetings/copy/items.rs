@@ -3,7 +3,7 @@
 use voting_api::{CopyNote, CopyNoteKind, NO_START, VoteTime};
 use voting_core::election::{Attachment, Charter, Contest, ElectionDefinition, Question};
 use voting_core::entry::{Proceeding, Topic};
-use voting_core::ids::{Digest, ElectionId, ItemId, PartitionId};
+use voting_core::ids::{Digest, ElectionId, ItemId};
 use voting_core::state::{ElectionState, LedgerState, VoteState};
 
 use super::announced::Item;
@@ -136,8 +136,7 @@ fn named_in_title(item: &Item) -> Option<CopyNote> {
 
 /// Returns the id that an item has in the copy. That of a vote must name the meeting's chain.
 fn id_in(copy: ElectionId, earlier: ItemId) -> ItemId {
-    let Digest(hash) = Digest::of_parts("voting/copied-item/v1", &[&copy.0, &earlier.0]);
-    ElectionId::on_chain(PartitionId::of_election(copy), std::array::from_fn(|at| hash[at])).into()
+    ItemId::derived(copy, Digest::of_parts("voting/copied-item/v1", &[&copy.0, &earlier.0]))
 }
 
 /// Returns a vote's charter without the candidates who withdrew, unless too few would be left for its seats.
@@ -154,5 +153,5 @@ fn without_withdrawn(vote: &ElectionState) -> Charter {
     }
     let terms = whole.terms.clone().with_questions(whole.terms.audiences().to_vec(), questions);
     let charter = Charter { definition: ElectionDefinition { contests, ..whole.definition.clone() }, terms };
-    if charter.check().is_ok() { charter } else { whole }
+    if charter.check().is_ok() { charter.with_nominations_of(&whole) } else { whole }
 }

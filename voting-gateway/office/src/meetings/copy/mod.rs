@@ -61,7 +61,8 @@ impl Meetings {
                 trustee.key = self.elections.invitations(id).placeholder(&trustee.name);
             }
         }
-        let charter = with_audiences(Charter { definition, terms: terms.with_key_terms_of(&Terms::default()) }, &[]);
+        let terms = terms.with_key_terms_of(&Terms::default()).with_nominations(None);
+        let charter = with_audiences(Charter { definition, terms }, &[]);
         charter.check()?;
         Ok(charter)
     }
