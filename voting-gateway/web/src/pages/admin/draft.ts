@@ -296,6 +296,12 @@ export function toApi(draft: Draft): ElectionRequest {
   };
 }
 
+/** Returns what voters would read if the draft were announced. */
+export function ballotOf(draft: Draft): Pick<Election, 'title' | 'description' | 'contests' | 'languages'> {
+  const { title, description, languages } = toApi(draft);
+  return { title, description, contests: draft.questions.map(contestOf), languages: languages ?? undefined };
+}
+
 /** Whether two drafts give the same request body. */
 export const isSame = (a: Draft, b: Draft): boolean => JSON.stringify(toApi(a)) === JSON.stringify(toApi(b));
 

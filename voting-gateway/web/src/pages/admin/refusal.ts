@@ -19,13 +19,16 @@ const STEP_OF_FIELD: readonly [RegExp, Step][] = [
   [/^contests\[\d+\]\.(audience|by_head)/, 'voters'],
   [/^contests/, 'questions'],
   [/^(title|description)$/, 'basics'],
+  [/^languages/, 'check'],
   [/^(start|end)_date$/, 'dates'],
   [/^(sealing|secrecy|short_ceremony|key_of|paper|proxies)/, 'rules'],
 ];
 
+export const stepOfField = (field: string): Step | null => STEP_OF_FIELD.find(([start]) => start.test(field))?.[1] ?? null;
+
 /** Returns the step where a refusal can be fixed, or null. */
 export function stepOf({ code, field }: Pick<Problem, 'code'> & { field?: string }): Step | null {
-  if (field !== undefined) return STEP_OF_FIELD.find(([start]) => start.test(field))?.[1] ?? null;
+  if (field !== undefined) return stepOfField(field);
   return STEP_OF.get(code) ?? null;
 }
 
@@ -50,3 +53,7 @@ export function placeOf(field: string): FieldPlace {
     isText: /(title|description|text|name)$/.test(rest),
   };
 }
+
+/** Returns the address of a field in the editor. */
+export const editorAddress = (id: string, field: string): string =>
+  `/app/admin/${id}/edit?step=${stepOfField(field) ?? 'check'}&field=${encodeURIComponent(field)}`;

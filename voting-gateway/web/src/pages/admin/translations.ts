@@ -2,6 +2,7 @@
  * A draft's translations. They are kept by the original text, so they follow a question or an option when it moves, and a text that
  * is reworded loses its outdated translation.
  */
+import { LANGUAGES } from 'virtual:texts';
 import type { Election, NewElection } from 'voting-sdk/api/types';
 import type { LanguagesDraft } from './model';
 
@@ -21,6 +22,15 @@ const textsOf = ({ title, description, contests = [] }: Texts): string[] =>
 
 /** Returns the texts that can be translated, each once. */
 export const originalsOf = (election: Texts): string[] => [...new Set(textsOf(election))].filter((text) => text !== '');
+
+/** Counts the texts that a translation leaves in the original language. */
+export function untranslated(election: Texts, translation: Texts): number {
+  const translated = textsOf(translation);
+  return new Set(textsOf(election).filter((text, at) => text !== '' && !translated[at])).size;
+}
+
+/** Returns a language's name in that language. */
+export const languageName = (language: string): string => LANGUAGES[language] ?? language;
 
 export function languagesFrom(election: Election): LanguagesDraft | null {
   if (!election.languages) return null;

@@ -4,15 +4,13 @@ import { Field } from '../../../ui/Field';
 import { toApi } from '../draft';
 import { CheckField, Fold, SelectField, TextArea } from '../fields';
 import type { LanguagesDraft } from '../model';
-import { originalsOf } from '../translations';
+import { languageName, originalsOf } from '../translations';
 import type { DraftState } from '../useDraft';
 
 type Translation = LanguagesDraft['translations'][number];
 
 /** A longer text gets a field of several lines. */
 const LINE_LENGTH = 80;
-
-const nameOf = (language: string): string => LANGUAGES[language] ?? language;
 
 /** Offers the election's own texts in further languages. */
 export function Translations({ state: { draft, change } }: { state: DraftState }) {
@@ -28,7 +26,7 @@ export function Translations({ state: { draft, change } }: { state: DraftState }
       <SelectField
         label={t('original')}
         value={original}
-        options={known.map((value) => ({ value, label: nameOf(value) }))}
+        options={known.map((value) => ({ value, label: languageName(value) }))}
         onChange={(language) => change({ languages: { original: language, translations: without(language) } })}
       />
       {known
@@ -38,7 +36,7 @@ export function Translations({ state: { draft, change } }: { state: DraftState }
           return (
             <div key={language} className="stack">
               <CheckField
-                label={nameOf(language)}
+                label={languageName(language)}
                 checked={own !== undefined}
                 onChange={(isOn) => set(isOn ? [...translations, { language, texts: new Map() }] : without(language))}
               />
@@ -55,7 +53,7 @@ export function Translations({ state: { draft, change } }: { state: DraftState }
 function Texts({ originals, own, onChange }: { originals: string[]; own: Translation; onChange: (next: Translation) => void }) {
   const { language, texts } = own;
   return (
-    <fieldset className="card stack" aria-label={nameOf(language)}>
+    <fieldset className="card stack" aria-label={languageName(language)}>
       {originals.map((original) => {
         const value = texts.get(original) ?? '';
         const set = (text: string): void => onChange({ language, texts: new Map(texts).set(original, text) });

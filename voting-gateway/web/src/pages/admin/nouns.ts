@@ -1,0 +1,30 @@
+/** What the organiser's pages call the things that voters choose between. The API calls them all options. */
+import { useTranslations } from 'use-intl';
+import type { Contest } from 'voting-sdk/api/types';
+import { isPartyList } from 'voting-sdk/ballot/form';
+import { isMotion } from '../elections/answers';
+import { kindOf } from './kinds';
+import type { Kind } from './model';
+
+export type Noun = 'candidate' | 'answer' | 'date' | 'list' | 'option';
+
+const OF_KIND: Record<Kind, Noun> = {
+  motion: 'answer',
+  formalMotion: 'answer',
+  post: 'candidate',
+  seats: 'candidate',
+  date: 'date',
+  lists: 'list',
+};
+
+/** Without a kind, only seats, statements or "re-open nominations" show that a question is about people. */
+export function nounOf(contest: Contest, kind: Kind | null = kindOf(contest)): Noun {
+  const { method, seats, options, reopen, presentations } = contest;
+  if (kind !== null) return OF_KIND[kind];
+  if (isPartyList(method)) return 'list';
+  if (isMotion(options.map(({ name }) => name))) return 'answer';
+  const isForPeople = method === 'instant-runoff' || method.endsWith('-stv') || seats > 1;
+  return isForPeople || typeof reopen === 'number' || presentations?.some(({ statement }) => statement) ? 'candidate' : 'option';
+}
+
+export const useNoun = (noun: Noun) => useTranslations(`admin.questions.nouns.${noun}`);
