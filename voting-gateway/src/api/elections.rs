@@ -687,6 +687,7 @@ fn public_model(election: &ElectionState) -> Election {
     shown.meeting_audiences = if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() };
     shown.quorum_rule = terms.quorum().map(Into::into);
     shown.languages = terms.languages().map(Into::into);
+    shown.nominations_hash = terms.nominations().map(|record| record.to_string());
     shown.follows = terms.vote().and_then(|vote| vote.follows).map(|id| id.to_string());
     shown
 }

@@ -164,6 +164,9 @@ pub struct Election {
     /// Present if the election has its texts in further languages.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub languages: Option<LanguagesModel>,
+    /// The salted hash of the record of the nominations that led to the options, in hex. Ballots are bound to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nominations_hash: Option<String>,
     /// What the weights stand for. In JSON, its fields stand beside the others.
     #[cfg_attr(feature = "openapi", oai(flatten))]
     #[serde(flatten)]
@@ -171,7 +174,7 @@ pub struct Election {
 }
 
 impl Election {
-    /// Rebuilds the terms for questions, paper, proxies, meetings and languages. The term for the key is in the
+    /// Rebuilds the terms for questions, paper, proxies, meetings, languages and nominations. The term for the key is in the
     /// [ceremony](crate::CeremonyModel::charter).
     pub fn terms(&self) -> Result<Terms, InvalidField> {
         let mut audiences = self.meeting_audiences.clone();
@@ -189,6 +192,7 @@ impl Election {
             (None, None) => terms,
         };
         let terms = terms.with_languages(self.languages.clone().map(Into::into));
+        let terms = terms.with_nominations(parse("nominations_hash", &self.nominations_hash)?);
         Ok(terms.with_paper(self.paper.map(Into::into)).with_proxies(self.proxies.map(Into::into)))
     }
 }
