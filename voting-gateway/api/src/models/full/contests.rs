@@ -88,6 +88,11 @@ pub struct ContestModel {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub audience: Option<AudienceModel>,
+    /// Present while it waits for nominations. `options` has the candidates so far, and `max` is 0 if voters may choose them all.
+    /// With `motion`, it only keeps a place for members' motions.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nominated: Option<bool>,
 }
 
 impl ContestModel {
@@ -117,6 +122,7 @@ impl ContestModel {
             presentations: Vec::new(),
             by_head: None,
             audience: None,
+            nominated: None,
         }
     }
 
@@ -166,6 +172,7 @@ impl ContestModel {
             presentations: question.presentations.iter().map(Into::into).collect(),
             by_head: question.is_by_head.then_some(true),
             audience,
+            nominated: None,
         }
     }
 

@@ -198,6 +198,10 @@ pub struct NewContest {
     /// Who may answer. Default: everyone on the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub audience: Option<NewAudience>,
+    /// Whether its candidates are to come from nominations. It then needs no options yet, and cannot be put to the vote. With
+    /// `motion`, it only keeps a place in an election for members' motions, which get its rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nominated: Option<bool>,
 }
 
 impl NewContest {
@@ -230,6 +234,7 @@ impl NewContest {
             presentations: None,
             by_head: None,
             audience: None,
+            nominated: None,
         }
     }
 }
@@ -242,7 +247,7 @@ impl From<&ContestModel> for NewContest {
             method: contest.method,
             seats: Some(contest.seats),
             min: Some(contest.min),
-            max: Some(contest.max),
+            max: Some(contest.max).filter(|max| *max > 0 || contest.nominated.is_none()),
             allow_blank: Some(contest.allow_blank),
             max_score: Some(contest.max_score),
             majority: Some(contest.thresholds.majority),
@@ -266,6 +271,7 @@ impl From<&ContestModel> for NewContest {
                 .audience
                 .as_ref()
                 .map(|known| NewAudience { name: Some(known.name.clone()), ..NewAudience::default() }),
+            nominated: contest.nominated,
         }
     }
 }
