@@ -88,7 +88,7 @@ test-rest: ## What test-all adds, cheapest first: lints, documentation, the API,
 	$(PLAYWRIGHT) --project=details
 
 .PHONY: test-long
-test-long: web-tools crowd ## What CI has no time for: the gateway without features, containers, and the remaining browser tests
+test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, and the remaining browser tests
 	$(MAKE) --jobs=1 lint-lean packages-test
 	$(PLAYWRIGHT) --project=long
 
@@ -176,7 +176,7 @@ test-sdk: node-modules program ## Pack the TypeScript package, install it elsewh
 	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/debug/voting npm run test:sdk
 
 .PHONY: test-browser
-test-browser: web-tools crowd ## Test the built web application in Chromium and Firefox
+test-browser: web-tools webkit crowd ## Test the built web application in Chromium, Firefox and WebKit
 	$(PLAYWRIGHT) $(ONLY)
 
 .PHONY: crowd
@@ -533,6 +533,11 @@ export PATH := $(NODE_OWN):$(CONDA_OWN)/bin:$(PATH):/usr/sbin
 .PHONY: web-tools
 web-tools: tools node-modules
 	$(call install,$(WEB_PACKAGES))
+
+# WebKit plays a camera's pictures through GStreamer.
+.PHONY: webkit
+webkit:
+	$(call install,WebKitWebDriver:webkit2gtk-driver Xvfb:xvfb /usr/share/doc/gstreamer1.0-plugins-bad:gstreamer1.0-plugins-bad)
 
 .PHONY: node-modules
 node-modules:

@@ -1,11 +1,10 @@
 // A meeting in the organisers' pages, from its creation to its close; and proxies in an ordinary election.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { encode } from 'uqr';
 import { audit } from './audit.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { addAdministrator, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
-import { button, confirm, PHONE, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
+import { button, confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
 import { officeAt } from './office.mjs';
 
 const DEPUTY = { email: 'deputy@example.org', password: 'correct horse battery staple' };
@@ -134,22 +133,8 @@ test.describe('an annual meeting', () => {
   test('checks members in and out at the door, and records proxies there', async () => {
     door = await newPage(PHONE);
     // As on an iPhone, there is a camera but no detector.
-    await door.addInitScript(
-      (modules) => {
-        delete window.BarcodeDetector;
-        navigator.mediaDevices.getUserMedia = async () => {
-          const canvas = Object.assign(document.createElement('canvas'), { width: modules.length * 6, height: modules.length * 6 });
-          const context = canvas.getContext('2d');
-          const paint = (isDark, x, y) =>
-            Object.assign(context, { fillStyle: isDark ? '#000' : '#fff' }).fillRect(x * 6, y * 6, 6, 6);
-          setInterval(() => {
-            for (const [y, row] of modules.entries()) for (const [x, isDark] of row.entries()) paint(isDark, x, y);
-          }, 100);
-          return canvas.captureStream();
-        };
-      },
-      encode(app.url + links[address(1)], { border: 4 }).data,
-    );
+    await door.addInitScript(() => delete window.BarcodeDetector);
+    await door.addInitScript(pointCameraAt, pictureOf(app.url + links[address(1)]));
     await startSession(door, DEPUTY, `/app/admin/meetings/${id}/door`);
     const log = door.getByRole('log');
     const scan = async (code) => {

@@ -1,4 +1,6 @@
 // What people do in a meeting's pages.
+import { encode } from 'uqr';
+
 export const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 
 export const button = (within, name) => within.getByRole('button', { name, exact: true });
@@ -53,3 +55,19 @@ export const barsIn = (within) =>
     .evaluateAll((bars) =>
       Object.fromEntries(bars.map((bar) => [bar.firstChild.textContent, Number(bar.lastChild.textContent.replace(/\D/g, ''))])),
     );
+
+/** Returns the QR code of a text, as rows of dark and light squares. */
+export const pictureOf = (text) => encode(text, { border: 4 }).data;
+
+/** Runs in a page, and gives it a camera that sees this picture. */
+export function pointCameraAt(rows) {
+  navigator.mediaDevices.getUserMedia = async () => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: rows.length * 6, height: rows.length * 6 });
+    const context = canvas.getContext('2d');
+    const paint = (isDark, x, y) => Object.assign(context, { fillStyle: isDark ? '#000' : '#fff' }).fillRect(x * 6, y * 6, 6, 6);
+    setInterval(() => {
+      for (const [y, row] of rows.entries()) for (const [x, isDark] of row.entries()) paint(isDark, x, y);
+    }, 100);
+    return canvas.captureStream();
+  };
+}
