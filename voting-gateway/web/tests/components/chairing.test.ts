@@ -19,8 +19,8 @@ import {
   shownText,
   signIn,
   textOf,
-  tick,
   toggle,
+  untick,
   visit,
   voting,
 } from './kit';
@@ -102,8 +102,8 @@ it('goes through the agenda by shows of hands, and takes a mistake back', async 
   await press('Decide without a ballot');
   await answer('Those ticked are elected');
   await sees('Tick who is elected', '.notice');
-  await tick('Cem');
-  await tick('Ada');
+  await sees('Untick who is not elected: at least 1');
+  await untick('Bob');
   await answer('Those ticked are elected');
   await sees('Ada and Cem are elected by a show of hands.');
   expect(rows()).toEqual(['1. Report (Done)', '2. Fees (Done)', '3. Board (Done)']);

@@ -159,6 +159,12 @@ export async function tick(label: Name, within?: HTMLElement): Promise<void> {
   expect(box.checked, `“${label}” is ticked`).toBe(true);
 }
 
+export async function untick(label: Name): Promise<void> {
+  const box = await usableField(label);
+  expect(box.checked, `“${label}” was ticked`).toBe(true);
+  await user.click(box);
+}
+
 /** Selects an option by its text or value. */
 export const choose = async (label: Name, option: string, within?: HTMLElement): Promise<void> =>
   user.selectOptions(await usableField(label, within), option);

@@ -94,7 +94,11 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
   const [isOpen, setIsOpen] = useState(true);
   const [figures, setFigures] = useState(NO_FIGURES);
   const [wording, setWording] = useState('');
-  const [ticked, setTicked] = useState<string[]>([]);
+  // The chair names whoever are fewer: the winners, or the losers.
+  const losers = Math.max(0, candidates.length - seats);
+  const startsTicked = !isTied && losers < seats;
+  const [ticked, setTicked] = useState(startsTicked ? candidates : []);
+  const tickRule = startsTicked ? t('untick', { count: losers }) : t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats });
   const [fault, setFault] = useState<ReturnType<typeof faultIn> | 'tick'>();
   const lead = useRef<HTMLParagraphElement>(null);
   // Focus on a figure would cover the outcomes with a phone's keyboard, and on an outcome it would let Enter record that.
@@ -147,7 +151,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
       {matter.takesWording && <TextArea label={t('wording')} rows={2} value={wording} onChange={setWording} />}
       {isTicked && (
         <fieldset>
-          <legend className="field-legend">{t(isTied ? 'tickExactly' : 'tickUpTo', { count: seats })}</legend>
+          <legend className="field-legend">{tickRule}</legend>
           {candidates.map((name) => (
             <CheckField
               key={name}
