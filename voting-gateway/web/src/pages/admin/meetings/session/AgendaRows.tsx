@@ -12,7 +12,7 @@ import { useCreation } from '../useCreation';
 import { Confirm } from './Confirm';
 
 /** A phone has room for this many rows below the card. More go into two columns. */
-const MOST_IN_COLUMN = 6;
+const MOST_IN_COLUMN = 3;
 const ICONS = { waiting: null, debating: 'person', voting: 'info', done: 'check', dropped: 'close', tied: 'warning' } as const;
 
 interface AgendaRowsProps {
@@ -26,7 +26,7 @@ export function AgendaRows({ meeting, shown, onChoose, onPrepare }: AgendaRowsPr
   const t = useTranslations('chair');
   const items = listedItems(meeting);
   return (
-    <section className="stack-tight" aria-labelledby="agenda">
+    <section className="stack-tight session-agenda" aria-labelledby="agenda">
       <h2 id="agenda" className="check-step">
         {t('agenda.title')}
       </h2>

@@ -18,8 +18,9 @@ import { Decide } from './Decide';
 import { Obstacle } from './Obstacle';
 import { TakeBack } from './Recorded';
 import { moveAmendment, openAmendmentVote, withdrawAmendment } from './service';
+import { Wording } from './Wording';
 
-/** Keeps the buttons below the text in view. The projector has more of it. */
+/** Brings the first change into view. The projector has more of the text. */
 const MOST_CHARACTERS = 400;
 
 /** `wording` is the motion as it reads now. */
@@ -78,9 +79,9 @@ export function PendingAmendment({ meeting, item, amendment }: AmendmentProps) {
   const matter = { title: t('title', { title: item.title }), about: { subject: amendment.id } };
   return (
     <>
-      <div>
+      <Wording>
         <MarkedText changes={amendment.changes} most={MOST_CHARACTERS} />
-      </div>
+      </Wording>
       {vote && <HeldVote key={vote.id} meeting={meeting} vote={vote} />}
       {(vote === undefined || vote.phase === 'cancelled') && (
         <div className="row">

@@ -23,6 +23,7 @@ import { DecideItem } from './Decide';
 import { Obstacle } from './Obstacle';
 import { PutToVote } from './PutToVote';
 import { setFloor, setUpQuery } from './service';
+import { Wording } from './Wording';
 
 export interface CardProps extends ItemProps {
   /** Shows an item on the card. */
@@ -36,7 +37,7 @@ export function OutstandingTopic({ next, ...props }: CardProps & { next: ReactNo
   const isDebated = item.status === 'debating';
   return (
     <>
-      {isDebated && <Wording text={meeting.floor?.wording} />}
+      {isDebated && <Wording>{meeting.floor?.wording}</Wording>}
       <div className="row">
         {isDebated ? next : <TakeUp meeting={meeting} item={item} isMain />}
         <DecideItem meeting={meeting} item={item} />
@@ -69,7 +70,7 @@ export function OutstandingVote({ vote, ...props }: CardProps & { vote: MeetingV
   );
   return (
     <>
-      {shown !== item.title && <Wording text={shown} />}
+      {shown !== item.title && <Wording>{shown}</Wording>}
       {losesBallots && <Notice tone="warning">{t('item.setsAside', { count: item.early_ballots })}</Notice>}
       {vote.ahead && !losesBallots && <p className="small">{t('agenda.isAhead', { count: vote.voted })}</p>}
       <SetAside count={item.set_aside} />
@@ -91,17 +92,6 @@ export function OutstandingVote({ vote, ...props }: CardProps & { vote: MeetingV
         {isIntact && <CancelVote id={meeting.id} vote={vote} />}
       </Others>
     </>
-  );
-}
-
-/** It scrolls within a few lines, so that the buttons stay in view. */
-function Wording({ text }: { text: string | undefined }) {
-  if (!text) return null;
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
-    <p className="session-wording" tabIndex={0}>
-      {text}
-    </p>
   );
 }
 
