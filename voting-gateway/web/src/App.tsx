@@ -1,23 +1,28 @@
 /** The root component: providers, the dialogs for signing in and confirming, and the router. */
 import { QueryClientProvider } from '@tanstack/react-query';
-import { Suspense, useEffect, useRef } from 'react';
+import { lazy, Suspense, useEffect, useRef } from 'react';
 import { Redirect, Route, Router, Switch, useLocation } from 'wouter';
 import { ConfirmDialog } from './app/ConfirmDialog';
 import { ErrorBoundary } from './app/ErrorBoundary';
 import { Guard } from './app/Guard';
 import { aroundNav } from './app/leavePrompt';
 import { LiveProvider } from './app/live';
+import { homeOf } from './app/navigation';
 import { usePreloadedPrompts } from './app/Prompt';
 import { queries } from './app/queries';
 import { ReLogin } from './app/ReLogin';
 import { Shell } from './app/Shell';
 import { Languages } from './i18n';
+import { withTexts } from './i18n/sections';
 import { NotFound } from './pages/NotFound';
 import { BASE } from './basePath';
 import { routes } from './routes';
 import { forgetDrafts } from './services/drafts';
-import { useSession } from './session';
+import { useAccount, useSession } from './session';
+import { isOfficer } from './session/person';
 import { Skeleton } from './ui/Skeleton';
+
+const SettingsFrame = lazy(() => withTexts('desk', () => import('./pages/settings/SettingsFrame')));
 
 /** Clears cached queries when the user changes, and refetches them after a sign-in. */
 function useQueriesFollowSession(): void {
@@ -41,6 +46,7 @@ function useQueriesFollowSession(): void {
 function Pages() {
   const [location] = useLocation();
   const { status } = useSession();
+  const account = useAccount();
   useQueriesFollowSession();
   usePreloadedPrompts();
   if (status === 'starting') return <Skeleton />;
@@ -48,18 +54,24 @@ function Pages() {
     <ErrorBoundary key={location}>
       <Suspense fallback={<Skeleton />}>
         <Switch>
-          {routes.map(({ path, access, page: Page }) => (
+          {routes.map(({ path, access, page: Page, isSetting }) => (
             <Route key={path} path={path}>
               <Guard access={access}>
-                <Page />
+                {isSetting && isOfficer(account) ? (
+                  <SettingsFrame>
+                    <Page />
+                  </SettingsFrame>
+                ) : (
+                  <Page />
+                )}
               </Guard>
             </Route>
           ))}
           <Route path="/">
-            <Redirect to="/app/elections" replace />
+            <Redirect to={homeOf(account)} replace />
           </Route>
           <Route path="/app">
-            <Redirect to="/app/elections" replace />
+            <Redirect to={homeOf(account)} replace />
           </Route>
           <Route>
             <NotFound />

@@ -1,12 +1,11 @@
 /**
- * The route table: each page's path, access rule and navigation entry.
+ * The route table: each page's path and access rule. The pages below `/app/admin` are in `pages/admin/frame/index.tsx`.
  *
  * A new page is one entry here and one file with a default export. Its code and its section of texts load on the first visit.
  */
 import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
 import type { Role } from 'voting-sdk/api/types';
 import { preloadedOr } from './app/preload';
-import type { MessageKey } from './i18n/messages';
 import { withTexts } from './i18n/sections';
 
 /** `public`: everyone. `member`: any signed-in user. A role: its holders and administrators. */
@@ -16,10 +15,8 @@ interface AppRoute {
   path: string;
   access: Access;
   page: LazyExoticComponent<ComponentType>;
-  /** The label of its navigation entry, if it has one. */
-  nav?: MessageKey;
-  /** Restricts the navigation entry more than `access` does. */
-  navFor?: Access;
+  /** Whether officers see it among the settings. `pages/settings/places.ts` lists those. */
+  isSetting?: boolean;
 }
 
 export const routes: readonly AppRoute[] = [
@@ -31,7 +28,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/device', access: 'member', page: lazy(() => withTexts('signIn', () => withTexts('security', () => import('./pages/account/Device')))) },
   { path: '/app/password', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/SetPassword'))) },
   { path: '/app/forgotten', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/Forgotten'))) },
-  { path: '/app/elections', access: 'public', page: lazy(preloadedOr('Elections', () => import('./pages/Elections'))), nav: 'nav.elections' },
+  { path: '/app/elections', access: 'public', page: lazy(preloadedOr('Elections', () => import('./pages/Elections'))) },
   { path: '/app/elections/:id', access: 'public', page: lazy(() => import('./pages/Election')) },
   { path: '/app/elections/:id/vote', access: 'member', page: lazy(preloadedOr('Vote', () => import('./pages/vote/Vote'))) },
   { path: '/app/elections/:id/receipt', access: 'member', page: lazy(() => import('./pages/Receipt')) },
@@ -43,31 +40,26 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/meetings/:id/attendance', access: 'organiser', page: lazy(() => withTexts('proceedings', () => import('./pages/meeting/minutes/AttendanceList'))) },
   { path: '/app/meetings/:id', access: 'public', page: lazy(() => withTexts('phone', () => withTexts('notice', () => import('./pages/meeting/phone/Phone')))) },
   { path: '/app/meetings/:id/tablet', access: 'public', page: lazy(() => withTexts('phone', () => withTexts('notice', () => import('./pages/meeting/phone/Tablet')))) },
-  { path: '/app/results', access: 'member', page: lazy(() => withTexts('results', () => import('./pages/Results'))), nav: 'nav.results' },
-  { path: '/app/check', access: 'public', page: lazy(() => withTexts('check', () => import('./pages/check/Check'))), nav: 'nav.check' },
+  { path: '/app/results', access: 'member', page: lazy(() => withTexts('results', () => import('./pages/Results'))) },
+  { path: '/app/check', access: 'public', page: lazy(() => withTexts('check', () => import('./pages/check/Check'))) },
   { path: '/app/check-seal', access: 'public', page: lazy(() => withTexts('sealed', () => import('./pages/verify/CheckSeal'))) },
   { path: '/app/check-seal/:id/:code', access: 'public', page: lazy(() => withTexts('sealed', () => withTexts('verify', () => import('./pages/verify/PublishedSeal')))) },
-  { path: '/count', access: 'public', page: lazy(() => withTexts('admin', () => withTexts('count', () => import('./pages/count/Count')))) },
-  { path: '/app/admin', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/admin/AdminList')))), nav: 'nav.admin' },
-  { path: '/app/admin/new', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/admin/Wizard')))) },
-  { path: '/app/admin/meetings/:id/:view?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('chair', () => withTexts('paper', () => import('./pages/admin/meetings'))))) },
-  { path: '/app/admin/:id', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Overview'))) },
-  { path: '/app/admin/:id/letters', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/letters/Letters'))) },
-  { path: '/app/admin/:id/paper/:view?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('paper', () => import('./pages/paper/Paper')))) },
-  { path: '/app/admin/:id/edit', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/admin/Wizard')))) },
-  { path: '/app/admin/:id/mail', access: 'organiser', page: lazy(() => withTexts('mail', () => import('./pages/mail/Mail'))) },
+  { path: '/count', access: 'public', page: lazy(() => withTexts('admin', () => withTexts('count', () => import('./pages/count/Count')))), isSetting: true },
+  { path: '/app/admin/*?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('desk', () => import('./pages/admin/frame')))) },
+  { path: '/app/settings', access: 'member', page: lazy(() => withTexts('desk', () => import('./pages/settings/Settings'))) },
+  { path: '/app/retention', access: 'admin', page: lazy(() => withTexts('admin', () => withTexts('desk', () => withTexts('erasure', () => import('./pages/settings/RetentionPage'))))), isSetting: true },
   { path: '/app/welcome', access: 'public', page: lazy(() => withTexts('people', () => withTexts('start', () => import('./pages/start/Welcome')))) },
   { path: '/app/start', access: 'admin', page: lazy(() => import('./pages/start').then(({ loadStart }) => loadStart())) },
-  { path: '/app/backup', access: 'admin', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/backup/Backup')))) },
-  { path: '/app/mail-server', access: 'admin', page: lazy(() => withTexts('mail', () => withTexts('mailServer', () => import('./pages/mailServer/MailServer')))) },
-  { path: '/app/organisation', access: 'admin', page: lazy(() => withTexts('organisation', () => import('./pages/organisation/Organisation'))) },
+  { path: '/app/backup', access: 'admin', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/backup/Backup')))), isSetting: true },
+  { path: '/app/mail-server', access: 'admin', page: lazy(() => withTexts('mail', () => withTexts('mailServer', () => import('./pages/mailServer/MailServer')))), isSetting: true },
+  { path: '/app/organisation', access: 'admin', page: lazy(() => withTexts('organisation', () => import('./pages/organisation/Organisation'))), isSetting: true },
   { path: '/app/outbox', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/Outbox'))) },
   { path: '/app/outbox/:mail', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/OutboxMail'))) },
   { path: '/app/members', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('members', () => import('./pages/members/Members')))) },
-  { path: '/app/people', access: 'admin', page: lazy(() => withTexts('people', () => import('./pages/people/People'))) },
-  { path: '/app/log', access: 'auditor', page: lazy(() => withTexts('admin', () => import('./pages/admin/AuditLog'))), nav: 'nav.log' },
+  { path: '/app/people', access: 'admin', page: lazy(() => withTexts('people', () => import('./pages/people/People'))), isSetting: true },
+  { path: '/app/log', access: 'auditor', page: lazy(() => withTexts('admin', () => import('./pages/admin/AuditLog'))), isSetting: true },
   { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('trusteeKeys', () => import('./pages/trustee/NewKey')))) },
   { path: '/app/trustee/:id', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('sealed', () => withTexts('verify', () => withTexts('trusteeKeys', () => import('./pages/trustee/Trustee')))))) },
-  { path: '/app/network', access: 'public', page: lazy(() => withTexts('network', () => import('./pages/network/Network'))), nav: 'nav.network', navFor: 'organiser' },
+  { path: '/app/network', access: 'public', page: lazy(() => withTexts('network', () => import('./pages/network/Network'))), isSetting: true },
   { path: '/app/keyboard', access: 'public', page: lazy(() => withTexts('keyboard', () => import('./pages/Keyboard'))) },
 ];

@@ -2,6 +2,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { withTexts } from '../i18n/sections';
 import { useAccount } from '../session';
+import { isOfficer } from '../session/person';
 import { GuideLink } from '../ui/GuideLink';
 import { useOrganisation } from './organisation';
 
@@ -12,7 +13,7 @@ export function Footer() {
   const t = useTranslations('footer');
   const { contact, email, phone, privacy_url: privacy, imprint_url: imprint } = useOrganisation();
   const hasContact = contact || email || phone;
-  const isOfficer = useAccount()?.roles.some((role) => role !== 'voter');
+  const account = useAccount();
   return (
     <footer className={hasContact ? 'footer' : 'footer no-print'}>
       <div className="bar">
@@ -30,7 +31,7 @@ export function Footer() {
         </div>
       </div>
       {/* The footer is hidden while anything is busy, so it does not jump. */}
-      <Suspense fallback={<div aria-busy="true" />}>{isOfficer && <Tools />}</Suspense>
+      <Suspense fallback={<div aria-busy="true" />}>{isOfficer(account) && <Tools />}</Suspense>
     </footer>
   );
 }

@@ -13,10 +13,6 @@ export function mayOpen(access: Access, roles: readonly string[] | null): boolea
   return roles !== null && (access === 'member' || roles.includes(access) || roles.includes('admin'));
 }
 
-/** Whether the navigation lists a page. Administrators reach the auditors' pages through the administration instead. */
-export const isInNavigation = (access: Access, roles: readonly string[] | null): boolean =>
-  mayOpen(access, roles) && (access !== 'auditor' || roles?.includes('auditor') === true);
-
 /** Renders its children if the user has access. Otherwise redirects to the sign-in page or shows `Forbidden`. */
 export function Guard({ access, children }: { access: Access; children: ReactNode }) {
   const account = useAccount();

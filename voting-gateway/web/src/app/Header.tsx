@@ -1,4 +1,3 @@
-import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link, useLocation } from 'wouter';
 import { routes } from '../routes';
@@ -7,29 +6,30 @@ import { isOwnAccount, realAddress } from '../session/person';
 import { Button, ButtonLink } from '../ui/Button';
 import { Icon } from '../ui/Icon';
 import { Ring } from '../ui/Ring';
-import { isInNavigation, loginPath } from './Guard';
+import { useMenu } from '../ui/useMenu';
+import { loginPath } from './Guard';
 import { leave } from './leavePrompt';
 import { Logo } from './Logo';
+import { type Entry, entryOf, homeOf, mainEntries, ownEntries } from './navigation';
 import { useOrganisation } from './organisation';
 import { Preferences } from './Preferences';
 import { useSignOut } from './useSignOut';
 
-function Nav({ className, label }: { className: string; label: string }) {
+function Nav({ className, label, entries }: { className: string; label: string; entries: readonly Entry[] }) {
   const t = useTranslations();
-  const account = useAccount();
   const [location] = useLocation();
+  const section = entryOf(location, routes.some(({ path, isSetting }) => isSetting && path === location));
+  if (entries.length === 0) return null;
   return (
     <nav className={`nav ${className}`} aria-label={label}>
       <ul>
-        {routes.map(({ path, access, nav, navFor = access }) =>
-          nav && isInNavigation(navFor, account?.roles ?? null) ? (
-            <li key={path}>
-              <Link href={path} aria-current={location === path ? 'page' : undefined}>
-                {t(nav)}
-              </Link>
-            </li>
-          ) : null,
-        )}
+        {entries.map(([path, name]) => (
+          <li key={path}>
+            <Link href={path} aria-current={path === location ? 'page' : path === section || undefined}>
+              {t(name)}
+            </Link>
+          </li>
+        ))}
       </ul>
     </nav>
   );
@@ -48,32 +48,6 @@ function SignOut() {
   );
 }
 
-/** Closes the menu on navigation, on Esc and on a click outside it. */
-function useMenu() {
-  const menu = useRef<HTMLDetailsElement>(null);
-  const [location] = useLocation();
-  useEffect(() => {
-    if (menu.current) menu.current.open = false;
-  }, [location]);
-  useEffect(() => {
-    const outside = (event: PointerEvent): void => {
-      if (menu.current?.open && !menu.current.contains(event.target as Node)) menu.current.open = false;
-    };
-    const escape = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape' || !menu.current?.open) return;
-      menu.current.open = false;
-      menu.current.querySelector('summary')?.focus();
-    };
-    addEventListener('pointerdown', outside);
-    addEventListener('keydown', escape);
-    return () => {
-      removeEventListener('pointerdown', outside);
-      removeEventListener('keydown', escape);
-    };
-  }, []);
-  return menu;
-}
-
 export function Header() {
   const t = useTranslations();
   const account = useAccount();
@@ -81,20 +55,20 @@ export function Header() {
   const menu = useMenu();
   const { name, logo } = useOrganisation();
   const isOwn = name || logo;
-  const nav = <Nav className={isOwn ? 'nav-inline bar no-print' : 'nav-inline'} label={t('nav.label')} />;
+  const nav = <Nav className={isOwn ? 'nav-inline bar no-print' : 'nav-inline'} label={t('nav.label')} entries={mainEntries(account)} />;
   return (
     <header className={isOwn ? 'header header-own' : 'header no-print'}>
       <div className="bar">
         {isOwn ? (
           <>
             <Logo />
-            <Link className="brand brand-own" href="/app/elections">
+            <Link className="brand brand-own" href={homeOf(account)}>
               {name || t('common.product')}
             </Link>
           </>
         ) : (
           <>
-            <Link className="brand" href="/app/elections" aria-label={t('nav.home')}>
+            <Link className="brand" href={homeOf(account)} aria-label={t('nav.home')}>
               <Ring arcs={4} filled={3} size={34} />
               {t('common.product')}
             </Link>
@@ -113,7 +87,7 @@ export function Header() {
               <span className="menu-name">{account?.name || t('account.menu')}</span>
             </summary>
             <div className="menu-panel">
-              <Nav className="menu-nav" label={t('nav.menuLabel')} />
+              <Nav className="menu-nav" label={t('nav.menuLabel')} entries={mainEntries(account)} />
               {account?.name && (
                 <p>
                   <strong>{account.name}</strong>
@@ -121,6 +95,7 @@ export function Header() {
                   <span className="muted small">{realAddress(account.email)}</span>
                 </p>
               )}
+              <Nav className="own-nav" label={t('nav.ownLabel')} entries={ownEntries(account)} />
               {isOwnAccount(account) && <ButtonLink to="/app/account">{t('account.own')}</ButtonLink>}
               <Preferences />
               {account && (

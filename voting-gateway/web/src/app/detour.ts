@@ -2,6 +2,8 @@
 import { BASE } from '../basePath';
 
 export const START_PAGE = '/app/elections';
+/** Where organisers start instead. */
+export const TODAY_PAGE = '/app/admin';
 
 /** Returns the current address within the application. */
 export const currentPath = (): string => location.pathname.slice(BASE.length) + location.search + location.hash;

@@ -13,6 +13,7 @@ export interface Sections {
   chair: typeof import('../locales/en/chair.json');
   check: typeof import('../locales/en/check.json');
   count: typeof import('../locales/en/count.json');
+  desk: typeof import('../locales/en/desk.json');
   erased: typeof import('../locales/en/erased.json');
   erasure: typeof import('../locales/en/erasure.json');
   files: typeof import('../locales/en/files.json');

@@ -17,6 +17,12 @@ interface PageProps {
   mark?: 'success' | 'danger';
   /** Links to this reader's guide, below the heading. */
   guide?: Reader;
+  /** The page's main action, and at most two more. They are beside the heading, which needs `desk.css`. */
+  actions?: ReactNode;
+  /** Leads to the other pages with this heading. */
+  tabs?: ReactNode;
+  /** Tells it from those pages in the document's title. */
+  part?: string;
   narrow?: boolean;
   children?: ReactNode;
 }
@@ -26,14 +32,14 @@ const opened = location.href;
 let hasMoved = false;
 
 /** A page. It sets the document title, and focuses its heading after navigation. */
-export function Page({ title, lead, back, over, mark, guide, narrow = false, children }: PageProps) {
+export function Page({ title, lead, back, over, mark, guide, actions, tabs, part, narrow = false, children }: PageProps) {
   const t = useTranslations();
   const { name } = useOrganisation();
   const heading = useRef<HTMLHeadingElement>(null);
 
   useEffect(() => {
-    document.title = `${title} – ${name || t('common.product')}`;
-  }, [title, name, t]);
+    document.title = `${part ? `${part} – ` : ''}${title} – ${name || t('common.product')}`;
+  }, [part, title, name, t]);
 
   useEffect(() => {
     hasMoved ||= location.href !== opened;
@@ -44,7 +50,7 @@ export function Page({ title, lead, back, over, mark, guide, narrow = false, chi
 
   return (
     <div className={narrow ? 'page page-narrow' : 'page'}>
-      <header className="page-head">
+      <header className={actions ? 'page-head with-actions' : 'page-head'}>
         {back && (
           <Link className="back" href={back.to}>
             <Icon name="back" />
@@ -66,6 +72,8 @@ export function Page({ title, lead, back, over, mark, guide, narrow = false, chi
             <GuideLink reader={guide} />
           </p>
         )}
+        {actions && <div className="row page-actions">{actions}</div>}
+        {tabs}
       </header>
       {/* Wait for all lazy components, to avoid layout shifts. */}
       <Suspense fallback={<Skeleton />}>{children}</Suspense>

@@ -2,7 +2,6 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { MessageKey } from '../../i18n/messages';
-import { useAccount } from '../../session';
 import { formatMoment, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
@@ -15,12 +14,11 @@ import { PagedTable } from './PagedTable';
 export default function AuditLog() {
   const t = useTranslations('admin.log');
   const region = useRegion();
-  const isAdmin = useAccount()?.roles.includes('admin');
   // The last line number of each visited page. Null means the newest line.
   const [ends, setEnds] = useState<(number | null)[]>([null]);
   const query = useQuery({ ...logQuery(ends.at(-1) ?? null), placeholderData: keepPreviousData });
   return (
-    <Page title={t('title')} lead={t('lead')} guide="auditor" back={isAdmin ? { to: '/app/admin', label: t('back') } : undefined}>
+    <Page title={t('title')} lead={t('lead')} guide="auditor">
       <Loaded query={query}>
         {({ lines, changed }) => {
           const [to = 0, from = 0] = [lines[0]?.number, lines.at(-1)?.number];

@@ -26,28 +26,23 @@ function candidatesOf(election: Election): { value: string; label: string }[] {
   );
 }
 
-/** The pending requests, and the button for a new one. */
-export function Withdrawals({ election }: { election: Election }) {
+/** The requests that wait for an answer. */
+export function WithdrawalRequests({ id }: { id: string }) {
+  const { data } = useQuery(withdrawalsQuery(id));
+  const waiting = data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
+  return waiting.map((request) => <PendingRequest key={request.number} id={id} request={request} />);
+}
+
+/** The button for a new request. */
+export function WithdrawButton({ election }: { election: Election }) {
   const t = useTranslations('admin.withdrawals');
   const [isAsking, setIsAsking] = useState(false);
-  const { data } = useQuery(withdrawalsQuery(election.id));
-  const waiting = data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
-  const hasCandidates = candidatesOf(election).length > 0;
-  if (!hasCandidates && waiting.length === 0) return null;
+  if (candidatesOf(election).length === 0) return null;
   return (
-    <section className="stack" aria-label={t('title')}>
-      {waiting.map((request) => (
-        <PendingRequest key={request.number} id={election.id} request={request} />
-      ))}
-      {hasCandidates && (
-        <div>
-          <Button variant="quiet" onClick={() => setIsAsking(true)}>
-            {t('ask')}
-          </Button>
-        </div>
-      )}
+    <>
+      <Button onClick={() => setIsAsking(true)}>{t('ask')}</Button>
       {isAsking && <RequestDialog election={election} onLeave={() => setIsAsking(false)} />}
-    </section>
+    </>
   );
 }
 

@@ -87,6 +87,13 @@ export function tasksOf(inputs: TaskInputs): Task[] {
 export const nextOf = (tasks: readonly Task[]): Task | undefined =>
   (['todo', 'going', 'later'] as const).map((state) => tasks.find((one) => one.state === state)).find((one) => one !== undefined);
 
+/** Returns the action that takes the election furthest now: that of the next task, or else of any other that is not done. */
+export function mainActionOf(tasks: readonly Task[]): { task: Task; action: TaskAction } | undefined {
+  const next = nextOf(tasks);
+  const task = next?.actions.length ? next : tasks.find(({ state, actions }) => state !== 'done' && actions.length > 0);
+  return task?.actions[0] && { task, action: task.actions[0] };
+}
+
 const questionsNote = ({ contests }: TaskInputs['election']): Note => ({
   textKey: 'questions',
   count: contests.length,

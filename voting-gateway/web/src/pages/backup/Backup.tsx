@@ -9,11 +9,7 @@ import { BackupSetup } from './BackupSetup';
 export default function Backup(): ReactElement {
   const t = useTranslations();
   return (
-    <Page
-      title={t('start.steps.backup.name')}
-      lead={t('start.steps.backup.lead')}
-      back={{ to: '/app/admin', label: t('admin.list.title') }}
-    >
+    <Page title={t('start.steps.backup.name')} lead={t('start.steps.backup.lead')}>
       <BackupSetup />
     </Page>
   );

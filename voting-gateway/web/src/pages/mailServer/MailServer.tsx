@@ -46,7 +46,7 @@ export default function MailServer() {
       {(state) => {
         const { source, settings, needs_consent: needsConsent } = state;
         return (
-          <Page title={t('title')} lead={t('lead')} back={{ to: '/app/admin', label: t('back') }}>
+          <Page title={t('title')} lead={t('lead')}>
             <div className="stack-wide">
               <section className="stack" aria-label={t('state')}>
                 <Notice tone={needsConsent || source === 'unavailable' ? 'warning' : 'info'}>

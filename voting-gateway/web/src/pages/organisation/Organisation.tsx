@@ -6,7 +6,7 @@ import OrganisationForm from './OrganisationForm';
 export default function Organisation(): ReactNode {
   const t = useTranslations();
   return (
-    <Page title={t('organisation.title')} lead={t('organisation.lead')} back={{ to: '/app/admin', label: t('nav.admin') }} narrow>
+    <Page title={t('organisation.title')} lead={t('organisation.lead')} narrow>
       <OrganisationForm />
     </Page>
   );

@@ -39,7 +39,7 @@ export default function People() {
   };
 
   return (
-    <Page title={t('title')} lead={t('lead')} back={{ to: '/app/admin', label: t('toAdmin') }}>
+    <Page title={t('title')} lead={t('lead')}>
       <div className="row">
         <Button variant="primary" large onClick={() => setDialog({ kind: 'invite' })}>
           {t('invite')}

@@ -1,6 +1,6 @@
 /** Chooses the first page after signing in. */
 import type { Account, ElectionListItem } from 'voting-sdk/api/types';
-import { detour, START_PAGE } from '../../app/detour';
+import { detour, START_PAGE, TODAY_PAGE } from '../../app/detour';
 import type { Arrival } from '../../app/PasskeyAdvice';
 import { getEligibleElections, isDue } from '../../services/elections';
 import { runsElections } from '../../session/person';
@@ -22,7 +22,8 @@ export function ballotOr(back: string, elections: Pick<ElectionListItem, 'id' | 
 export async function landingOf(account: Account, back: string, isFromProvider: boolean): Promise<Landing> {
   const isOrganiser = runsElections(account);
   // Organisers who name no election have rarely come to vote.
-  const to = isFromProvider && !(isOrganiser && back === START_PAGE) ? ballotOr(back, await getEligibleElections()) : back;
+  const wanted = isOrganiser && back === START_PAGE ? TODAY_PAGE : back;
+  const to = isFromProvider && wanted !== TODAY_PAGE ? ballotOr(back, await getEligibleElections()) : wanted;
   // Voting needs no role, so nothing interrupts it.
   if (to.startsWith('/app/account') || /\/vote\b/.test(to)) return { to };
   // Someone who has lost their roles is no organiser, and the account page tells them why.

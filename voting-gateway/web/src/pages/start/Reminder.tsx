@@ -1,11 +1,9 @@
-/** What the Administration page shows of the server's set-up. For administrators. */
+/** What the page Today shows of the server's set-up. For administrators. */
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { networkQuery } from '../../services/network';
-import { ButtonLink } from '../../ui/Button';
-import { copySetupQuery } from '../backup/service';
 import { useProgress } from './progress';
 
 /** One line while steps are left. A demonstration needs no set-up. */
@@ -22,16 +20,5 @@ function StepsLeft(): ReactNode {
     <p className="muted">
       {t('left', { count: data.open.length })} <Link href="/app/start">{t('link')}</Link>
     </p>
-  );
-}
-
-export function BackupLink(): ReactNode {
-  const t = useTranslations('start.steps.backup');
-  const source = useQuery(copySetupQuery).data?.source ?? 'unavailable';
-  if (source === 'unavailable') return null;
-  return (
-    <ButtonLink to="/app/backup" large>
-      {t('name')}
-    </ButtonLink>
   );
 }

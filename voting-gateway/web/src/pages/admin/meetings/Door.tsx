@@ -3,43 +3,30 @@ import { useTranslations } from 'use-intl';
 import { isDraft, isOver } from 'voting-sdk/api/phases';
 import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
-import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
-import { Page } from '../../../ui/Page';
 import type { Meeting } from '../../meeting/api';
 import { adjournmentOf } from '../../meeting/business';
 import { Restored } from '../../meeting/Restored';
-import { useMeeting } from '../../meeting/useMeeting';
+import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
 import { Attendance } from './Attendance';
 import { DoorScanner } from './DoorScanner';
 import { Search } from './door/Search';
 import { Proxies } from './Proxies';
 
-export function Door({ id }: { id: string }) {
-  const t = useTranslations('chair');
-  const { query, isLost } = useMeeting(id, { turnout: true });
+export function Door(loaded: LoadedMeeting) {
+  const { meeting } = loaded;
+  const { id, phase } = meeting;
+  const isInSession = phase === 'open' && !adjournmentOf(meeting);
   return (
-    <LoadedPage query={query} title={t('door.title')}>
-      {(meeting) => {
-        const isInSession = meeting.phase === 'open' && !adjournmentOf(meeting);
-        return (
-          <Page title={t('door.title')} back={{ to: `/app/admin/meetings/${id}`, label: meeting.title }} narrow>
-            <div className="stack-wide">
-              {isLost && (
-                <Notice tone="warning" urgent>
-                  {t('lost')}
-                </Notice>
-              )}
-              <Restored meeting={meeting} reader="door" />
-              {isInSession ? <Attendance meeting={meeting} /> : <NoSitting meeting={meeting} />}
-              {isInSession && <DoorScanner id={id} />}
-              {!isDraft(meeting.phase) && !isOver(meeting.phase) && <Search meeting={meeting} isInSession={isInSession} />}
-              {meeting.proxies && !isDraft(meeting.phase) && <Proxies id={id} />}
-            </div>
-          </Page>
-        );
-      }}
-    </LoadedPage>
+    <MeetingFrame {...loaded} tab="door" hasOwnAction={phase === 'open'}>
+      <div className="stack-wide page-narrow">
+        <Restored meeting={meeting} reader="door" />
+        {isInSession ? <Attendance meeting={meeting} /> : <NoSitting meeting={meeting} />}
+        {isInSession && <DoorScanner id={id} />}
+        {!isDraft(phase) && !isOver(phase) && <Search meeting={meeting} isInSession={isInSession} />}
+        {meeting.proxies && !isDraft(phase) && <Proxies id={id} />}
+      </div>
+    </MeetingFrame>
   );
 }
 

@@ -49,7 +49,7 @@ export function EditMeeting({ id }: { id: string }) {
 
 export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting']; election?: Election }) {
   const t = useTranslations('chair.new');
-  const list = useTranslations('admin.list');
+  const list = useTranslations('nav');
   const [, navigate] = useLocation();
   const queries = useQueryClient();
   const sealing = election && hasTrustees(election) ? election.sealing : undefined;
@@ -102,7 +102,7 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
   };
   const back = meeting
     ? { to: `/app/admin/meetings/${meeting.id}`, label: meeting.title }
-    : { to: '/app/admin', label: list('title') };
+    : { to: '/app/admin/meetings', label: list('meetings') };
   return (
     <Page title={t(meeting ? 'edit' : 'title')} lead={meeting ? undefined : t('lead')} back={back}>
       <form

@@ -1,77 +1,61 @@
+/** The meetings that the user runs. */
 import { useQueries, useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { isOver } from 'voting-sdk/api/phases';
 import type { Schemas } from 'voting-sdk/api/types';
-import { Link } from 'wouter';
 import { electionQuery } from '../../../services/elections';
 import { useAccount } from '../../../session';
+import { ButtonLink } from '../../../ui/Button';
+import { Loaded } from '../../../ui/Loaded';
+import { Page } from '../../../ui/Page';
+import { Skeleton } from '../../../ui/Skeleton';
 import { TimeText } from '../../../ui/TimeText';
-import { Fold } from '../fields';
+import { Listing } from '../Listing';
 import { MeetingChip } from './MeetingChip';
 import { meetingsQuery } from './service';
 
-type Meeting = Schemas['Meeting'];
-
-/** The organiser's meetings. Somebody who has none sees only the link to plan one. */
-export function MeetingList() {
-  const t = useTranslations('admin.meetings');
-  const meetings = useOwnMeetings();
-  const plan = (
-    <p className="small">
-      <Link href="/app/admin/meetings/new">{t('plan')}</Link>
-    </p>
-  );
-  if (meetings.length === 0) return plan;
-  const past = meetings.filter(({ phase }) => isOver(phase)).reverse();
+export default function MeetingList(): ReactNode {
+  const t = useTranslations();
+  const query = useQuery({ ...meetingsQuery, staleTime: 0 });
   return (
-    <section className="stack" aria-labelledby="meetings">
-      <h2 id="meetings" className="group-title">
-        {t('title')} <span className="group-count">{meetings.length}</span>
-      </h2>
-      <Cards meetings={meetings.filter(({ phase }) => !isOver(phase))} />
-      {past.length > 0 && (
-        <Fold title={t('past')} isUsed={false}>
-          <Cards meetings={past} />
-        </Fold>
-      )}
-      {plan}
-    </section>
+    <Page
+      title={t('nav.meetings')}
+      actions={
+        <ButtonLink to="/app/admin/meetings/new" variant="primary">
+          {t('desk.meetings.new')}
+        </ButtonLink>
+      }
+    >
+      <Loaded query={query}>{(all) => <OwnMeetings all={all} />}</Loaded>
+    </Page>
   );
 }
 
 /** The list has every announced meeting, and does not say who runs it. Administrators run them all. */
-function useOwnMeetings(): Meeting[] {
-  const isAdmin = useAccount()?.roles.includes('admin') === true;
-  const { data: all = [] } = useQuery(meetingsQuery);
-  const details = useQueries({ queries: isAdmin ? [] : all.map(({ id }) => electionQuery(id)) });
-  return all.filter((_, place) => isAdmin || details[place]?.data?.managed);
-}
-
-function Cards({ meetings }: { meetings: Meeting[] }) {
+function OwnMeetings({ all }: { all: Schemas['Meeting'][] }): ReactNode {
   const t = useTranslations('admin.meetings');
-  if (meetings.length === 0) return null;
+  const isAdmin = useAccount()?.roles.includes('admin') === true;
+  const details = useQueries({ queries: isAdmin ? [] : all.map(({ id }) => electionQuery(id)) });
+  const own = all.filter((_, place) => isAdmin || details[place]?.data?.managed);
+  if (own.length === 0 && details.some(({ isPending }) => isPending)) return <Skeleton />;
   return (
-    <ul className="stack">
-      {meetings.map(({ id, title, phase, starts_at: start, place, roll, adjournments }) => (
-        <li key={id} className="card election">
-          <div className="election-main">
-            <div className="election-head">
-              <h3>
-                <Link href={`/app/admin/meetings/${id}`} className="election-link">
-                  {title}
-                </Link>
-              </h3>
-              <MeetingChip meeting={{ phase, adjournments }} />
-            </div>
-            <p className="small muted">
-              {start && <TimeText iso={start} />}
-              {start && ' · '}
-              {place && `${place.split('\n')[0]} · `}
-              {t('members', { count: roll.voters })}
-            </p>
-          </div>
-        </li>
-      ))}
-    </ul>
+    <Listing
+      kind="meetings"
+      all={own.map(({ id, title, phase, starts_at: start, place, roll, adjournments }) => ({
+        id,
+        title,
+        phase,
+        to: `/app/admin/meetings/${id}`,
+        chip: <MeetingChip meeting={{ phase, adjournments }} />,
+        note: (
+          <>
+            {start && <TimeText iso={start} />}
+            {start && ' · '}
+            {place && `${place.split('\n')[0]} · `}
+            {t('members', { count: roll.voters })}
+          </>
+        ),
+      }))}
+    />
   );
 }

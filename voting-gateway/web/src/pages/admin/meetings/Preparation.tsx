@@ -1,19 +1,15 @@
 /** The steps before a meeting: its members, its key, the invitations and the opening. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { isDraft } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
-import { useLocation } from 'wouter';
-import { visibilityQuery } from '../../../services/visibility';
-import { Button, ButtonLink } from '../../../ui/Button';
+import { ButtonLink } from '../../../ui/Button';
 import type { Meeting } from '../../meeting/api';
 import { SealingCard } from '../../sealed';
 import { hasAwaited, hasTrustees, stepOf } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
-import { ActionDialog } from '../ActionDialog';
 import { CeremonyActions } from '../CeremonyActions';
-import { ConfirmAct } from '../ConfirmAct';
 import { FillRoll } from '../FillRoll';
 import { Fold } from '../fields';
 import { LateVoters } from '../LateVoters';
@@ -24,8 +20,8 @@ import { TrusteeLinks } from '../TrusteeLinks';
 import { useRollFacts } from '../useRollFacts';
 import { hasContent, NO_LIST } from '../voterList';
 import { WeightsWarning } from '../WeightsWarning';
-import { EarlyStart } from './EarlyStart';
-import { announceMeeting, openMeeting, useRefresh } from './service';
+import { Advance } from './Advance';
+import { useRefresh } from './service';
 
 interface PreparationProps {
   meeting: Meeting;
@@ -33,7 +29,8 @@ interface PreparationProps {
   election: Election;
 }
 
-export function Members({ meeting: { id, phase, roll } }: { meeting: Meeting }) {
+/** The roll. It is folded where it shares a page with the agenda. */
+export function Members({ meeting: { id, phase, roll }, isFolded = true }: { meeting: Meeting; isFolded?: boolean }) {
   const t = useTranslations('chair.members');
   const isChangeable = isDraft(phase);
   return (
@@ -43,7 +40,7 @@ export function Members({ meeting: { id, phase, roll } }: { meeting: Meeting }) 
       </h2>
       {isChangeable && <AddMembers id={id} isEmpty={roll.voters === 0} />}
       {roll.voters > 0 && (
-        <Fold title={t('list', { count: roll.voters })} isUsed={location.hash === '#roll'}>
+        <Fold title={t('list', { count: roll.voters })} isUsed={!isFolded}>
           {(phase === 'scheduled' || phase === 'open') && <LateVoters id={id} />}
           <Roll id={id} isChangeable={isChangeable} />
         </Fold>
@@ -109,80 +106,18 @@ export function NextStep({ meeting, election }: PreparationProps) {
         <>
           <p>{t(phase === 'scheduled' ? 'announced' : roll.voters === 0 ? 'needsMembers' : 'draft')}</p>
           {phase === 'scheduled' && <Invitations meeting={meeting} />}
-          <div className="row">
-            {phase !== 'scheduled' && <Advance meeting={meeting} step="announce" />}
-            <Advance meeting={meeting} step="open" />
-          </div>
+          {phase !== 'scheduled' && (
+            <div>
+              <Advance meeting={meeting} step="open" />
+            </div>
+          )}
         </>
       )}
       {needsKey && phase === 'draft' && hasAwaited(sealing) && <TrusteeLinks title={meeting.title} sealing={sealing} />}
-      {needsKey && phase === 'draft' && !hasAwaited(sealing) && (
-        <div className="row">
-          <Advance meeting={meeting} step="ceremony" />
-          {roll.voters === 0 && <p className="small muted">{t('needsMembers')}</p>}
-        </div>
-      )}
+      {needsKey && phase === 'draft' && !hasAwaited(sealing) && <p>{t(roll.voters === 0 ? 'needsMembers' : 'ceremony.body')}</p>}
       {needsKey && stepOf(sealing) !== null && <CeremonyActions election={election} sealing={sealing} onChanged={refresh} />}
       {needsKey && stepOf(sealing) !== null && <SealingCard election={election} />}
       {needsKey && <TrusteeMail election={election} />}
     </section>
-  );
-}
-
-/** Announcing a draft that has trustees begins their ceremony. */
-const REQUESTS = { ceremony: announceMeeting, announce: announceMeeting, open: openMeeting };
-
-function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeof REQUESTS }) {
-  const { id, phase, roll } = meeting;
-  const t = useTranslations('chair.prepare');
-  const refresh = useRefresh(id);
-  const [isAsking, setIsAsking] = useState(false);
-  const leave = (): void => setIsAsking(false);
-  const isPublic = useQuery({ ...visibilityQuery(id), enabled: step === 'announce' }).data?.members_only === false;
-  const isNext = step !== 'open' || phase === 'scheduled';
-  return (
-    <>
-      <Button variant={isNext ? 'primary' : 'secondary'} large aria-disabled={roll.voters === 0} onClick={() => setIsAsking(true)}>
-        {t(`${step}.action`)}
-      </Button>
-      {isAsking && (
-        <ActionDialog
-          title={t(`${step}.ask`)}
-          action={t(`${step}.action`)}
-          run={() => REQUESTS[step](id).then(refresh)}
-          onDone={leave}
-          onFailed={refresh}
-          onLeave={leave}
-        >
-          {step === 'open' && <EarlyStart meeting={meeting} />}
-          <p>{step === 'announce' && !isPublic ? t('announce.forMembers') : t(`${step}.body`)}</p>
-          {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
-        </ActionDialog>
-      )}
-    </>
-  );
-}
-
-export function DeleteDraft({ election }: { election: Election }) {
-  const t = useTranslations('admin.overview');
-  const [, navigate] = useLocation();
-  const refresh = useRefresh(election.id);
-  const [isAsking, setIsAsking] = useState(false);
-  return (
-    <>
-      <Button variant="quiet" className="danger-text" onClick={() => setIsAsking(true)}>
-        {t('delete')}
-      </Button>
-      {isAsking && (
-        <ConfirmAct
-          act="delete"
-          election={election}
-          voted={0}
-          onDone={() => navigate('/app/admin')}
-          onFailed={refresh}
-          onLeave={() => setIsAsking(false)}
-        />
-      )}
-    </>
   );
 }

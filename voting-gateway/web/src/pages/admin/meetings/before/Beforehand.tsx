@@ -6,10 +6,8 @@ import { withTexts } from '../../../../i18n/sections';
 import { Skeleton } from '../../../../ui/Skeleton';
 import type { Meeting } from '../../../meeting/api';
 import { Fold } from '../../fields';
-import { CancelMeeting } from '../Cancel';
 import { Groups } from '../Groups';
-import { DeleteDraft, Members, NextStep } from '../Preparation';
-import { Proxies } from '../Proxies';
+import { NextStep } from '../Preparation';
 import { CopyNotes } from './CopyNotes';
 import { PlannedAgenda } from './PlannedAgenda';
 import { TimeAndPlace } from './TimeAndPlace';
@@ -23,17 +21,13 @@ export function Beforehand({ meeting, election }: { meeting: Meeting; election: 
   return (
     <>
       {!isAnnounced && <CopyNotes key={meeting.id} id={meeting.id} />}
-      {isAnnounced && <NextStep meeting={meeting} election={election} />}
+      <NextStep meeting={meeting} election={election} />
       <TimeAndPlace meeting={meeting} />
-      <Members meeting={meeting} />
       <PlannedAgenda meeting={meeting} />
       <div className="stack-tight">
         <NoticePreview meeting={meeting} />
         <Groups meeting={meeting} />
       </div>
-      {isAnnounced && meeting.proxies && <Proxies id={meeting.id} />}
-      {!isAnnounced && <NextStep meeting={meeting} election={election} />}
-      <div>{isAnnounced ? <CancelMeeting meeting={meeting} /> : <DeleteDraft election={election} />}</div>
     </>
   );
 }

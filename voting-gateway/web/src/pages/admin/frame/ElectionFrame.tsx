@@ -1,0 +1,116 @@
+/** What surrounds every page of an election: its title, its next task, the More menu and the tabs. */
+import { useQuery } from '@tanstack/react-query';
+import { lazy, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { hasFixedDates } from 'voting-sdk/api/dates';
+import { isCancelled, isDraft, isOver } from 'voting-sdk/api/phases';
+import type { Election } from 'voting-sdk/api/types';
+import { useRefetchOnChange } from '../../../app/electionUpdates';
+import { withTexts } from '../../../i18n/sections';
+import { electionQuery } from '../../../services/elections';
+import { ButtonLink } from '../../../ui/Button';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { Forbidden } from '../../Forbidden';
+import { PhaseChip } from '../../elections/PhaseChip';
+import { useErasedAt } from '../../erasure/service';
+import { pollInterval } from '../../sealed/sealing';
+import { ActButton } from '../ActButton';
+import { Frame } from './Frame';
+import { MainAction } from './MainAction';
+import type { MeetingPartProps } from './MeetingPart';
+import { MoreMenu } from './MoreMenu';
+
+const MeetingPart = lazy(() => withTexts<MeetingPartProps>('chair', () => import('./MeetingPart')));
+
+/** Each tab's path below the election. */
+const TABS = { overview: '', ballot: '/ballot', voters: '/voters', messages: '/mail', result: '/result' } as const;
+
+export type ElectionTab = keyof typeof TABS;
+
+interface ElectionFrameProps {
+  id: string;
+  tab: ElectionTab;
+  /** Whether the page has a main action of its own, such as printing. The next task then does not compete with it. */
+  hasOwnAction?: boolean;
+  /** Whether the page also serves meetings and their votes. Otherwise their ids lead to the meeting. */
+  servesMeetings?: boolean;
+  children: (election: Election) => ReactNode;
+}
+
+export function ElectionFrame({ id, tab, hasOwnAction = false, servesMeetings = false, children }: ElectionFrameProps): ReactNode {
+  const t = useTranslations('admin.overview');
+  const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
+  return (
+    <LoadedPage query={query} title={t('title')}>
+      {(election) => {
+        if (election.meeting) {
+          return (
+            <MeetingPart election={election} meeting={election.meeting} tab={tab}>
+              {servesMeetings ? children(election) : undefined}
+            </MeetingPart>
+          );
+        }
+        if (!election.managed) return <Forbidden />;
+        return (
+          <Framed election={election} tab={tab} hasOwnAction={hasOwnAction}>
+            {children(election)}
+          </Framed>
+        );
+      }}
+    </LoadedPage>
+  );
+}
+
+interface FramedProps {
+  election: Election;
+  tab: ElectionTab;
+  hasOwnAction: boolean;
+  children: ReactNode;
+}
+
+function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNode {
+  const t = useTranslations();
+  useRefetchOnChange(election);
+  const { id, phase } = election;
+  const names = Object.keys(TABS) as ElectionTab[];
+  return (
+    <Frame
+      title={election.title}
+      list={{ to: '/app/admin/elections', label: t('nav.elections') }}
+      state={<PhaseChip phase={phase} />}
+      tabs={names.map((name) => ({ to: `/app/admin/${id}${TABS[name]}`, label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
+      actions={
+        <>
+          {!hasOwnAction && <MainAction election={election} />}
+          <More election={election} />
+        </>
+      }
+    >
+      {isCancelled(phase) && (
+        <Notice tone="danger" title={t('election.reasons.cancelled.title')}>
+          <p>{t('admin.overview.cancelled')}</p>
+          {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
+        </Notice>
+      )}
+      {children}
+    </Frame>
+  );
+}
+
+/** What cannot be undone comes last. */
+function More({ election }: { election: Election }): ReactNode {
+  const t = useTranslations();
+  const { id, phase } = election;
+  const isErased = useErasedAt(election) !== undefined;
+  const isRunning = phase === 'scheduled' || phase === 'open';
+  return (
+    <MoreMenu>
+      <ButtonLink to={`/app/admin/new?from=${id}`}>{t('admin.list.template')}</ButtonLink>
+      {isRunning && hasFixedDates(election) && <ActButton act="prolong" election={election} />}
+      {isDraft(phase) && <ActButton act="delete" election={election} className="danger-text" />}
+      {(isRunning || phase === 'closed') && <ActButton act="cancel" election={election} className="danger-text" />}
+      {isOver(phase) && !isErased && <ButtonLink to={`/app/admin/${id}/result#erasure`}>{t('desk.erase')}</ButtonLink>}
+    </MoreMenu>
+  );
+}

@@ -1,0 +1,116 @@
+/** What surrounds every page of a meeting, except the chair's in session: its title, its next step, the More menu and the tabs. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { isDraft, isOver } from 'voting-sdk/api/phases';
+import type { Election } from 'voting-sdk/api/types';
+import { getElectionDetails } from '../../../services/elections';
+import { ButtonLink } from '../../../ui/Button';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { TimeText } from '../../../ui/TimeText';
+import { Forbidden } from '../../Forbidden';
+import { useErasedAt } from '../../erasure/service';
+import type { Meeting } from '../../meeting/api';
+import { useMeeting } from '../../meeting/useMeeting';
+import { pollInterval } from '../../sealed/sealing';
+import { ActButton } from '../ActButton';
+import { MeetingAction } from '../meetings/Advance';
+import { CancelMeeting } from '../meetings/Cancel';
+import { MeetingChip } from '../meetings/MeetingChip';
+import { Frame } from './Frame';
+import { MoreMenu } from './MoreMenu';
+
+export interface LoadedMeeting {
+  meeting: Meeting;
+  /** The same meeting, as the routes for elections describe it. */
+  election: Election;
+  /** Whether the last request failed, so that `meeting` may be out of date. */
+  isLost: boolean;
+}
+
+/** Follows a meeting that the user runs. */
+export function MeetingLoader({ id, children }: { id: string; children: (loaded: LoadedMeeting) => ReactNode }): ReactNode {
+  const t = useTranslations('chair');
+  const { query, isLost } = useMeeting(id, { turnout: true });
+  const details = useQuery({
+    queryKey: ['election', id, query.data?.phase],
+    queryFn: () => getElectionDetails(id),
+    enabled: query.data !== undefined,
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }) => pollInterval(state.data),
+  });
+  return (
+    <LoadedPage query={query} title={t('title')}>
+      {(meeting) => (
+        <LoadedPage query={details} title={t('title')}>
+          {(election) => (election.managed ? children({ meeting, election, isLost }) : <Forbidden />)}
+        </LoadedPage>
+      )}
+    </LoadedPage>
+  );
+}
+
+const TABS = ['agenda', 'members', 'messages', 'door', 'minutes'] as const;
+
+type MeetingTab = (typeof TABS)[number];
+
+function pathOf(tab: MeetingTab, id: string): string {
+  if (tab === 'messages') return `/app/admin/${id}/mail`;
+  return `/app/admin/meetings/${id}${tab === 'agenda' ? '' : `/${tab}`}`;
+}
+
+interface MeetingFrameProps extends LoadedMeeting {
+  tab: MeetingTab;
+  /** Whether the page has a main action of its own. The next step then does not compete with it. */
+  hasOwnAction?: boolean;
+  children: ReactNode;
+}
+
+export function MeetingFrame({ meeting, election, isLost, tab, hasOwnAction = false, children }: MeetingFrameProps): ReactNode {
+  const t = useTranslations();
+  const { id, starts_at: start } = meeting;
+  return (
+    <Frame
+      title={meeting.title}
+      list={{ to: '/app/admin/meetings', label: t('nav.meetings') }}
+      state={
+        <>
+          <MeetingChip meeting={meeting} />
+          {start && meeting.phase !== 'open' && <TimeText iso={start} />}
+        </>
+      }
+      tabs={TABS.map((name) => ({ to: pathOf(name, id), label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
+      actions={
+        <>
+          {!hasOwnAction && <MeetingAction meeting={meeting} election={election} />}
+          <More meeting={meeting} election={election} />
+        </>
+      }
+    >
+      {isLost && (
+        <Notice tone="warning" urgent>
+          {t('chair.lost')}
+        </Notice>
+      )}
+      {children}
+    </Frame>
+  );
+}
+
+/** What cannot be undone comes last. */
+function More({ meeting, election }: Omit<LoadedMeeting, 'isLost'>): ReactNode {
+  const t = useTranslations();
+  const { id, phase } = meeting;
+  const home = `/app/admin/meetings/${id}`;
+  const isErased = useErasedAt(election) !== undefined;
+  return (
+    <MoreMenu>
+      {isDraft(phase) && <ButtonLink to={`${home}/edit`}>{t('chair.new.edit')}</ButtonLink>}
+      <ButtonLink to={`${home}/copy`}>{t('chair.copy.begin')}</ButtonLink>
+      {isDraft(phase) && <ActButton act="delete" election={election} className="danger-text" />}
+      {phase === 'scheduled' && <CancelMeeting meeting={meeting} />}
+      {isOver(phase) && !isErased && <ButtonLink to={`${home}/minutes#erasure`}>{t('desk.erase')}</ButtonLink>}
+    </MoreMenu>
+  );
+}

@@ -1,0 +1,128 @@
+/** An election's tab Overview: its tasks, its rules and who runs it. */
+import { lazy, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Redirect, useParams } from 'wouter';
+import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
+import { isCancelled, isDraft } from 'voting-sdk/api/phases';
+import { hasWeakThreshold, secrecyLevel } from 'voting-sdk/api/secrecy';
+import type { Election } from 'voting-sdk/api/types';
+import { HOME } from '../../../basePath';
+import { withTexts } from '../../../i18n/sections';
+import { CopyButton } from '../../../ui/CopyButton';
+import { GuideLink } from '../../../ui/GuideLink';
+import { FrozenRoll } from '../../elections/FrozenRoll';
+import { Restores } from '../../elections/Restores';
+import { RollExtensions } from '../../elections/RollExtensions';
+import { WithdrawnOptions } from '../../elections/WithdrawnOptions';
+import { Erased } from '../../erasure';
+import { useErasedAt } from '../../erasure/service';
+import { SealingCard } from '../../sealed';
+import { hasTrustees } from '../../sealed/sealing';
+import { TrusteeMail } from '../../trusteeMail';
+import { LateRequests } from '../LateVoters';
+import { ProxyLimits } from '../ProxyLimits';
+import { RunOffs } from '../RunOffs';
+import { TaskList } from '../TaskList';
+import { WeightsWarning } from '../WeightsWarning';
+import { WithdrawalRequests } from '../Withdrawals';
+import { ElectionFrame } from './ElectionFrame';
+
+const Helpers = lazy(() => withTexts('people', () => import('../../people/Helpers')));
+
+/** Saved links may name a part that another tab has. */
+const TAB_OF_PART: Record<string, string> = { '#roll': 'voters', '#proxies': 'voters', '#erasure': 'result', '#public': 'result' };
+
+export default function OverviewTab(): ReactNode {
+  const { id = '' } = useParams();
+  const tab = TAB_OF_PART[location.hash];
+  if (tab) return <Redirect to={`/app/admin/${id}/${tab}${location.hash}`} replace />;
+  return (
+    <ElectionFrame id={id} tab="overview">
+      {(election) => <Overview election={election} />}
+    </ElectionFrame>
+  );
+}
+
+function Overview({ election }: { election: Election }): ReactNode {
+  const t = useTranslations();
+  const { id, phase } = election;
+  const isErased = useErasedAt(election) !== undefined;
+  const isRunning = phase === 'scheduled' || phase === 'open';
+  // While the election waits for trustees, show them in the main column.
+  const isAwaited = phase === 'ready' || phase === 'closed';
+  return (
+    <>
+      <Restores election={election} forOrganiser />
+      {isDraft(phase) && election.sealing && <WeightsWarning id={id} />}
+      <div className="two-columns">
+        <div className="stack-wide">
+          <Erased election={election} />
+          {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}
+          {(isRunning || phase === 'closed') && <WithdrawalRequests id={id} />}
+          {!isErased && <RunOffs election={election} />}
+          {!isCancelled(phase) && !isErased && <TaskList election={election} />}
+          {isAwaited && hasTrustees(election) && <SealingCard election={election} />}
+          {!isErased && <TrusteeMail election={election} />}
+        </div>
+        <aside className="stack" aria-label={t('election.facts')}>
+          <Facts election={election} />
+          {isRunning && <CopyButton text={`${HOME}/app/elections/${id}`} label={t('admin.overview.copyLink')} />}
+          {!isAwaited && hasTrustees(election) && <SealingCard election={election} />}
+          <Helpers id={id} />
+          <p className="small">
+            <GuideLink reader="organiser" />
+          </p>
+        </aside>
+      </div>
+    </>
+  );
+}
+
+function Facts({ election }: { election: Election }) {
+  const t = useTranslations();
+  const { phase } = election;
+  return (
+    <div className="card stack">
+      <dl className="facts facts-narrow">
+        <dt>{t('admin.dates.timing')}</dt>
+        <dd>{t(`admin.dates.timings.${timingOf(election.timing)}.name`)}</dd>
+        <dt>{t('admin.rules.secrecy')}</dt>
+        <dd>
+          {t(`admin.rules.secrecyOf.${secrecyLevel(election)}.name`)}
+          {hasWeakThreshold(election) && `. ${t('election.secrecy.weak')}`}
+        </dd>
+        {!isCancelled(phase) && (
+          <>
+            <dt>{t(election.sealing ? 'admin.rules.resultsSealed' : 'admin.rules.results')}</dt>
+            <dd>{t(`admin.rules.resultsOf.${visibilityOf(election.results)}.name`)}</dd>
+            <dt>{t('admin.rules.revote')}</dt>
+            <dd>{t(`admin.rules.revoteOf.${revoteOf(election.revote)}.name`)}</dd>
+          </>
+        )}
+        {election.paper && (
+          <>
+            <dt>{t('admin.statutes.paper.both')}</dt>
+            <dd>{t(`admin.statutes.paper.wins.${election.paper}.name`)}</dd>
+          </>
+        )}
+        {election.proxies && (
+          <>
+            <dt>{t('admin.meetings.rules.title')}</dt>
+            <dd>
+              <ProxyLimits rules={election.proxies} />
+            </dd>
+          </>
+        )}
+        {!isDraft(phase) && (
+          <>
+            <dt>{t('admin.overview.certified')}</dt>
+            <dd>{election.certified}</dd>
+          </>
+        )}
+        <RollExtensions extensions={election.roll_extensions} />
+        <WithdrawnOptions withdrawals={election.withdrawals} />
+        <FrozenRoll root={election.frozen_roll} />
+      </dl>
+    </div>
+  );
+}

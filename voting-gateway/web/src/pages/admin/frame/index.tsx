@@ -1,0 +1,41 @@
+/** The routes below `/app/admin`. They have a table of their own, because every voter loads the main one. */
+import { type ComponentType, lazy, type ReactNode } from 'react';
+import { Route, Switch } from 'wouter';
+import '../../../styles/admin.css';
+import '../../../styles/desk.css';
+import { withTexts } from '../../../i18n/sections';
+import { NotFound } from '../../NotFound';
+
+const Wizard = lazy(() => withTexts('start', () => import('../Wizard')));
+
+/** The first match wins. Every page has the texts `admin` and `desk`. */
+const PAGES: readonly [path: string, page: ComponentType][] = [
+  ['/app/admin', lazy(() => withTexts('start', () => import('../today/Today')))],
+  ['/app/admin/elections', lazy(() => import('../ElectionList'))],
+  ['/app/admin/new', Wizard],
+  ['/app/admin/meetings', lazy(() => import('../meetings/MeetingList'))],
+  ['/app/admin/meetings/:id/:view?', lazy(() => withTexts('chair', () => withTexts('paper', () => import('../meetings'))))],
+  ['/app/admin/:id', lazy(() => import('./OverviewTab'))],
+  ['/app/admin/:id/edit', Wizard],
+  ['/app/admin/:id/ballot', lazy(() => import('./BallotTab'))],
+  ['/app/admin/:id/voters', lazy(() => import('./VotersTab'))],
+  ['/app/admin/:id/letters', lazy(() => import('../../letters/Letters'))],
+  ['/app/admin/:id/paper/:view?', lazy(() => withTexts('paper', () => import('../../paper/Paper')))],
+  ['/app/admin/:id/mail', lazy(() => withTexts('mail', () => import('../../mail/Mail')))],
+  ['/app/admin/:id/result', lazy(() => import('./ResultTab'))],
+];
+
+export default function Desk(): ReactNode {
+  return (
+    <Switch>
+      {PAGES.map(([path, Page]) => (
+        <Route key={path} path={path}>
+          <Page />
+        </Route>
+      ))}
+      <Route>
+        <NotFound />
+      </Route>
+    </Switch>
+  );
+}
