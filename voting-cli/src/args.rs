@@ -7,7 +7,7 @@ use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
     generate, import, keys, login, logout, mail, man, meetings, members, moving, node, organisation, paper, people, receipt, serve,
-    simulate, tokens, trust, trustee, verify, vote, voters, whoami, witness,
+    simulate, today, tokens, trust, trustee, verify, vote, voters, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -89,6 +89,7 @@ pub(crate) enum Command {
     Organisation(organisation::Args),
     People(people::Args),
     Mail(mail::Args),
+    Today(today::Args),
     Members(members::Args),
     Elections(elections::Args),
     Meetings(meetings::Args),
@@ -136,6 +137,7 @@ impl Command {
             Self::Keys(args) => keys::run(args, context),
             Self::Login(args) => login::run(args, context).await,
             Self::Logout(args) => logout::run(args, context).await,
+            Self::Today(args) => today::run(args, context).await,
             Self::Whoami(args) => whoami::run(args, context).await,
             Self::Account(args) => account::run(args, context).await,
             Self::Tokens(args) => tokens::run(args, context).await,

@@ -15,6 +15,7 @@ const COMMANDS: [&[&str]; 59] = [
     &["login"],
     &["logout"],
     &["whoami"],
+    &["today"],
     &["account"],
     &["account", "confirm"],
     &["account", "password"],

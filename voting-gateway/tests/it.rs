@@ -73,6 +73,7 @@ mod standards;
 mod standstill;
 mod support;
 mod threats;
+mod today;
 mod together;
 mod trustee_mail;
 mod unlinkable;

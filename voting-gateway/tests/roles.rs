@@ -261,6 +261,7 @@ const TABLE: &[Row] = &[
     ("noteBounce", ADMINISTRATORS, ADMINISTRATORS, || json!({"message": ""})),
     ("changeAuthorities", ADMINISTRATORS, ADMINISTRATORS, || json!({"change": ""})),
     ("addFirstAdministrator", EVERYONE, EVERYONE, || json!({"token": "wrong", "email": "new@example.com", "name": "New"})),
+    ("getToday", ORGANISERS, ORGANISERS, nothing),
     ("listTroubles", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("getCopySetup", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("setCopySetup", ADMINISTRATORS, ADMINISTRATORS, || json!({"place": {"to": ""}})),

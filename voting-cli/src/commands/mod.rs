@@ -33,6 +33,7 @@ pub(crate) mod people;
 pub(crate) mod receipt;
 pub(crate) mod serve;
 pub(crate) mod simulate;
+pub(crate) mod today;
 pub(crate) mod tokens;
 pub(crate) mod trust;
 pub(crate) mod trustee;

@@ -146,6 +146,11 @@ impl Office {
         self.client.request(Method::POST, "/elections").with_key(key).json(new).fetch().await
     }
 
+    /// Fetches what needs the caller in the elections and meetings that they run, and what is under way.
+    pub async fn today(&self) -> Result<voting_api::Today> {
+        self.client.get_private("/today").await
+    }
+
     /// Returns the handle of an existing election. It asks the gateway nothing yet.
     #[must_use]
     pub fn election(&self, id: ElectionId) -> Election {

@@ -24,6 +24,7 @@ pub mod paper;
 pub mod proposals;
 pub mod roll;
 pub mod teams;
+pub mod today;
 pub mod weights;
 
 use voting_api::codes;

@@ -49,6 +49,7 @@ mod session;
 mod sign_in;
 mod sole_candidate;
 pub(crate) mod spec;
+mod today;
 mod troubles;
 mod trustee_mail;
 mod trustees;
@@ -77,7 +78,7 @@ pub(crate) type Api = (
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, files::FilesApi, calendar::CalendarApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
-    (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi),
+    (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
     (late::LateApi, fill::FillApi, members::MembersApi, jobs::JobsApi),
@@ -124,7 +125,12 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             agenda::AgendaApi(state.clone()),
             proceedings::ProceedingsApi(state.clone()),
         ),
-        (people::PeopleApi(state.clone()), organisation::OrganisationApi(state.clone()), troubles::TroublesApi(state.clone())),
+        (
+            people::PeopleApi(state.clone()),
+            organisation::OrganisationApi(state.clone()),
+            troubles::TroublesApi(state.clone()),
+            today::TodayApi(state.clone()),
+        ),
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
         (roll::RollApi(state.clone()), erasure::ErasureApi(state.clone())),
         (

@@ -45,7 +45,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "replaceRepresentativeLink" => TokenScope::Links,
         "getVisibility" => TokenScope::Read,
         "setVisibility" => TokenScope::Drafts,
-        "getErasure" => TokenScope::Read,
+        "getErasure" | "getToday" => TokenScope::Read,
         "eraseMember" => TokenScope::Members,
         "readAuditLog" => TokenScope::Audit,
         _ => return None,

@@ -1,0 +1,103 @@
+//! What follows from the ledger alone.
+
+use std::time::Duration;
+
+use voting_api::{NO_END, NO_START, TodayItem, TodayKind};
+use voting_core::election::{Phase, SecrecyLevel, Timing};
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use crate::agenda::venue;
+use crate::elections::disclosure::Disclosure;
+
+pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
+/// A meeting needs its last preparations this long before it begins.
+const SOON: Duration = DAY.saturating_mul(2);
+
+pub(super) fn item(kind: TodayKind, election: &ElectionState) -> TodayItem {
+    let mut item = TodayItem::new(kind);
+    item.election_id = Some(election.id().to_string());
+    item.title = Some(election.definition().title.clone());
+    item.meeting = election.is_meeting();
+    item
+}
+
+/// Returns an item about `count` things, unless there are none.
+pub(super) fn counted(kind: TodayKind, election: &ElectionState, count: u64) -> Option<TodayItem> {
+    let mut item = item(kind, election);
+    item.count = Some(count);
+    (count > 0).then_some(item)
+}
+
+pub(super) fn timed(kind: TodayKind, election: &ElectionState, at: Timestamp) -> TodayItem {
+    let mut item = item(kind, election);
+    item.at = (at != NO_START && at != NO_END).then(|| at.to_string());
+    item
+}
+
+/// Whether people guard the election. The server needs no reminder of its own duties as a trustee.
+pub(super) fn is_guarded(election: &ElectionState) -> bool {
+    election.definition().secrecy.level() == SecrecyLevel::Guarded
+}
+
+pub(super) fn awaits_trustees(election: &ElectionState) -> bool {
+    is_guarded(election) && !election.duties().is_empty()
+}
+
+pub(super) fn is_held(election: &ElectionState) -> bool {
+    election.phase() == Phase::Tallied && Disclosure::of(election).is_some()
+}
+
+/// Returns the step that takes an election to its next phase, unless that happens by itself.
+pub(super) fn step(election: &ElectionState, now: Timestamp) -> Option<TodayItem> {
+    let definition = election.definition();
+    let is_by_hand = definition.timing == Timing::Officer;
+    let kind = match election.phase() {
+        _ if awaits_trustees(election) => TodayKind::TrusteesAwaited,
+        Phase::Ready if is_guarded(election) => TodayKind::Announce,
+        _ if election.is_meeting() => return sitting(election, now),
+        Phase::Scheduled if is_by_hand && definition.opens_at <= now => TodayKind::OpenVoting,
+        Phase::Open if is_by_hand && (election.closes_at() <= now || election.voted() >= election.roll_size()) => {
+            TodayKind::CloseVoting
+        }
+        Phase::Closed if election.awaits_paper() => TodayKind::CountPaper,
+        Phase::Closed if is_by_hand && definition.secrecy.trustees().is_none() && election.paper().is_none() => {
+            TodayKind::CountVotes
+        }
+        Phase::Tallied if is_held(election) => TodayKind::HeldResult,
+        Phase::Tallied if is_by_hand => TodayKind::PublishResult,
+        _ => return None,
+    };
+    Some(item(kind, election))
+}
+
+/// Whether a meeting's next sitting is still to come.
+fn is_ahead(meeting: &ElectionState) -> bool {
+    meeting.phase() == Phase::Scheduled || (meeting.phase() == Phase::Open && meeting.proceedings().is_adjourned())
+}
+
+fn sitting(meeting: &ElectionState, now: Timestamp) -> Option<TodayItem> {
+    if !is_ahead(meeting) {
+        return (meeting.phase() == Phase::Open).then(|| item(TodayKind::MeetingInSession, meeting));
+    }
+    let start = venue(meeting).starts_at.filter(|start| *start <= now.saturating_add(SOON))?;
+    Some(timed(TodayKind::MeetingSoon, meeting, start))
+}
+
+/// Says where an election or a meeting stands that is not over.
+pub(super) fn progress(election: &ElectionState) -> TodayItem {
+    match election.phase() {
+        Phase::Draft | Phase::Ready => item(TodayKind::Draft, election),
+        Phase::Scheduled | Phase::Open if election.is_meeting() => {
+            timed(TodayKind::Announced, election, venue(election).starts_at.unwrap_or(NO_START))
+        }
+        Phase::Scheduled => timed(TodayKind::Announced, election, election.definition().opens_at),
+        Phase::Open => {
+            let mut item = timed(TodayKind::Voting, election, election.closes_at());
+            item.count = Some(election.voted());
+            item.roll_size = Some(election.roll_size());
+            item
+        }
+        _ => item(TodayKind::Counting, election),
+    }
+}

@@ -1,0 +1,144 @@
+//! Asks the other services about each election that somebody runs.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use voting_api::{Today, TodayItem, TodayKind};
+use voting_core::election::{Phase, SERVER_TRUSTEE};
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use super::mailings::{lacks_result, missing_links, stuck};
+use super::phases::{DAY, awaits_trustees, counted, is_guarded, is_held, item, progress, step, timed};
+use crate::accounts::Account;
+use crate::elections::Elections;
+use crate::erasure::Erasures;
+use crate::ledger::Ledgers;
+use crate::ledger::visibility::is_visible;
+use crate::mail::Mail;
+use crate::problem::Problem;
+use crate::proposals::Request;
+use crate::roll::Rolls;
+
+/// Mailing a result, and publishing a meeting's held figures, are optional. Who has not done it after this long does not want to.
+const AFTERMATH: Duration = DAY.saturating_mul(14);
+/// An erasure is listed this long before it is due, so that there is time for a hold.
+const ERASURE_NOTICE: Duration = DAY.saturating_mul(7);
+
+/// The services that know what needs an organiser.
+pub struct Desk<'a> {
+    pub elections: &'a Elections,
+    pub erasures: &'a Erasures,
+    pub ledgers: &'a Ledgers,
+    pub mail: &'a Mail,
+    pub rolls: &'a Rolls,
+}
+
+/// What is the same for all elections.
+struct Conditions {
+    now: Timestamp,
+    sends_mail: bool,
+    is_mail_paused: bool,
+    has_retention: bool,
+}
+
+impl Desk<'_> {
+    /// Returns what needs `account` in the elections and meetings that it `runs`. No roll of a finished one is read.
+    pub async fn today(
+        &self,
+        account: &Account,
+        runs: &(dyn Fn(ElectionId) -> bool + Sync),
+        now: Timestamp,
+    ) -> Result<Today, Problem> {
+        let conditions = Conditions {
+            now,
+            sends_mail: self.mail.can_send().await?,
+            is_mail_paused: self.mail.pause().await?.is_some(),
+            has_retention: self.erasures.retention().await?.is_some(),
+        };
+        let mut today = Today::default();
+        for election in self.own(runs) {
+            if self.ledgers.is_concluded(&election) {
+                today.needs.extend(self.afterwards(&election, &conditions).await?);
+                continue;
+            }
+            match self.next_step(&election, now) {
+                Some(next) => today.needs.push(next),
+                None => today.under_way.push(progress(&election)),
+            }
+            today.needs.extend(self.decisions(&election, account).await?);
+            if matches!(election.phase(), Phase::Scheduled | Phase::Open) {
+                let mailings = self.mail.mailings(election.id()).await?;
+                let reach = self.rolls.reach(election.id(), conditions.sends_mail).await?;
+                today.needs.extend(stuck(&election, &mailings, conditions.is_mail_paused));
+                today.needs.extend(missing_links(&election, &mailings, reach));
+            }
+        }
+        for items in [&mut today.needs, &mut today.under_way] {
+            items.sort_by_cached_key(|item| (item.kind, item.at.is_none(), item.at.clone(), item.title.clone()));
+        }
+        Ok(today)
+    }
+
+    /// Returns the elections and meetings that somebody runs, unless they are erased. A meeting stands for its votes.
+    fn own(&self, runs: &(dyn Fn(ElectionId) -> bool + Sync)) -> Vec<Arc<ElectionState>> {
+        let all = self.ledgers.chains().snapshot();
+        let own = all.elections().filter(|one| one.meeting_id().is_none() && is_visible(one, true) && runs(one.id()));
+        own.filter(|one| self.ledgers.erased_at(one.id()).is_none()).cloned().collect()
+    }
+
+    fn next_step(&self, election: &ElectionState, now: Timestamp) -> Option<TodayItem> {
+        let are_trustees_awaited = match election.phase() {
+            Phase::Draft if is_guarded(election) => {
+                let invitations = self.elections.invitations(election.id());
+                let all = &election.definition().secrecy.trustees()?.trustees;
+                all.iter().any(|trustee| trustee.name != SERVER_TRUSTEE && invitations.is_awaited(trustee))
+            }
+            Phase::Closed if election.is_meeting() => self.ledgers.votes_of(election).iter().any(|vote| awaits_trustees(vote)),
+            _ => false,
+        };
+        if are_trustees_awaited { Some(item(TodayKind::TrusteesAwaited, election)) } else { step(election, now) }
+    }
+
+    /// Returns the requests that wait for a decision of `account`.
+    async fn decisions(&self, election: &ElectionState, account: &Account) -> Result<Vec<TodayItem>, Problem> {
+        let (id, phase) = (election.id(), election.phase());
+        let mut items = Vec::new();
+        if matches!(phase, Phase::Scheduled | Phase::Open) {
+            let requests = self.rolls.late_requests(id).await?;
+            items.extend(counted(TodayKind::ApproveLateVoters, election, awaiting(&requests, account)));
+        }
+        if matches!(phase, Phase::Scheduled | Phase::Open | Phase::Closed) && !election.is_meeting() {
+            let requests = self.elections.withdrawal_requests(id).await?;
+            items.extend(counted(TodayKind::ApproveWithdrawal, election, awaiting(&requests, account)));
+        }
+        Ok(items)
+    }
+
+    /// Returns what is left to do once an election or a meeting is over.
+    async fn afterwards(&self, election: &Arc<ElectionState>, conditions: &Conditions) -> Result<Vec<TodayItem>, Problem> {
+        let mut items = Vec::new();
+        let is_recent = election.acts().last().is_some_and(|last| conditions.now < last.timestamp.saturating_add(AFTERMATH));
+        if is_recent && election.phase() != Phase::Cancelled {
+            if self.ledgers.votes_of(election).iter().any(|vote| is_held(vote)) {
+                items.push(item(TodayKind::HeldResult, election));
+            }
+            let mailings = self.mail.mailings(election.id()).await?;
+            items.extend(stuck(election, &mailings, conditions.is_mail_paused));
+            if conditions.sends_mail && lacks_result(&mailings) {
+                items.push(item(TodayKind::MailResult, election));
+            }
+        }
+        if conditions.has_retention {
+            let due = self.erasures.status(election).await?.due_at.and_then(|due| due.parse::<Timestamp>().ok());
+            let near = due.filter(|due| *due <= conditions.now.saturating_add(ERASURE_NOTICE));
+            items.extend(near.map(|due| timed(TodayKind::ErasureDue, election, due)));
+        }
+        Ok(items)
+    }
+}
+
+fn awaiting<M>(requests: &[Request<M>], account: &Account) -> u64 {
+    requests.iter().filter(|request| request.awaits(account)).count() as u64
+}

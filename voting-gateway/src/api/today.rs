@@ -1,0 +1,46 @@
+//! The route that lists what needs an organiser.
+
+use poem::http::HeaderMap;
+use poem_openapi::OpenApi;
+use poem_openapi::payload::Json;
+use voting_core::ids::ElectionId;
+
+use super::models::{Today, TodayItem, TodayKind, word};
+use crate::accounts::Role;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+use crate::today::Desk;
+
+pub(crate) struct TodayApi(pub(super) GatewayState);
+
+#[OpenApi]
+impl TodayApi {
+    /// List what needs the caller
+    ///
+    /// For organisers and administrators. Covers the elections and meetings that the caller runs: requests to approve, mail that
+    /// has not arrived, and steps that wait for a person. Administrators also get the server's troubles.
+    #[oai(path = "/today", method = "get", operation_id = "getToday")]
+    async fn get(&self, headers: &HeaderMap) -> Result<Json<Today>, Problem> {
+        let state = &self.0;
+        let caller = state.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let run = state.access.run_by(Some(&caller)).await?;
+        let desk = Desk {
+            elections: &state.elections,
+            erasures: &state.erasures,
+            ledgers: &state.ledgers,
+            mail: &state.mail,
+            rolls: &state.rolls,
+        };
+        let runs = |id: ElectionId| run.has(id);
+        let mut today = desk.today(&caller.account, &runs, state.clock.now()).await?;
+        if caller.is(Role::Admin) {
+            let troubles = state.troubles.current().into_keys().map(|trouble| {
+                let mut item = TodayItem::new(TodayKind::ServerTrouble);
+                item.trouble = Some(word(trouble));
+                item
+            });
+            today.needs = troubles.chain(today.needs).collect();
+        }
+        Ok(Json(today))
+    }
+}
