@@ -17,9 +17,9 @@ use voting_core::count::{Amount, QuorumOf, Ties, Verdict};
 use voting_core::crypto::{InclusionProof, PublicKey, Signature};
 use voting_core::election::{
     Contest, ContestOption, CountMethodId, ElectionDefinition, Majority, Order, Phase, ResultVisibility, RevoteRule, Secrecy,
-    Thresholds, Timing,
+    Terms, Thresholds, Timing,
 };
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, OfficerAct, Signed};
+use voting_core::entry::{Act, Certification, CertifiedVoter, Correction, Entry, OfficerAct, Signed, Wording};
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Handover};
 use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, Timers};
 use voting_core::evidence::{Accusation, Evidence};
@@ -137,6 +137,20 @@ fn definition() -> impl Strategy<Value = ElectionDefinition> {
     )
 }
 
+fn correction() -> impl Strategy<Value = Correction> {
+    (any::<[u16; 2]>(), 0..6usize, text(), text()).prop_map(|([question, option], kind, corrected, note)| {
+        let places = [
+            Wording::Title,
+            Wording::Description,
+            Wording::Question { question },
+            Wording::QuestionText { question },
+            Wording::Option { question, option },
+            Wording::OptionDescription { question, option },
+        ];
+        Correction::new(places[kind], corrected, note)
+    })
+}
+
 fn officer_act() -> impl Strategy<Value = OfficerAct> {
     let act = prop_oneof![
         definition().prop_map(Act::Define),
@@ -153,6 +167,9 @@ fn officer_act() -> impl Strategy<Value = OfficerAct> {
         phase().prop_map(|to| Act::Advance { to }),
         digest().prop_map(|report| Act::Tally { report }),
         text().prop_map(|reason| Act::Cancel { reason }),
+        correction().prop_map(Correction::into_act),
+        (definition(), prop::option::of(digest()))
+            .prop_map(|(definition, record)| Act::DefineWithTerms { definition, terms: Terms::default().with_nominations(record) }),
     ];
     (bytes32(), any::<[u8; 16]>(), any::<u32>(), act, key()).prop_map(|(chain, election, sequence, act, officer)| OfficerAct {
         chain: ChainId(chain),

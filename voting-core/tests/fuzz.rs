@@ -211,6 +211,16 @@ fn of_proceedings() -> Vec<Seed> {
     kinds.map(|(at, proceeding)| Seed::new("core_entry", format!("proceeding-{at}"), entry(proceeding))).collect()
 }
 
+/// Seeds with a correction of each kind of place, and with the nominations' hash.
+fn of_corrections() -> Vec<Seed> {
+    use crate::corrections::{NOMINATIONS, PLACES, correct};
+    let [voting, _] = &fixture().statutes;
+    let entries = PLACES.map(|(place, _)| voting.chain.act(voting.id, correct(place, "Corrected")).to_canonical());
+    let entries = entries.into_iter().enumerate().map(|(at, entry)| Seed::new("core_entry", format!("correction-{at}"), entry));
+    let nominated = canonical_input(Charter::TAG, &crate::corrections::charter(Some(NOMINATIONS)).to_canonical()).unwrap();
+    entries.chain([Seed::new("core_canonical", "charter-nominations", nominated)]).collect()
+}
+
 fn files() -> Vec<Seed> {
     let blt: [(&str, &[u8]); 6] = [
         ("documented", b"3 1\n-2\n5 1 3 0\n2 2=3 - 1 0\n(a7) 1 3 0\n1 0\n0\n\"Ada\"\n\"Bob\"\n\"Cyd\"\n\"Board\"\n"),
@@ -277,7 +287,7 @@ const BALLOTS: [(&str, &str); 13] = [
 ];
 
 fn seeds() -> Vec<Seed> {
-    [vectors(), of_the_network(), of_the_mix(), of_statutes(), of_proceedings(), files()].concat()
+    [vectors(), of_the_network(), of_the_mix(), of_statutes(), of_proceedings(), of_corrections(), files()].concat()
 }
 
 #[test]

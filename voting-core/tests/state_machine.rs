@@ -468,9 +468,10 @@ fn cases() -> Vec<Case> {
 }
 
 /// Variants that have a test of their own below, with the reason why they are not in the table.
-const APART: [&str; 17] = [
-    "Meeting",  // tests/meetings.rs and tests/proceedings.rs
-    "Audience", // questions and paper: tests/statutes.rs
+const APART: [&str; 18] = [
+    "Correction", // tests/corrections.rs
+    "Meeting",    // tests/meetings.rs and tests/proceedings.rs
+    "Audience",   // questions and paper: tests/statutes.rs
     "Paper",
     "Mix", // secret rankings: tests/mix_ledger.rs
     "MixRoll",

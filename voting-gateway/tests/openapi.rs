@@ -125,6 +125,7 @@ fn every_refusal_of_the_ledger_has_a_code() {
     for module in [
         "entry/verified",
         "state/refusal",
+        "state/refusal/correction",
         "sealed/ceremony/error",
         "sealed/decrypt",
         "sealed/group",

@@ -65,7 +65,13 @@ class Charter:
         return dict(self.terms).get("languages")
 
     @property
+    def nominations(self) -> bytes | None:
+        return dict(self.terms).get("nominations")
+
+    @property
     def version(self) -> int:
+        if self.nominations:
+            return 7
         if self.languages:
             return 4
         if self.needs_one_partition:

@@ -279,7 +279,13 @@ STEP_FIELDS = [("member", HASH), ("sequence", U32), ("change", Enum([("arrive", 
 ATTENDANCE_STEP = Struct([*STEP_FIELDS, ("signed", Opt(Struct([("key", KEY), ("signature", SIGNATURE)])))])
 MEMBERS_STEP = Struct([("chain", HASH), ("election", ID), *STEP_FIELDS], "voting/attendance/v3")
 
-# Section 28, and the steps of section 22.4, one of which carries a proceeding
+# Section 29
+OF_CONTEST, OF_OPTION = Struct([("contest", U16)]), Struct([("contest", U16), ("option", U16)])
+PLACE = Enum([("title", None), ("description", None), ("question", OF_CONTEST), ("question text", OF_CONTEST),
+              ("option", OF_OPTION), ("option description", OF_OPTION)])
+CORRECTION = Struct([("place", PLACE), ("corrected", TEXT), ("note", TEXT)])
+
+# Section 28, and the steps of section 22.4, two of which carry a proceeding and a correction
 DECISION = Struct([("subject", ID), ("contest", U16), ("title", TEXT), ("wording", TEXT), ("manner", names("hands", "unopposed", "casting vote")),
                    ("hands", Opt(Struct([("for", U32), ("against", U32), ("abstaining", Opt(U32))]))),
                    ("ruling", Enum([("carried", None), ("rejected", None), ("elected", Vec(TEXT))]))])
@@ -294,7 +300,7 @@ PROCEEDING = Enum([
     ("representative", Struct([("pseudonym", HASH), ("key", KEY)]))])
 PAPER_STEP = Enum([("mark", Vec(Struct([("pseudonym", HASH), ("entitlement", U64)]))), ("unmark", HASH), ("settle", None),
                    ("count", Struct([("contest", U16), ("teller", TEXT), ("figures", FIGURES)])), ("settle alone", None),
-                   ("proceeding", PROCEEDING)])
+                   ("proceeding", PROCEEDING), ("correction", CORRECTION)])
 
 # Section 24
 CONTEST_TEXTS = Struct([("title", TEXT), ("text", TEXT), ("options", Vec(Struct([("name", TEXT), ("description", TEXT)])))])
@@ -306,7 +312,7 @@ TERMS = Vec(Enum([
     ("questions", Struct([("audiences", Vec(TEXT)), ("questions", Vec(QUESTION))])),
     ("paper", names("paper wins", "online wins", "first wins")),
     ("proxies", PROXY_RULES), ("meeting", QUORUM), ("vote", Struct([("meeting", ID), ("follows", Opt(ID))])),
-    ("languages", Struct([("original", TEXT), ("translations", Vec(TRANSLATION))]))]))
+    ("languages", Struct([("original", TEXT), ("translations", Vec(TRANSLATION))])), ("nominations", HASH)]))
 CIPHERTEXT = Struct([("alpha", POINT), ("beta", POINT)])
 LINKS = Struct([("shuffled", SEALED_HASH), ("committed", SEALED_HASH), ("answered", SEALED_HASH)])
 MIX_BEGIN = Struct([("contest", U16), ("list", SEALED_HASH), ("links", LINKS), ("t1", POINT), ("t2", POINT), ("t3", POINT),

@@ -1,8 +1,10 @@
-"""What proxies and meetings add to the state machine: docs/SPEC.md, sections 23 and 28."""
+"""What proxies, meetings and corrections add to the state machine: docs/SPEC.md, sections 23, 28 and 29."""
 
 from typing import Any
 
 from attendance import IN_PERSON, Attendance, Proxy
+from corrections import VERSION as CORRECTIONS_VERSION
+from corrections import Corrections
 from count import majority_of
 from epochs import Epochs
 from headcount import Headcount
@@ -28,6 +30,14 @@ def proxy_of(ballot: Fields) -> int:
 class ProxyElection(StatutoryElection):
     """What a meeting and its votes have in common."""
 
+    def __init__(self, genesis: Fields, epochs: Epochs, partition: int, election_id: bytes) -> None:
+        super().__init__(genesis, epochs, partition, election_id)
+        self.corrections = Corrections()
+
+    def define(self, definition: Fields, terms: list[tuple[str, Any]] | None) -> None:
+        super().define(definition, terms)
+        self.corrections.define(self.charter)
+
     def term(self, name: str) -> Any:
         return dict(self.charter.terms).get(name) if self.definition else None
 
@@ -39,11 +49,19 @@ class ProxyElection(StatutoryElection):
     def paper_step(self, kind: str, step: Any) -> None:
         if kind == "proceeding":
             self.proceed(*step)
+        elif kind == "correction":
+            refuse_unless(self.shown_phase() in ("scheduled", "open"), "wrong_phase")
+            self.corrections.apply(step)
+            self.version = max(self.version, CORRECTIONS_VERSION)
         else:
             super().paper_step(kind, step)
 
     def proceed(self, kind: str, value: Any) -> None:
         raise Refused("no_meeting")
+
+    def shown_phase(self) -> str:
+        """The phase that decides whether its wording can be corrected."""
+        return str(self.phase)
 
     def check_replaces(self, ballot: Fields, member: Fields) -> None:
         """Condition 5 of section 23.3."""
@@ -93,6 +111,8 @@ class Meeting(ProxyElection):
             self.votes[election] = Vote(self, election)
         self.votes[election].apply(entry, entry_hash)
         self.extend_log(entry_hash)
+        if self.votes[election].version >= CORRECTIONS_VERSION:
+            self.version = max(self.version, self.votes[election].version)
 
     def perform(self, kind: str, value: Any) -> None:
         refuse_unless(kind != "tally" or not self.term("meeting"), "not_in_a_meeting")
@@ -236,6 +256,9 @@ class Vote(ProxyElection):
             self.call()
         else:
             super().perform(kind, value)
+
+    def shown_phase(self) -> str:
+        return str(self.meeting.phase if self.phase == "draft" else self.phase)
 
     def wording(self) -> tuple[str, list[Fields], list[Fields], Fields | None]:
         definition = self.charter.definition

@@ -13,6 +13,7 @@ import sys
 
 import ed25519
 from breaches import Watch
+from corrections import place_of
 from encoding import (
     BUNDLE_BLOCK, CHALLENGE, CLOSING, ENTRY, ENTRY_LIMIT, EPOCH, GENESIS, HEADER, OFFICER_ACT, BALLOT, CERTIFICATION, OPENING,
     TRUSTEE_ACT, KEY_REPLACEMENT, MEMBERS_STEP, Malformed, U16, decode, digest, leaf, merkle_root, node, parts, tagged,
@@ -62,7 +63,7 @@ class Frames:
         self.file = file
         start = self.take(16)
         require(start[:14] == b"voting/bundle/", "format", "this is not a bundle")
-        require(start[14:] in (b"v1", b"v2", b"v3", b"v4", b"v6"), "format", "a bundle of another version")
+        require(start[14:] in (b"v1", b"v2", b"v3", b"v4", b"v6", b"v7"), "format", "a bundle of another version")
         self.version = int(start[15:])
 
     def take(self, length):
@@ -349,6 +350,15 @@ def print_paper(state):
             print(f"  {paper.contest['title']}: {paper.turnout.voters}, counted by {' and '.join(paper.tellers)}.")
 
 
+def print_wording(state):
+    """Lists the corrections beside their original words, and the nominations' hash."""
+    for correction in state.corrections.all:
+        original, note = state.corrections.words[place_of(correction)], correction["note"]
+        print(f"Corrected {correction['place'][0]}: {original!r} to {correction['corrected']!r}" + (f", because {note!r}" if note else ""))
+    if state.charter.nominations:
+        print(f"Hash of the nominations: {state.charter.nominations.hex()}")
+
+
 def print_votes(meeting):
     """Says what rests on the officer's word, and lists a meeting's votes."""
     if meeting.has_attendance:
@@ -357,6 +367,7 @@ def print_votes(meeting):
         origin = "prepared" if vote.is_prepared else "from the floor"
         print(f"{vote.definition['title']} ({origin}): {vote.voted} of {vote.roll_size} voted, the vote is {vote.phase}.")
         print_paper(vote)
+        print_wording(vote)
 
 
 def print_proceedings(proceedings):
@@ -401,6 +412,7 @@ def main():
     if failure is None:
         print(f"The bundle holds: {verifier.state.voted} voted, the election is {verifier.state.phase}.")
         print_paper(verifier.state)
+        print_wording(verifier.state)
         print_votes(verifier.state)
         print_proceedings(verifier.state.proceedings)
         for rule, height in verifier.breaches:

@@ -62,7 +62,7 @@ impl TrusteeDuty {
 pub struct SecrecyModel {
     /// Who could read the ballots.
     pub level: LevelOfSecrecy,
-    /// The version of the format that clients and verifiers must understand: 1 or 2.
+    /// The version of the format that clients and verifiers must understand, from 1.
     pub format: u8,
     /// Whether the key ceremony needs only two steps from each trustee.
     pub short_ceremony: bool,

@@ -11,7 +11,7 @@ use crate::models::{DueModel, ErasureHold, ErasureReport, LevelOfSecrecy, MixMod
 pub struct SecrecyModel {
     /// Who could read the ballots.
     pub level: LevelOfSecrecy,
-    /// The version of the format that clients and verifiers must understand: 1 or 2.
+    /// The version of the format that clients and verifiers must understand, from 1.
     pub format: u8,
     /// Whether the key ceremony needs only two steps from each trustee.
     pub short_ceremony: bool,
