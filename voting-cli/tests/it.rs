@@ -63,6 +63,7 @@ mod support;
 mod tokens;
 mod trustee_mail;
 mod upgrade;
+mod verify_corrections;
 mod verify_proceedings;
 mod votes;
 mod weights;

@@ -5,6 +5,7 @@ mod history;
 mod meeting;
 mod paper;
 mod proceedings;
+mod wording;
 
 use std::fs::File;
 use std::io::BufReader;
@@ -26,6 +27,7 @@ use self::history::{describe_breaches, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
 use self::paper::PaperPart;
 use self::proceedings::ProceedingsPart;
+use self::wording::WordingPart;
 use crate::advice::invalid_receipt;
 use crate::bundle::verify;
 use crate::context::Context;
@@ -46,7 +48,8 @@ use crate::state;
 /// and says if the server was restored from a backup during the election. Paper ballots cannot be verified: the command says how
 /// many there are, and names the tellers who counted them.
 ///
-/// It lists withdrawals, late voters and lots. It also warns of anything that earlier versions accepted and this one would refuse,
+/// It lists withdrawals, late voters, lots, the hash of the nominations, and each correction beside its original words.
+/// It also warns of anything that earlier versions accepted and this one would refuse,
 /// such as a motion whose Against was withdrawn. That fails no check: the certified result stands.
 ///
 /// For a meeting, the command replays who was entitled in each vote, its quorum and its majority. It also says how many check-ins
@@ -93,6 +96,8 @@ struct Shown<'a> {
     votes: Vec<VotePart<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     proceedings: Option<ProceedingsPart<'a>>,
+    #[serde(flatten)]
+    wording: Option<WordingPart<'a>>,
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
@@ -123,6 +128,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         steps: election.as_deref().and_then(Steps::of),
         votes: votes.iter().map(VotePart::of).collect(),
         proceedings: election.as_deref().and_then(|meeting| ProceedingsPart::of(meeting, &votes)),
+        wording: election.as_deref().map(WordingPart::of),
     };
     let scale = args.decimals.and_then(Scale::new).unwrap_or_default();
     context.out.result(&shown, || describe(&findings.report, election.as_deref(), &shown, scale))?;
@@ -265,6 +271,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
          this is the election's only history.\n",
     );
     text.extend(election.map(describe_history));
+    text.extend(shown.wording.as_ref().map(WordingPart::describe));
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));
     }

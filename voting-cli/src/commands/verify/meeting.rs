@@ -13,6 +13,7 @@ use super::amended::amended_motion;
 use super::history::describe_history;
 use super::paper::PaperPart;
 use super::proceedings::describe_decisions_on;
+use super::wording::WordingPart;
 use super::{describe_outcome, withheld};
 use crate::meeting::{describe_kind, describe_members, describe_quorum, describe_secrecy, quorum_status};
 use crate::output::{fields, pluralize};
@@ -52,6 +53,8 @@ pub(super) struct VotePart<'a> {
     withheld: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
+    #[serde(flatten)]
+    wording: WordingPart<'a>,
     #[serde(skip)]
     state: &'a ElectionState,
 }
@@ -121,6 +124,7 @@ impl<'a> VotePart<'a> {
             report_digest: vote.report().map(|report| report.digest()),
             withheld: withheld(vote),
             paper: PaperPart::of(vote),
+            wording: WordingPart::of(vote),
             state: vote,
         }
     }
@@ -164,9 +168,10 @@ impl<'a> VotePart<'a> {
         }
         let heading = format!("Vote {number}: {} ({})", self.title, self.kind(all, proceedings));
         format!(
-            "\n{heading}\n{}{}{}",
+            "\n{heading}\n{}{}{}{}",
             fields(&rows),
             describe_history(self.state),
+            self.wording.describe(),
             describe_outcome(self.report, self.state, scale)
         )
     }

@@ -244,6 +244,6 @@ fn describe_hands(Hands { in_favour, against, abstaining, .. }: Hands) -> String
 }
 
 /// Marks every line of an officer's text, so that none can pass for a finding of the verifier.
-fn quote(wording: &str) -> String {
+pub(super) fn quote(wording: &str) -> String {
     wording.lines().map(|line| format!("> {line}\n")).collect()
 }

@@ -18,7 +18,7 @@ const BALLOT_JS = 21 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */
-const VERIFIER_JS = 61 * KB;
+const VERIFIER_JS = 62 * KB;
 /** The trustee's worker, which verifies too, and also deals and decrypts. */
 const KEEPER_JS = 62 * KB;
 /** The WebAssembly counter. */

@@ -1,4 +1,4 @@
-/** Bundles (docs/SPEC.md, sections 17, 21.1, 23.4 and 28): one election with everything that proves it, frame by frame. */
+/** Bundles (docs/SPEC.md, sections 17, 21.1, 23.4, 28 and 29): one election with everything that proves it, frame by frame. */
 import type { Phase } from '../api/phases.js';
 import { type Codec, concat, decode, encode, enumeration, fixed, Malformed, opt, Reader, struct, u16, u32, u64, vec } from '../ballot/codec.js';
 import { type PathStep, statePath } from '../ballot/election.js';
@@ -84,19 +84,21 @@ const manifest = struct<Manifest>({
 
 const closing = struct<Closing>({ manifest, path: statePath, report: opt(report) });
 
-const MAGIC = { 1: 'voting/bundle/v1', 2: 'voting/bundle/v2', 3: 'voting/bundle/v3', 4: 'voting/bundle/v4', 6: 'voting/bundle/v6' };
+/** The versions that a bundle can have, the newest first. */
+const FORMATS = [7, 6, 4, 3, 2, 1] as const;
+const magicFor = (format: number): string => `voting/bundle/v${format}`;
 const MAX_BYTES = { opening: 4_259_862, block: 4_385_805, closing: 4_198_400 };
 
 function magicOf(blocks: readonly BundleBlock[]): string {
   const formats = new Set(blocks.flatMap(({ items }) => items.map((one) => ('own' in one ? formatOfEntry(one.own) : 1))));
-  return MAGIC[([6, 4, 3, 2] as const).find((format) => formats.has(format)) ?? 1];
+  return magicFor(FORMATS.find((format) => formats.has(format)) ?? 1);
 }
 
 /** Reads a bundle; throws `Malformed` on anything else. */
 export function readBundle(bytes: Uint8Array): Bundle {
   const reader = new Reader(bytes);
-  const magic = new TextDecoder().decode(reader.take(MAGIC[1].length));
-  if (!Object.values(MAGIC).includes(magic)) throw new Malformed('not a bundle of this version');
+  const magic = new TextDecoder().decode(reader.take(magicFor(1).length));
+  if (!FORMATS.map(magicFor).includes(magic)) throw new Malformed('not a bundle of this version');
   const frame = <T>(codec: Codec<T>, limit: number): T => decode(codec, reader.take(u32.read(reader)), limit);
   if (reader.number(1) !== 0) throw new Malformed('the first frame is no opening');
   const first = frame(opening, MAX_BYTES.opening);

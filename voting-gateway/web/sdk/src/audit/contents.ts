@@ -40,7 +40,7 @@ export function isSound(proceeding: Proceeding): boolean {
 const isTitle = (text: string): boolean => isLine(text, MAX_TITLE_BYTES);
 
 /** A paragraph may be empty, and may have a line feed wherever a line may have a space. */
-const isParagraph = (text: string, maxBytes: number): boolean => text === '' || isLine(text.replace(/\n/g, ' '), maxBytes);
+export const isParagraph = (text: string, maxBytes: number): boolean => text === '' || isLine(text.replace(/\n/g, ' '), maxBytes);
 
 const isVenue = (time: bigint, place: string): boolean => time <= MAX_TIME && isParagraph(place, MAX_REASON_BYTES);
 

@@ -1,5 +1,5 @@
 /**
- * Replays one election's ledger entries through the state machine (docs/SPEC.md, sections 13, 21 and 22). It skips the limits on a
+ * Replays one election's ledger entries through the state machine (docs/SPEC.md, sections 13, 21, 22 and 29). It skips the limits on a
  * definition's texts and numbers, which do not affect the count. `meeting.ts` and `vote.ts` extend it by sections 23 and 28.
  */
 import { isOver, type Phase } from '../api/phases.js';
@@ -20,6 +20,7 @@ import { type Charter, charterContext, hasMeetingTerms, NO_TERMS, type Terms } f
 import type { PartialDecryption } from '../sealing/decrypt.js';
 import { MAX_TOTAL } from '../sealing/dlog.js';
 import { Audiences, type Entitlement, type Headcount, headcountIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
+import { Corrections } from './corrections.js';
 import { type Act, type Certification, charterIn, type Entry, type PaperStep, type Restore, type RollExtension, type Withdrawal, type KeyReplacement, type TrusteeAct } from './entries.js';
 import { type Check, Fault, require } from './fault.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
@@ -95,6 +96,7 @@ export class ElectionReplay {
   readonly skipped = new Set<number>();
   paper: Paper | null = null;
   audiences = new Audiences([]);
+  readonly corrections = new Corrections();
   /** The ceremony of a shared key. */
   protected shared: Ceremony | null = null;
   /** The entry hashes of mix steps. */
@@ -241,6 +243,11 @@ export class ElectionReplay {
     return { definition: this.defined, terms: this.terms };
   }
 
+  /** The phase that decides whether its wording can be corrected. */
+  protected get shownPhase(): Phase {
+    return this.phase;
+  }
+
   private get roll(): Roll {
     return { voters: this.rollSize, weight: this.rollWeight };
   }
@@ -296,6 +303,10 @@ export class ElectionReplay {
         break;
       case 'paper':
         this.applyPaperStep(act.step);
+        break;
+      case 'correct':
+        require(this.shownPhase === 'scheduled' || this.shownPhase === 'open', 'life', 'wrong_phase');
+        this.corrections.apply(act.correction, this.place?.time ?? 0n);
         break;
       case 'advance':
         this.advance(act.to);
@@ -443,6 +454,7 @@ export class ElectionReplay {
     this.paper = paper && new Paper(paper, this.audiences, this.pseudonyms);
     [this.definition, this.phase, this.ceremony, this.closes] = [definition, 'draft', null, definition.end_date];
     [this.rules, this.terms, this.context] = [definition, charter.terms, charterContext(charter, this.chain)];
+    this.corrections.define(charter);
   }
 
   protected advance(to: Phase): void {

@@ -12,6 +12,7 @@ import { type Charter, type Format, formatOf, NO_TERMS, termsCodec } from '../se
 import { partialDecryption, type PartialDecryption } from '../sealing/decrypt.js';
 import { type MixStep, mixStep } from '../sealing/mix/messages.js';
 import type { Entitlement, Headcount } from './audiences.js';
+import { type Correction, correctionCodec, CORRECTIONS_FORMAT } from './corrections.js';
 import { type Proceeding, proceedingCodec, PROCEEDINGS_FORMAT } from './proceeding.js';
 
 export const phase: Codec<Phase> = names<Phase>(...PHASES);
@@ -35,7 +36,8 @@ export type Act =
   | { do: 'attendance'; steps: AttendanceStep[] }
   | { do: 'open vote'; vote: { charter: Charter; isAhead: boolean } }
   | { do: 'call vote' }
-  | { do: 'proceed'; proceeding: Proceeding };
+  | { do: 'proceed'; proceeding: Proceeding }
+  | { do: 'correct'; correction: Correction };
 
 export interface AttendanceStep {
   member: string;
@@ -166,11 +168,12 @@ const paperSteps: Codec<PaperStep>[] = [
 const variantOf = (step: PaperStep): number =>
   step === 'settle' ? 2 : step === 'settle alone' ? 4 : 'mark' in step ? 0 : 'unmark' in step ? 1 : 3;
 
-/** A proceeding is encoded as this step with paper, although it has nothing to do with paper. No other code sees that envelope. */
+/** A proceeding and a correction are encoded as these steps, although they have nothing to do with paper. No other code sees that envelope. */
 const PROCEEDING_STEP = 5;
-const paperOrProceeding: Codec<Act> = enumeration<Act>(
-  [...paperSteps.map((codec) => act('paper', 'step', codec)), act('proceed', 'proceeding', proceedingCodec)],
-  (value) => (value.do === 'paper' ? variantOf(value.step) : PROCEEDING_STEP),
+const CORRECTION_STEP = 6;
+const paperOrRecord: Codec<Act> = enumeration<Act>(
+  [...paperSteps.map((codec) => act('paper', 'step', codec)), act('proceed', 'proceeding', proceedingCodec), act('correct', 'correction', correctionCodec)],
+  (value) => (value.do === 'paper' ? variantOf(value.step) : value.do === 'proceed' ? PROCEEDING_STEP : CORRECTION_STEP),
 );
 
 const attendanceStep = struct<AttendanceStep>({
@@ -198,12 +201,12 @@ const anyAct: Codec<Act> = enumeration<Act>(
     act('restore', 'from', struct<Restore>({ copiedAt: u64, waited: bool, until: opt(time) })),
     act('define with terms', 'charter', charter),
     act('count audiences', 'sizes', vec(struct<Headcount>({ voters: u64, weight: u64 }))),
-    paperOrProceeding,
+    paperOrRecord,
     act('attendance', 'steps', vec(attendanceStep)),
     act('open vote', 'vote', struct({ charter, isAhead: bool })),
     constant<Act>({ do: 'call vote' }),
   ],
-  (value) => ACTS.indexOf(value.do === 'proceed' ? 'paper' : value.do),
+  (value) => ACTS.indexOf(value.do === 'proceed' || value.do === 'correct' ? 'paper' : value.do),
 );
 
 const chain = fixed(32);
@@ -279,12 +282,13 @@ export function charterIn(act: Act): Charter | null {
 export function formatOfEntry(bytes: Uint8Array): Format | typeof PROCEEDINGS_FORMAT {
   const does = bytes[0] === KINDS.act && ACTS[bytes[ACT_VARIANT_AT] ?? -1];
   if (does === 'paper' && bytes[ACT_VARIANT_AT + 1] === PROCEEDING_STEP) return PROCEEDINGS_FORMAT;
+  if (does === 'paper' && bytes[ACT_VARIANT_AT + 1] === CORRECTION_STEP) return CORRECTIONS_FORMAT;
   if (does !== 'define with terms' && does !== 'open vote') return 1;
   try {
     const entry = decodeEntry(bytes);
     const defined = entry.kind === 'act' && charterIn(entry.content.act);
     // A vote's translations do not raise the version of its meeting's bundle.
-    if (defined && defined.terms.vote) return 3;
+    if (defined && defined.terms.vote && !defined.terms.nominations) return 3;
     return defined && formatOf(defined) > 2 ? formatOf(defined) : 2;
   } catch (error) {
     // The replay names the entry.

@@ -10,7 +10,7 @@ import type { Breach, Incident } from './watch.js';
 export interface History {
   /** In order. A meeting has those of its votes too, and a vote those of its meeting. */
   breaches?: Breach[];
-  /** Late voters, withdrawals and restores in order, and then the lots. A vote has them in its own summary. */
+  /** Late voters, withdrawals and restores in order, and then the corrections, the lots and the nominations' hash. A vote has them in its own summary. */
   incidents?: Incident[];
 }
 
@@ -26,7 +26,9 @@ export function historyOf(replay: MeetingReplay | VoteReplay, report: Counted | 
 }
 
 export function incidentsOf(replay: MeetingReplay | VoteReplay, report: Counted | null): Pick<History, 'incidents'> {
-  const incidents = [...replay.watch.incidents, ...lotsOf(replay, report)];
+  const corrections = replay.corrections.all.map((corrected): Incident => ({ kind: 'correction', ...corrected }));
+  const incidents = [...replay.watch.incidents, ...corrections, ...lotsOf(replay, report)];
+  if (replay.terms.nominations) incidents.push({ kind: 'nominations', hash: replay.terms.nominations });
   return incidents.length > 0 ? { incidents } : {};
 }
 

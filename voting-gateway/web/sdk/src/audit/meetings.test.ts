@@ -145,6 +145,20 @@ it('proceedings.bundle verifies with every kind of proceeding, and is of version
   expect(() => readBundle(bytes)).toThrow('version');
 });
 
+it('corrections.bundle verifies with its corrections and the nominations’ hash, and is of version 7', async () => {
+  const bytes = read('corrections');
+  const { meeting, certified } = await verified(readBundle(bytes));
+  expect(certified?.[0]?.options).toEqual([1n, 2n, 0n]);
+  expect(historyOf(meeting, null).incidents).toMatchObject([
+    { kind: 'correction', place: { kind: 'option', question: 0, option: 1 }, original: 'Bbo', corrected: 'Bob' },
+    { kind: 'correction', place: { kind: 'description' }, note: '' },
+    { kind: 'nominations', hash: '09'.repeat(32) },
+  ]);
+  expect(bytes.equals(writeBundle(readBundle(bytes)))).toBe(true);
+  bytes.write('v2', 'voting/bundle/'.length);
+  expect(() => readBundle(bytes)).toThrow('version');
+});
+
 it('leaves out a lot that decided no seat', () => {
   const nobody = { elected: new Set<number>(), decidedByLot: [0, 1], verdict: null };
   expect(hasDecidingLot('plurality', nobody)).toBe(false);
@@ -210,7 +224,17 @@ async function judge(bundle: Bundle, { after, entries }: Fork): Promise<string> 
   }
 }
 
-describe.each(['meeting', 'meeting-terms', 'quorum', 'proxies', 'proceedings', 'mix', 'statutes'])('forks/%s.json', (name) => {
+describe.each([
+  'meeting',
+  'meeting-terms',
+  'quorum',
+  'proxies',
+  'proceedings',
+  'corrections',
+  'corrected-votes',
+  'mix',
+  'statutes',
+])('forks/%s.json', (name) => {
   const { bundle: encoded, forks } = vectors<{ bundle: string; forks: Fork[] }>(`forks/${name}.json`);
   const bundle = readBundle(Buffer.from(encoded, 'base64'));
 

@@ -55,7 +55,7 @@ export type ProceedingOf<K extends Proceeding['kind']> = Extract<Proceeding, { k
 type Fields<T> = { [F in Exclude<keyof T, 'kind'>]: Codec<T[F]> };
 
 /** Returns the codec of a union, given the fields of each kind in the order of the variants. */
-function union<T extends { kind: string }>(variants: { [K in T['kind']]: Fields<Extract<T, { kind: K }>> }): Codec<T> {
+export function union<T extends { kind: string }>(variants: { [K in T['kind']]: Fields<Extract<T, { kind: K }>> }): Codec<T> {
   const kinds = Object.keys(variants) as T['kind'][];
   const variant = (kind: T['kind']): Codec<T> => {
     const fields = struct<object>(variants[kind]);

@@ -17,7 +17,7 @@ export function compareReport(report: Report, replay: ElectionReplay, definition
   require(reportDigest(report) === replay.report, 'result', 'other_report');
   const sameElection = report.election === definition.id && report.seed === replay.seed && report.contests.length === definition.contests.length;
   require(sameElection, 'result', 'other_election');
-  const isFormer = !hasStatutes({ ...replay.terms, languages: undefined }) && report.contests.some(({ verdict }) => verdict?.quorum === FORMER_QUORUM);
+  const isFormer = !hasStatutes({ ...replay.terms, languages: undefined, nominations: undefined }) && report.contests.some(({ verdict }) => verdict?.quorum === FORMER_QUORUM);
   for (const [at, { title, method, seats, options }] of definition.contests.entries()) {
     const [claimed, computed] = [report.contests[at], sums[at]];
     require(claimed !== undefined && computed !== undefined && claimed.title === title && claimed.method === method && claimed.seats === seats, 'result', 'other_contest');

@@ -81,6 +81,11 @@ export class VoteReplay extends ElectionReplay {
     return { voters, weight: question.by_head ? voters : weight };
   }
 
+  /** A vote is a draft until it opens. Its meeting's announcement makes it public. */
+  protected override get shownPhase(): Phase {
+    return this.phase === 'draft' ? this.meeting.phase : this.phase;
+  }
+
   protected override perform(act: Act): void {
     require(!ACTS_OF_THE_MEETING.includes(act.do) && !(act.do === 'advance' && act.to === 'ready'), 'life', 'not_in_a_meeting');
     if (act.do === 'open vote') this.open(act.vote.charter, act.vote.isAhead);

@@ -8,6 +8,7 @@ import { Ceremony } from '../sealing/ceremony/index.js';
 import type { Charter } from '../sealing/charter.js';
 import type { Attendance } from './attendance.js';
 import type { Headcount } from './audiences.js';
+import type { Corrected } from './corrections.js';
 import type { About, ElectionReplay, Voter } from './election.js';
 import { type Act, charterIn, type Entry, type PaperFigures } from './entries.js';
 import { proxyOf } from './proxies.js';
@@ -33,7 +34,9 @@ export type Incident =
   | { kind: 'withdrawal'; name: string; reason: string }
   | { kind: 'extension'; voters: number; reason: string }
   | { kind: 'restore'; mayHaveLostBallots: boolean }
-  | { kind: 'lot'; title: string; names: string[] };
+  | { kind: 'lot'; title: string; names: string[] }
+  | ({ kind: 'correction' } & Corrected)
+  | { kind: 'nominations'; hash: string };
 
 /** What a watch needs of a meeting, or of an election that is its own. */
 interface Meeting extends ElectionReplay {

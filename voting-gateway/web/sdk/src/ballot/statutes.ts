@@ -1,4 +1,4 @@
-/** The terms for questions, paper, proxies, meetings and languages (docs/SPEC.md, sections 22 to 24). A ballot is bound to them. */
+/** The terms for questions, paper, proxies, meetings, languages and nominations (docs/SPEC.md, 22 to 24, 29.2). A ballot is bound to them. */
 import { bool, type Codec, enumeration, fixed, Malformed, names, opt, struct, text, u8, u16, u32, vec } from './codec.js';
 
 const COMPARISONS = ['more-than', 'at-least'] as const;
@@ -90,6 +90,8 @@ export interface Statutes {
   /** Makes the election a vote of a meeting. */
   readonly vote?: VoteOf;
   readonly languages?: Languages;
+  /** The salted hash of the nominations' record. */
+  readonly nominations?: string;
 }
 
 export const NO_STATUTES: Statutes = { audiences: [], questions: [], paper: null };
@@ -112,8 +114,8 @@ export const isPlain = (question: Question): boolean =>
   Object.values(question).every((field) => field === null || field === false || field.length === 0);
 
 /** Whether each of the terms from `02` on is present. */
-const presence = ({ audiences, questions, paper, proxies, quorum, vote, languages }: Statutes): boolean[] =>
-  [audiences.length + questions.length, paper, proxies, quorum, vote, languages].map(Boolean);
+const presence = ({ audiences, questions, paper, proxies, quorum, vote, languages, nominations }: Statutes): boolean[] =>
+  [audiences.length + questions.length, paper, proxies, quorum, vote, languages, nominations].map(Boolean);
 
 export const hasStatutes = (statutes: Statutes): boolean => presence(statutes).includes(true);
 
@@ -143,6 +145,7 @@ export interface ShownStatutes {
   meeting_audiences?: string[];
   /** A response has every field of these. */
   languages?: object;
+  nominations_hash?: string | null;
 }
 
 /**
@@ -153,7 +156,7 @@ export interface ShownStatutes {
  * from `signed`, the terms in the charter, if it is at hand.
  */
 export function statutesOf(election: ShownStatutes, signed?: Statutes): Statutes {
-  const { id, contests, paper = null, proxies, meeting, follows = null } = election;
+  const { id, contests, paper = null, proxies, meeting, follows = null, nominations_hash: nominations } = election;
   const languages = election.languages as Languages | undefined;
   const unseen = meeting ? signed : undefined;
   const named = [...new Set(contests.flatMap(({ audience }) => audience?.name ?? []))];
@@ -179,6 +182,7 @@ export function statutesOf(election: ShownStatutes, signed?: Statutes): Statutes
     questions: questions.every(isPlain) && audiences.length === 0 ? [] : questions,
     paper,
     ...(languages && { languages }),
+    ...(nominations && { nominations }),
   };
   if (meeting && meeting !== id) return { ...asked, vote: { meeting, follows: unseen?.vote?.follows ?? follows } };
   return {
@@ -233,6 +237,7 @@ export function termsCodecWith<K extends object>({ codecs, none, present }: KeyT
     struct({ quorum: quorumCodec }),
     struct({ vote: struct<VoteOf>({ meeting: electionId, follows: opt(electionId) }) }),
     struct({ languages: struct<Languages>({ original: text, translations: vec(translation) }) }),
+    struct({ nominations: hash }),
   ] as Codec<Term['fields']>[];
   const list = vec(
     enumeration<Term>(

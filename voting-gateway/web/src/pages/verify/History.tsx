@@ -1,8 +1,11 @@
 /** Shows what fails no check, but what a reader of the result should know. */
 import { useLocale, useTranslations } from 'use-intl';
+import type { Corrected } from 'voting-sdk/audit/corrections';
 import type { Breach, Incident } from 'voting-sdk/audit/watch';
-import { formatList } from '../../ui/format';
+import { formatDateTime, formatList } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { Fact } from './ProceedingFindings';
 
 export function Breaches({ breaches }: { breaches: Breach[] }) {
   const t = useTranslations('verify.breaches');
@@ -21,11 +24,43 @@ export function Breaches({ breaches }: { breaches: Breach[] }) {
 export function Incidents({ incidents = [] }: { incidents?: Incident[] | undefined }) {
   const t = useTranslations('verify.incidents');
   const locale = useLocale();
-  const describe = (incident: Incident): string => {
+  const describe = (incident: Exclude<Incident, { kind: 'correction' | 'nominations' }>): string => {
     if (incident.kind === 'lot') return t('lot', { title: incident.title, names: formatList(incident.names, locale) });
     return incident.kind === 'restore'
       ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore')
       : t(incident.kind, incident);
   };
-  return [...incidents.entries()].map(([place, incident]) => <p key={place}>{describe(incident)}</p>);
+  return [...incidents.entries()].map(([place, incident]) => {
+    if (incident.kind === 'correction') return <Correction key={place} {...incident} />;
+    if (incident.kind === 'nominations') return <Nominations key={place} hash={incident.hash} />;
+    return <p key={place}>{describe(incident)}</p>;
+  });
+}
+
+function Correction({ place, original, corrected, note, at }: Corrected) {
+  const t = useTranslations('verify.corrections');
+  const region = useRegion();
+  const numbers = { question: 'question' in place ? place.question + 1 : 0, option: 'option' in place ? place.option + 1 : 0 };
+  return (
+    <div className="stack-tight">
+      <p>
+        {t(place.kind, numbers)} {t('stays')}
+      </p>
+      <dl className="facts small">
+        <Fact term={t('original')} text={original} />
+        <Fact term={t('corrected')} text={corrected} />
+        <Fact term={t('note')} text={note} />
+        <Fact term={t('at')} text={formatDateTime(at, region)} />
+      </dl>
+    </div>
+  );
+}
+
+function Nominations({ hash }: { hash: string }) {
+  const t = useTranslations('verify.incidents');
+  return (
+    <p>
+      {t('nominations')} <code>{hash}</code>
+    </p>
+  );
 }

@@ -92,7 +92,7 @@ function Adjournment({ until, place, wasInquorate, beginsSecondCall }: MinutedAd
   );
 }
 
-function Fact({ term, text }: { term: string; text: string | null }) {
+export function Fact({ term, text }: { term: string; text: string | null }) {
   if (!text) return null;
   return (
     <>

@@ -1,0 +1,24 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { IntlProvider } from 'use-intl';
+import { expect, it } from 'vitest';
+import verify from '../../locales/en/verify.json';
+import { Incidents } from './History';
+
+it('shows a correction beside its original words, and the nominations’ hash', () => {
+  const place = { kind: 'option', question: 0, option: 1 } as const;
+  const box = document.createElement('div');
+  box.innerHTML = renderToStaticMarkup(
+    <IntlProvider locale="en" messages={{ verify } as never} timeZone="UTC">
+      <Incidents
+        incidents={[
+          { kind: 'correction', place, original: 'Bbo', corrected: 'Bob', note: '', at: '2027-05-10T12:00:00.000Z' },
+          { kind: 'nominations', hash: 'ab12' },
+        ]}
+      />
+    </IntlProvider>,
+  );
+  const texts = (selector: string) => [...box.querySelectorAll(selector)].map((element) => element.textContent);
+  expect(texts('p')[0]).toMatch(/^Option 2 of question 1 was corrected\./);
+  expect(texts('dt, dd')).toEqual(['Original', 'Bbo', 'Corrected', 'Bob', 'Time', expect.stringContaining('2027')]);
+  expect(texts('code')).toEqual(['ab12']);
+});
