@@ -1,12 +1,13 @@
-//! Detects and decodes the encodings that spreadsheets write: UTF-8 and UTF-16 with or without a BOM, Windows-1252 and
-//! Mac Roman.
+//! Detects and decodes the encodings that spreadsheets write: UTF-8 and UTF-16 with or without a BOM, and those of Windows,
+//! MS-DOS and the Mac.
 
 use std::borrow::Cow;
 
-use encoding_rs::{Encoding, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 use super::TableError;
-use super::mac::is_mac_roman;
+use super::charset::Charset;
+use super::guess::{Reading, guess};
 
 /// Bytes examined to detect UTF-16.
 const SAMPLE_BYTES: usize = 4_096;
@@ -26,6 +27,8 @@ const OTHER_SIGNATURES: [(&[u8], &str); 6] = [
 pub(super) struct Text<'a> {
     pub(super) text: Cow<'a, str>,
     pub(super) assumed: Option<&'static str>,
+    /// The encodings that fit about equally well, if there are several.
+    pub(super) readings: Vec<Reading>,
 }
 
 pub(super) fn decode<'a>(bytes: &'a [u8], declared: Option<&str>) -> Result<Text<'a>, TableError> {
@@ -34,21 +37,25 @@ pub(super) fn decode<'a>(bytes: &'a [u8], declared: Option<&str>) -> Result<Text
     if let Some(what) = scan.other_file_type() {
         return Err(TableError::OtherFile(what));
     }
-    let (encoding, assumed) = match scan.encoding(declared)? {
-        (_, Some(_)) if is_mac_roman(bytes) => (MACINTOSH, Some(MACINTOSH.name())),
-        found => found,
-    };
+    // Like any other encoding of single bytes, a code page applies unless the text shows itself to be Unicode.
+    let page = declared.and_then(Charset::code_page);
+    let (encoding, assumed) = scan.encoding(if page.is_some() { Some(WINDOWS_1252.name()) } else { declared })?;
     if encoding == UTF_8
         && let Ok(text) = std::str::from_utf8(bytes)
     {
-        return checked(Text { text: Cow::Borrowed(text), assumed });
+        return checked(Text { text: Cow::Borrowed(text), assumed, readings: Vec::new() });
     }
-    let (text, is_damaged) = encoding.decode_with_bom_removal(bytes);
+    let (charset, readings) = match page {
+        Some(page) if encoding == WINDOWS_1252 => (page, Vec::new()),
+        _ if assumed.is_some() => guess(bytes),
+        _ => (Charset::Web(encoding), Vec::new()),
+    };
+    let (text, is_damaged) = charset.decode(bytes);
     if is_damaged {
         let good = text.split('\u{fffd}').next().unwrap_or_default();
         return Err(TableError::Encoding { line: line_of(good.as_bytes()) });
     }
-    checked(Text { text, assumed })
+    checked(Text { text, assumed: assumed.map(|_| charset.name()), readings })
 }
 
 /// Detects a file's encoding, chunk by chunk.

@@ -8,12 +8,14 @@
 //! This module does not interpret cells. It trims them and drops empty rows, keeping the original line numbers. [`Sheet`] also
 //! reads what a workbook's formatting says.
 
+mod charset;
 mod decode;
+mod guess;
 mod looks;
-mod mac;
 mod packed;
 mod separated;
 mod sheets;
+mod spelling;
 mod stream;
 mod workbook;
 
@@ -40,6 +42,7 @@ pub struct Table {
     ends: Vec<u32>,
     rows: Vec<RowStart>,
     assumed: Option<&'static str>,
+    readings: Vec<guess::Reading>,
     is_text: bool,
     /// The hidden rows, in order, from 0.
     hidden: Vec<Range<u32>>,
@@ -115,7 +118,7 @@ pub fn text_of(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), Tab
     if is_packed(bytes) {
         return Err(TableError::OtherFile("an Excel workbook, or one of LibreOffice"));
     }
-    let decode::Text { text, assumed } = decode::decode(bytes, None)?;
+    let decode::Text { text, assumed, .. } = decode::decode(bytes, None)?;
     Ok((text, assumed))
 }
 
@@ -130,7 +133,7 @@ impl Table {
         }
         let text = decode::decode(bytes, encoding)?;
         let mut table = separated::read(&text.text)?;
-        (table.assumed, table.is_text) = (text.assumed, true);
+        (table.assumed, table.readings, table.is_text) = (text.assumed, text.readings, true);
         Ok(table)
     }
 
@@ -147,6 +150,12 @@ impl Table {
     #[must_use]
     pub const fn assumed_encoding(&self) -> Option<&'static str> {
         self.assumed
+    }
+
+    /// Returns the encodings that fit the text about equally well, each with some words as it reads them. The assumed one comes
+    /// first. There are none if the encoding is beyond doubt.
+    pub fn possible_encodings(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        self.readings.iter().map(|(name, words)| (*name, words.as_str()))
     }
 
     /// Whether the source was delimited text, in which a missing quotation mark shifts all later cells.

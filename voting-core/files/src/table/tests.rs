@@ -43,6 +43,21 @@ fn text_is_read_whatever_separates_it_and_however_it_is_encoded() {
 }
 
 #[test]
+fn excels_csv_for_ms_dos_is_read_or_said_to_be_ambiguous() {
+    let table = read(b"Stra\xe1e;Name\r\nK\x94ln;Ren\x82 M\x81ller\r\n");
+    assert_eq!(rows(&table), rows(&read("Straße;Name\nKöln;René Müller\n")));
+    assert_eq!((table.assumed_encoding(), table.possible_encodings().count()), (Some("cp850"), 0));
+
+    let unclear = b"Name\nAnn Wei\xe1\n";
+    assert_eq!(read(unclear).possible_encodings().collect::<Vec<_>>(), [("windows-1252", "Weiá"), ("cp850", "Weiß")]);
+    for label in ["cp850", "IBM437", "850"] {
+        let table = Table::read(unclear, Some(label)).unwrap();
+        assert_eq!((rows(&table)[1].1[0], table.assumed_encoding(), table.possible_encodings().count()), ("Ann Weiß", None, 0));
+    }
+    assert_eq!(rows(&Table::read("Weiß".as_bytes(), Some("cp850")).unwrap()), [(1, vec!["Weiß"])], "the next file is UTF-8");
+}
+
+#[test]
 fn lines_are_counted_over_cells_of_several_lines() {
     let table = read("\n\na,b\n\"two\nlines\",\"with \"\"quotes\"\"\"\n , \nlast\n\n\n");
     assert_eq!(rows(&table), [(3, vec!["a", "b"]), (4, vec!["two\nlines", "with \"quotes\""]), (7, vec!["last"])]);
@@ -64,7 +79,7 @@ fn what_is_no_table_is_told() {
     assert_eq!(refused(b"%PDF-1.7"), TableError::OtherFile("a PDF"));
     assert_eq!(refused(b"\n<!DOCTYPE html><table>"), TableError::OtherFile("a web page"));
     assert_eq!(refused(b"a\0b"), TableError::NotText);
-    assert_eq!(refused(b"a\nb\x81c\n"), TableError::Encoding { line: 2 }, "no letter of Windows-1252");
+    assert_eq!(Table::read(b"a\nb\x81c\n", Some("windows-1252")), Err(TableError::Encoding { line: 2 }), "no letter of it");
     assert_eq!(
         refused("é\nb".as_bytes().iter().chain(b"\xe9").copied().collect::<Vec<_>>().as_slice()),
         TableError::Encoding { line: 2 }
