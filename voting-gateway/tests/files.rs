@@ -133,11 +133,11 @@ async fn a_file_that_is_not_what_it_claims_is_refused_with_advice() {
     let frame = jpeg.windows(4).position(|window| window == [0xff, 0xc0, 0, 17]).unwrap();
     jpeg_bomb[frame + 5..frame + 9].fill(0xf0);
     let cases: [(&str, &[u8], &str, &str); 17] = [
-        ("photo", &photo("white-on-transparent.png"), "blank_picture", "dark or coloured version"),
+        ("photo", &photo("all-transparent.png"), "blank_picture", "nothing to see"),
         ("photo", &photo("bomb.png"), "too_many_pixels", "8000 by 8000 pixels: scale it down to 16 megapixels"),
         ("photo", &jpeg_bomb, "too_many_pixels", "50 megapixels"),
         ("photo", b"\0\0\0\x18ftypheic\0\0\0\0mif1heic", "unsupported_file", "HEIC"),
-        ("photo", b"<svg xmlns='http://www.w3.org/2000/svg'><script>1</script></svg>", "unsupported_file", "export it as a JPEG"),
+        ("photo", b"<svg xmlns='http://www.w3.org/2000/svg'><script>1</script></svg>", "unsupported_file", "export it as a PNG"),
         ("photo", b"", "unsupported_file", "export it as a JPEG"),
         ("photo", &jpeg[..jpeg.len() * 2 / 3], "damaged_file", "incomplete"),
         ("photo", &png[..png.len() - 20], "damaged_file", "incomplete"),

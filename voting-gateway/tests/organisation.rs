@@ -89,6 +89,10 @@ async fn a_wide_logo_keeps_its_shape_and_its_colours_stay_sharp() {
     }
     assert_eq!(admin.organisation().await.unwrap().logo, Some(logo));
 
+    admin.set_logo(photo("white-on-transparent.png")).await.unwrap();
+    let pixels = JpegDecoder::new(ZCursor::new(admin.logo().await.unwrap())).decode().unwrap();
+    assert!(pixels[0] < 100 && pixels.iter().any(|value| *value > 230), "a white logo gets a dark ground");
+
     for _ in 0..2 {
         admin.remove_logo().await.unwrap();
     }

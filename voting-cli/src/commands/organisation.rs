@@ -48,7 +48,7 @@ struct SetArgs {
     /// Its colour; pages make it darker or lighter where text needs more contrast
     #[arg(long, alias = "color", value_name = "#RRGGBB")]
     colour: Option<String>,
-    /// Its logo: a PNG, JPEG or WebP picture, which is shown on white
+    /// Its logo: a PNG, JPEG or WebP picture. A white one on a transparent background gets a dark one
     #[arg(long, value_name = "FILE")]
     logo: Option<PathBuf>,
     /// Remove the logo

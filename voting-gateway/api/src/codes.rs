@@ -191,7 +191,7 @@ codes! {
         detail: "the stored files have reached their limit of 1 GB: link to the document instead, or wait until unused uploads are a week old";
     UnsupportedFile = "unsupported_file", 422, "the file is not of the stated kind, or its format is not supported";
     DamagedFile = "damaged_file", 422, "the file is damaged or incomplete";
-    BlankPicture = "blank_picture", 422, "the picture would be invisible on white";
+    BlankPicture = "blank_picture", 422, "the picture is transparent all over";
     TooManyPixels = "too_many_pixels", 422, "the picture has more pixels than allowed";
 
     // Elections

@@ -6,7 +6,7 @@ use voting_api::OrganisationLogo;
 
 use super::template::{LOGO_PLACE, logo_row};
 
-/// The organisation's logo, laid on white. Pages, mails and PDFs can all show it as it is.
+/// The organisation's logo, laid on a ground that it stands out from. Pages, mails and PDFs can all show it as it is.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct Logo {
     pub width: u16,

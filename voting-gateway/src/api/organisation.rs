@@ -73,8 +73,8 @@ impl OrganisationApi {
 
     /// Set the logo
     ///
-    /// For administrators. The body is a PNG, JPEG or WebP picture, whatever its content type. It is laid on white, scaled down
-    /// to fit 960 by 320 pixels, and stored as a JPEG.
+    /// For administrators. The body is a PNG, JPEG or WebP picture, whatever its content type. It is scaled down to fit 960 by
+    /// 320 pixels, and stored as a JPEG. What is transparent becomes white, or dark if the logo is white.
     #[oai(path = "/organisation/logo", method = "put", operation_id = "setLogo")]
     async fn set_logo(&self, headers: &HeaderMap, body: Binary<Vec<u8>>) -> Result<Json<OrganisationLogo>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;

@@ -36,7 +36,7 @@ pub struct OrganisationProfile {
     pub imprint_url: String,
 }
 
-/// The stored logo, a JPEG on white.
+/// The stored logo, a JPEG without transparency.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct OrganisationLogo {

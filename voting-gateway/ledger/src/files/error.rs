@@ -17,7 +17,7 @@ pub(super) enum FileError {
     Unsupported(&'static str),
     #[error("the file is damaged or incomplete: save it again, and upload the new copy")]
     Damaged,
-    #[error("the picture is white on a transparent background, and would be invisible: upload a dark or coloured version")]
+    #[error("the picture is transparent all over, so there is nothing to see: export it again")]
     Blank,
 }
 

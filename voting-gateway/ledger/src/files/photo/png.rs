@@ -1,25 +1,44 @@
-//! Drops the chunks of a PNG that a photo does not need. The decoder would unpack their texts and profiles, however large.
+//! The chunks of a PNG. The decoder gets only those that a photo needs, because it would unpack texts and profiles, however large.
+
+use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 const SIGNATURE_BYTES: usize = 8;
 /// A chunk's length, type and checksum.
 const FRAME_BYTES: usize = 12;
 const NEEDED: [&[u8]; 6] = [b"IHDR", b"PLTE", b"tRNS", b"eXIf", b"IDAT", b"IEND"];
+/// The colour management reads no larger profile.
+const MAX_PROFILE_BYTES: usize = 4 * 1024 * 1024;
 
 /// Returns `None` if the file ends before its last chunk.
 pub(super) fn without_extras(png: &[u8]) -> Option<Vec<u8>> {
-    let (signature, mut rest) = png.split_at_checked(SIGNATURE_BYTES)?;
-    let mut bare = signature.to_vec();
-    loop {
-        let (length, kind) = (u32::from_be_bytes(*rest.first_chunk()?), rest.get(4..8)?);
-        let (chunk, after) = rest.split_at_checked((length as usize).checked_add(FRAME_BYTES)?)?;
-        if NEEDED.contains(&kind) {
-            bare.extend_from_slice(chunk);
-        }
+    let mut bare = png.get(..SIGNATURE_BYTES)?.to_vec();
+    for (kind, chunk) in chunks(png).filter(|(kind, _)| NEEDED.contains(kind)) {
+        bare.extend_from_slice(chunk);
         if kind == b"IEND" {
             return Some(bare);
         }
-        rest = after;
     }
+    None
+}
+
+/// Returns the ICC profile, if there is one that can be read.
+pub(super) fn profile(png: &[u8]) -> Option<Vec<u8>> {
+    let (_, chunk) = chunks(png).find(|(kind, _)| *kind == b"iCCP")?;
+    let data = chunk.get(8..chunk.len() - 4)?;
+    // Its name ends with a zero, and one byte for the method of compression follows.
+    let packed = data.get(data.iter().position(|byte| *byte == 0)? + 2..)?;
+    decompress_to_vec_zlib_with_limit(packed, MAX_PROFILE_BYTES).ok()
+}
+
+/// Returns each whole chunk, with its type.
+fn chunks(png: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
+    let mut rest = png.get(SIGNATURE_BYTES..).unwrap_or_default();
+    std::iter::from_fn(move || {
+        let (length, kind) = (u32::from_be_bytes(*rest.first_chunk()?), rest.get(4..8)?);
+        let (chunk, after) = rest.split_at_checked((length as usize).checked_add(FRAME_BYTES)?)?;
+        rest = after;
+        Some((kind, chunk))
+    })
 }
 
 #[cfg(test)]
