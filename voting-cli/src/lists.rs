@@ -30,7 +30,8 @@ pub(crate) struct ListArgs {
     /// house_number, address_extra, postal_code, city, region, country, other_name, other_email, or - to ignore it
     #[arg(long, value_name = "COLUMNS", allow_hyphen_values = true)]
     columns: Option<String>,
-    /// Keep only the rows with this value, such as Status=active, or Left= for an empty cell; repeat it to allow more values
+    /// Keep only the rows with this value, such as Status=active, or Left= for an empty cell; repeat it to allow more values. Name each
+    /// value of a status column with --keep or --skip
     #[arg(long, value_name = "COLUMN=VALUE", value_parser = cell)]
     keep: Vec<CellValue>,
     /// Leave out the rows with this value, such as Status=resigned or "Member no=31"
@@ -51,7 +52,7 @@ pub(crate) struct ListArgs {
     /// Leave out a row that gives exactly the same voter as an earlier one
     #[arg(long)]
     skip_repeats: bool,
-    /// Encoding of a text file that does not declare one, such as windows-1250
+    /// Encoding of a text file that does not declare one, such as windows-1250, or cp850 for Excel's MS-DOS CSV
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
 }
@@ -124,9 +125,15 @@ pub(crate) fn print_findings(reading: &ListReading, out: &Output) {
 
 /// Returns a finding's message, and the options that settle it.
 pub(crate) fn describe_finding(finding: &ListFinding, reading: &ListReading) -> String {
+    let column = reading.columns.iter().find(|column| column.name == finding.value);
+    if let Some(column) = column.filter(|_| finding.code == "statuses_unanswered") {
+        let values: Vec<String> = column.values.iter().map(|count| quoted(&format!("{}={}", column.name, count.value))).collect();
+        return format!("{}\n    put --keep or --skip before each of these: {}", finding.message, values.join(" "));
+    }
     let purpose = match finding.code.as_str() {
         "sheets_unread" | "hidden_rows" | "struck_rows" | "vacant_rows" => "to read them",
-        "weights_unread" | "weights_not_votes" | "number_column" | "address_column" => "to use that column",
+        "weights_unread" | "weights_not_votes" | "weights_serial" | "number_column" | "address_column" => "to use that column",
+        "encoding_ambiguous" => "to read it that way",
         "weights_doubtful" => "for one vote each",
         "shared_address" => "to send letters instead",
         "same_person" | "repeated_rows" => "to keep only the first",
@@ -149,6 +156,7 @@ fn options(choices: &ListChoices, reading: &ListReading) -> Option<String> {
         of_field("number").or_else(|| of_field("email")).map(|cell| pair(&cell.column, &cell.value))
     };
     let mut options: Vec<String> = choices.sheets.iter().map(|sheet| format!("--sheet {}", quoted(sheet))).collect();
+    options.extend(choices.encoding.iter().map(|name| format!("--encoding {}", quoted(name))));
     options.extend(choices.columns.iter().map(|choice| format!("--column {}", pair(&choice.column, &choice.field))));
     for RowFilter { column, values, keep } in &choices.filters {
         options.extend(values.iter().map(|value| format!("--{} {}", if *keep { "keep" } else { "skip" }, pair(column, value))));

@@ -32,11 +32,15 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
     {
         assert!(told.contains(advice), "{advice}: {told}");
     }
+    assert!(
+        told.contains("may vote: `active` (2), `it's resigned` (1)") && told.contains("each of these: Status=active 'St"),
+        "{told}"
+    );
     let mistyped = add(&["--keep", "Stauts=active"]).exits(3).stderr;
     assert!(mistyped.contains("no column is called `Stauts`"), "{mistyped}");
 
     let options = "--sheet Sheet1 --sheet Sheet2 --column Card=number --keep status=Active --correct Card=K4 Email=di@example.org";
-    let options: Vec<&str> = options.split(' ').chain(["--output", "json"]).collect();
+    let options: Vec<&str> = options.split(' ').chain(["--skip", "Status=it's resigned", "--output", "json"]).collect();
     let preview = add(&[&options[..], &["--dry-run"]].concat()).exits(0).json();
     assert_eq!((preview["added"].as_u64(), preview["reading"]["left_out"].as_u64()), (Some(3), Some(2)), "{preview}");
     let added = add(&options).exits(0);

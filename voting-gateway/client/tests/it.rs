@@ -320,6 +320,12 @@ async fn a_list_is_previewed_and_enrolled_as_the_file_has_it() {
     let wrong = election.enrol_from_file("email\ncem@example.org\nnot an address\n").await;
     assert!(wrong.is_err_and(|error| error.has_code("invalid_voters")));
 
+    let register =
+        VoterList::new("Email,Name,Status\ndi@example.org,Di,Current\ned@example.org,Ed,Moved out\nfay@example.org,Fay,Lodger\n");
+    let review = election.review_list(register.statuses("Status", &["Current"], &["Moved out"])).await.unwrap();
+    let asked = review.reading.findings.iter().find(|finding| finding.code == "statuses_unanswered").unwrap();
+    assert_eq!((review.preview.added, asked.other.as_str()), (1, "`Lodger` (1)"));
+
     let czech = VoterList::new(&b"Dvo\xf8\xe1k,x,dvorak@example.org\n"[..]).encoding("windows-1250").columns("name, -, email");
     assert_eq!(election.enrol_from_file(czech).await.unwrap().total, 3);
     election.open().await.unwrap();

@@ -24,7 +24,8 @@ const LISTED_MAX: usize = 20;
 Examples:
   voting members import members.xlsx --group-by Section --group-by Status
   voting members import members.xlsx --dry-run
-  voting members import members.xlsx --sheet Adults --sheet Youth --skip Status=resigned")]
+  voting members import members.xlsx --sheet Adults --sheet Youth
+  voting members import members.xlsx --keep Status=active --skip Status=resigned")]
 pub(super) struct ImportArgs {
     /// The list, or `-` for standard input
     file: PathBuf,

@@ -22,15 +22,16 @@ const LISTED_MAX: usize = 20;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Files:
-  Hidden and struck-through rows, totals and subheadings are left out. Text in UTF-8, UTF-16,
-  Windows-1252 or Mac Roman is recognised, and other encodings need --encoding. A file may have up
+  Hidden and struck-through rows, totals and subheadings are left out. Text in Unicode and in
+  the European encodings of Windows, MS-DOS and the Mac is recognised. A file may have up
   to 128 MiB, 256 MiB unpacked, and 8 million cells. The import removes the apostrophe that
   spreadsheets put before names that start with =, +, - or @.
 
 Examples:
   voting voters add \"Board 2026\" members.xlsx --dry-run
   voting voters add \"Board 2026\" members.xlsx
-  voting voters add 3f9a members.xlsx --sheet Adults --sheet Youth --keep Status=active
+  voting voters add 3f9a members.xlsx --sheet Adults --sheet Youth
+  voting voters add 3f9a members.xlsx --keep Status=active --skip Status=resigned
   voting voters add 3f9a members.csv --columns number,name,-,email")]
 pub(super) struct AddArgs {
     /// The election: its title, its id, or a prefix of either

@@ -74,6 +74,9 @@ pub struct ColumnChoice {
 }
 
 /// Selects rows by one column. It does not apply to a sheet without that column.
+///
+/// Two filters say which statuses may vote: one keeps those that may, and one leaves out the others. A status that neither names
+/// gets the warning `statuses_unanswered`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct RowFilter {
@@ -207,7 +210,7 @@ pub struct ReadColumn {
     pub field: String,
     /// Sample values.
     pub samples: Vec<String>,
-    /// Its values, the most frequent first. Empty if it has more than 50, or the request had no window.
+    /// Its values, the most frequent first. Empty if it has more than 50. Without a window, only a status column has them.
     pub values: Vec<ValueCount>,
 }
 

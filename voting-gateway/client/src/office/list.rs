@@ -8,7 +8,9 @@ use data_encoding::BASE64;
 use futures_util::future::{Either, select};
 use http::Method;
 use serde::de::DeserializeOwned;
-use voting_api::{ImportProgress, LIST_UPLOAD_TYPE, ListChoices, ListPreview, ListReview, ListUpload, RowWindow, VotersAdded};
+use voting_api::{
+    ImportProgress, LIST_UPLOAD_TYPE, ListChoices, ListPreview, ListReview, ListUpload, RowFilter, RowWindow, VotersAdded,
+};
 
 use super::Election;
 use crate::client::{Auth, Client, Request, json_body, with_query};
@@ -54,7 +56,7 @@ impl VoterList {
         Self::csv(format!("number,name\n{},{}\n", quoted(label), quoted(name)))
     }
 
-    /// Names the encoding of a text file that does not declare one, such as `windows-1250`.
+    /// Names the encoding of a text file that does not declare one, such as `windows-1250` or `cp850`.
     pub fn encoding(self, name: &str) -> Self {
         Self { content_type: format!("text/plain; charset={name}"), encoding: Some(name.to_owned()), ..self }
     }
@@ -67,6 +69,19 @@ impl VoterList {
     /// Chooses the sheets, columns and rows to read, and corrects cells.
     pub fn choices(self, choices: ListChoices) -> Self {
         Self { choices, ..self }
+    }
+
+    /// Says which values of a status column may vote, and which may not. An empty value stands for an empty cell. Rows with any other
+    /// value are left out, and a review lists those values in the warning `statuses_unanswered`.
+    ///
+    /// This adds to [`Self::choices`], so call it afterwards.
+    pub fn statuses(mut self, column: &str, may_vote: &[&str], may_not: &[&str]) -> Self {
+        self.choices.filters.extend([(may_vote, true), (may_not, false)].map(|(values, keep)| RowFilter {
+            column: column.to_owned(),
+            values: values.iter().map(|value| (*value).to_owned()).collect(),
+            keep,
+        }));
+        self
     }
 
     /// Asks a review to include these rows of the list.

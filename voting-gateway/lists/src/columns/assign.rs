@@ -7,6 +7,7 @@ use voting_core::formats::table::{Row, Table};
 use super::Field;
 use super::guess::{Certainty, guess};
 use super::layout::MAX_COLUMNS;
+use super::serial::first_serial;
 use super::weight::{Weight, without_unit};
 use super::words::{Words, answer, has_digit, has_letter, is_digits, plain, words};
 
@@ -19,6 +20,8 @@ static MASS: Words = Words::new("kg kgs kilo kilos kilogram kilograms kilogramm 
 static BODY_WEIGHT: Words = Words::new("weight gewicht");
 /// Parts of headings beside which a weight is a body's.
 static BODY: Words = Words::new("height groesse belt guertel weightclass gewichtsklasse bmi");
+/// Parts of headings that say votes, and not just shares, which have serial numbers too.
+static VOTE_PARTS: Words = Words::new("vot weight stimm gewicht voix stemm");
 static MAIL: Words = Words::new("mail courriel correo epost");
 static FIRST: Words = Words::new("1 primary main preferred haupt");
 /// Words for a further address of the same person.
@@ -138,6 +141,8 @@ impl<'a> Columns<'a> {
                 !is_answer
                     && !is_body_weight(column.heading, column.cells.first().unwrap_or(&""), headings)
                     && (certainty == Certainty::Sure || column.mostly(is_number))
+                    && (VOTE_PARTS.is_part_of(&plain(column.heading))
+                        || first_serial(self.rows().map(|row| row.cell(at))).is_none())
             }
             Field::Region => !column.mostly(|cell| STANDING.is(cell)),
             _ => true,

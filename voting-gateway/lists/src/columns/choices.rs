@@ -92,21 +92,51 @@ impl Chosen {
         if self.match_rows(grid, &names).is_none() {
             self.issues.push(Issue::new(1, Kind::TooManyChoices, ""));
         }
-        self.fitting.filters.retain_mut(|filter| {
+        self.fitting.filters.retain(|filter| {
             let Some(column) = names.require(&filter.column, Kind::UnknownColumn, &mut self.issues) else { return false };
-            let values: HashSet<String> = filter.values.iter().map(|value| folded(value.trim())).collect();
-            let mut missing = values.clone();
-            let _ = grid.rows().any(|row| missing.remove(&folded(row.cell(column))) && missing.is_empty());
-            let unused = filter.values.extract_if(.., |value| !value.is_empty() && missing.contains(&folded(value.trim())));
-            self.unused.extend(unused.map(|value| format!("{} = {}", filter.column, clipped(&value))));
+            let values = filter.values.iter().map(|value| folded(value.trim())).collect();
             self.filters.push(Filter { column, values, keeps: filter.keep });
-            filter.keep || !filter.values.is_empty()
+            true
         });
     }
 
-    pub(super) fn passes_filters(&self, row: Record<'_>) -> bool {
-        let mut filters = self.filters.iter().filter(|filter| row.has(filter.column));
+    /// Notes the values of filters that no row has. Those for the columns in `statuses` stay: they answer for the next file too, and
+    /// one that is mistyped leaves its value unanswered.
+    pub(super) fn note_unused_values(&mut self, grid: &Grid, statuses: &[usize]) {
+        let resolved = self.fitting.filters.iter_mut().zip(&self.filters);
+        for (filter, Filter { column, values, .. }) in resolved.filter(|(_, found)| !statuses.contains(&found.column)) {
+            let mut missing = values.clone();
+            let _ = grid.rows().any(|row| missing.remove(&folded(row.cell(*column))) && missing.is_empty());
+            let unused = filter.values.extract_if(.., |value| !value.is_empty() && missing.contains(&folded(value.trim())));
+            self.unused.extend(unused.map(|value| format!("{} = {}", filter.column, clipped(&value))));
+        }
+        self.fitting.filters.retain(|filter| filter.keep || !filter.values.is_empty());
+    }
+
+    /// Whether the row passes the filters, apart from those on some columns.
+    pub(super) fn passes_filters_except(&self, row: Record<'_>, columns: &[usize]) -> bool {
+        let mut filters = self.filters.iter().filter(|filter| row.has(filter.column) && !columns.contains(&filter.column));
         filters.all(|filter| filter.values.contains(&folded(row.cell(filter.column))) == filter.keeps)
+    }
+
+    fn filters_on(&self, column: usize) -> impl Iterator<Item = &Filter> {
+        self.filters.iter().filter(move |filter| filter.column == column)
+    }
+
+    /// The values that the filters on a column name, folded.
+    pub(super) fn filter_values(&self, column: usize) -> impl Iterator<Item = &str> {
+        self.filters_on(column).flat_map(|filter| filter.values.iter().map(String::as_str))
+    }
+
+    /// Whether a value passes the filters on its column. Returns `None` if none of them names it.
+    pub(super) fn answer(&self, column: usize, value: &str) -> Option<bool> {
+        let value = folded(value);
+        let is_named = self.filters_on(column).any(|filter| filter.values.contains(&value));
+        is_named.then(|| self.filters_on(column).all(|filter| filter.values.contains(&value) == filter.keeps))
+    }
+
+    pub(super) fn passes_unnamed_values(&self, column: usize) -> bool {
+        self.filters_on(column).all(|filter| !filter.keeps)
     }
 
     fn set_fields(&mut self, grid: &mut Grid, names: &Names, in_order: Option<&[Option<Field>]>) {

@@ -136,7 +136,9 @@ fn likely(words: &[String]) -> Option<Field> {
     let listed = |text: &str| OTHER_HEADINGS.iter().find(|(_, known)| known.has(text)).map(|(field, _)| *field);
     // Only on its own: `Share no` is the number of a certificate.
     let is_share = matches!(words, [only] if only == "share");
-    if is_share || VOTES.has(&without(&AMOUNT)) || VOTES.has(&words.concat()) {
+    // Nor is `Aktien-Nr.` an amount.
+    let is_numbered = words.last().is_some_and(|last| last == "nr");
+    if is_share || !is_numbered && VOTES.has(&without(&AMOUNT)) || VOTES.has(&words.concat()) {
         return Some(Field::Weight);
     }
     let part = match words {
@@ -175,6 +177,7 @@ mod tests {
             "Member since",
             "Share price",
             "Share #",
+            "Aktien-Nr.",
             "Address 1 - Label",
             "Region",
         ] {

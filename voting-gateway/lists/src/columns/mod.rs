@@ -23,6 +23,8 @@ mod options;
 mod parsed;
 mod read;
 mod rows;
+mod serial;
+mod status;
 mod strays;
 mod view;
 mod weight;

@@ -6,6 +6,7 @@ use super::Collector;
 use super::findings::Finding;
 use super::grid::{Column, Grid};
 use super::rows::LeftOut;
+use super::status::Status;
 use crate::List;
 use crate::issue::Issue;
 
@@ -21,6 +22,7 @@ pub struct ParsedList {
     pub(super) left_out: Vec<Option<LeftOut>>,
     /// The row of each voter.
     pub(super) voter_rows: Vec<usize>,
+    pub(super) statuses: Vec<Status>,
     /// The choices that fit the file.
     pub(super) choices: ListChoices,
 }

@@ -26,7 +26,12 @@ pub fn read(sheets: Vec<Sheet>, options: &ParseOptions) -> Result<ParsedList, Ta
     issues.extend(check_columns(&grid));
 
     let strays = strays::find(&grid);
-    let mut left_out: Vec<_> = grid.rows().map(|row| reason_to_leave(row, strays.get(&row.at), &chosen, choices)).collect();
+    let reason = |row: Record<'_>, passes: bool| reason_to_leave(row, strays.get(&row.at), passes, &chosen, choices);
+    let mut left_out: Vec<_> = grid.rows().map(|row| reason(row, chosen.passes_filters_except(row, &[]))).collect();
+    let people: Vec<Record<'_>> = grid.rows().filter(|row| reason(*row, true).is_none()).collect();
+    let statuses = findings::status_columns(&grid, &people, &chosen);
+    chosen.note_unused_values(&grid, &statuses.iter().map(|status| status.column).collect::<Vec<_>>());
+
     let (mut collector, mut voter_rows, mut repeats) = (Collector::with_capacity(grid.len()), Vec::new(), Vec::new());
     collector.decimal_mark = decimal_mark(grid.rows().filter(|row| left_out[row.at].is_none()).map(|row| row.get(Field::Weight)));
     let skips_repeats = choices.skip_repeats == Some(true);
@@ -56,10 +61,11 @@ pub fn read(sheets: Vec<Sheet>, options: &ParseOptions) -> Result<ParsedList, Ta
         repeats: &repeats,
         issues: &issues,
         unused: &chosen.unused,
+        statuses: &statuses,
         now: options.now,
     };
     let findings = findings::gather(&facts);
-    Ok(ParsedList { list, issues, findings, grid, left_out, voter_rows, choices: chosen.fitting })
+    Ok(ParsedList { list, issues, findings, grid, left_out, voter_rows, statuses, choices: chosen.fitting })
 }
 
 /// Voters copied from a mail program, which has all recipients on one line.
@@ -100,7 +106,13 @@ fn check_columns(grid: &Grid) -> Vec<Issue> {
     issues
 }
 
-fn reason_to_leave(row: Record<'_>, stray: Option<&Stray>, chosen: &Chosen, choices: &ListChoices) -> Option<LeftOut> {
+fn reason_to_leave(
+    row: Record<'_>,
+    stray: Option<&Stray>,
+    passes_filters: bool,
+    chosen: &Chosen,
+    choices: &ListChoices,
+) -> Option<LeftOut> {
     match stray {
         _ if chosen.skipped.contains(&row.at) => Some(LeftOut::Skipped),
         _ if chosen.taken.contains(&row.at) => None,
@@ -108,7 +120,7 @@ fn reason_to_leave(row: Record<'_>, stray: Option<&Stray>, chosen: &Chosen, choi
         Some(Stray::Subheading) => Some(LeftOut::Subheading),
         Some(Stray::Vacant) => Some(LeftOut::Vacant),
         Some(Stray::Headings) => Some(LeftOut::Headings),
-        _ if !chosen.passes_filters(row) => Some(LeftOut::Filtered),
+        _ if !passes_filters => Some(LeftOut::Filtered),
         _ if row.source.is_hidden() && choices.take_hidden != Some(true) => Some(LeftOut::Hidden),
         _ if choices.take_struck != Some(true) && row.is_struck_out() => Some(LeftOut::Struck),
         _ => None,

@@ -7,7 +7,7 @@ use voting_api::{CellValue, ListFinding, ListProblem, ListReading, ListRow, List
 use super::ParsedList;
 use super::choices::keys;
 use super::grid::Record;
-use super::words::folded;
+use super::status::count_values;
 use crate::codes::Code;
 use crate::issue::{Issue, Place};
 use crate::problem::Problem;
@@ -17,8 +17,6 @@ use crate::search::{Search, Searchable};
 const MAX_REPORTED_ISSUES: usize = 1_000;
 /// Maximum number of rows in a preview.
 const MAX_WINDOW_ROWS: u64 = 1_000;
-/// A column with more values than this is no category to filter by.
-const MAX_VALUES: usize = 50;
 
 impl ParsedList {
     /// Describes the list, with the rows in `window`.
@@ -50,7 +48,7 @@ impl ParsedList {
             heading: column.heading.clone(),
             field: column.field.map_or("-", |field| field.name()).to_owned(),
             samples: column.samples.clone(),
-            values: window.and_then(|_| self.values(at)).unwrap_or_default(),
+            values: self.values(at, window.is_some()).unwrap_or_default(),
         });
         Ok(ListReading {
             sheets: self.sheets(),
@@ -100,20 +98,13 @@ impl ParsedList {
         sheets.collect()
     }
 
-    /// Counts the values of a column as a filter would tell them apart. Returns `None` if there are too many.
-    fn values(&self, column: usize) -> Option<Vec<ValueCount>> {
-        let mut counts = HashMap::new();
-        for row in self.grid.rows().filter(|row| row.has(column) && !self.left_out[row.at].is_some_and(|reason| reason.is_stray()))
-        {
-            let cell = row.cell(column);
-            counts.entry(folded(cell)).or_insert_with(|| ValueCount { value: cell.to_owned(), rows: 0 }).rows += 1;
-            if counts.len() > MAX_VALUES {
-                return None;
-            }
+    /// The values of a status column, which always come with the question about them. Those of others only if `wants_all`.
+    fn values(&self, column: usize, wants_all: bool) -> Option<Vec<ValueCount>> {
+        if let Some(status) = self.statuses.iter().find(|status| status.column == column) {
+            return Some(status.values.iter().map(|(_, count)| count.clone()).collect());
         }
-        let mut values: Vec<ValueCount> = counts.into_values().collect();
-        values.sort_by(|one, other| other.rows.cmp(&one.rows).then_with(|| one.value.cmp(&other.value)));
-        Some(values)
+        let people = self.grid.rows().filter(|row| !self.left_out[row.at].is_some_and(|reason| reason.is_stray()));
+        if wants_all { count_values(people, column) } else { None }
     }
 }
 

@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 
+use voting_api::ListChoices;
+
 use super::dates::when;
 use super::facts::{Facts, reading_as};
 use super::finding::{Finding, Kind, examples};
@@ -44,7 +46,7 @@ pub(super) fn find(facts: &Facts<'_>) -> Vec<Finding> {
         assumed_encoding(facts),
         (count > 0).then(|| Finding { count, ..Finding::new(Kind::WithoutAddress, count.to_string()) }),
     ];
-    found.into_iter().flatten().collect()
+    possible_encodings(facts).chain(found.into_iter().flatten()).collect()
 }
 
 /// Suggests a column of member numbers, if the lack of one causes problems.
@@ -109,6 +111,15 @@ fn unknown_languages(facts: &Facts<'_>) -> Option<Finding> {
     let unknown = facts.people().filter(|(voter, row)| voter.language.is_none() && !row.get(Field::Language).is_empty());
     let rows: Vec<_> = unknown.map(|(_, row)| row).collect();
     Some(Finding::about(Kind::LanguageUnknown, "", &rows)?.with(examples(rows.iter().map(|row| clipped(row.get(Field::Language))))))
+}
+
+/// One finding for each encoding that fits, the assumed one first.
+fn possible_encodings<'a>(facts: &Facts<'a>) -> impl Iterator<Item = Finding> + use<'a> {
+    let grid = facts.grid;
+    grid.read_sheets().flat_map(|sheet| sheet.sheet.table.possible_encodings()).map(|(encoding, words)| {
+        let remedy = ListChoices { encoding: Some(encoding.to_owned()), ..ListChoices::default() };
+        Finding::new(Kind::EncodingAmbiguous, words).with(encoding).remedy(Some(remedy))
+    })
 }
 
 fn assumed_encoding(facts: &Facts<'_>) -> Option<Finding> {

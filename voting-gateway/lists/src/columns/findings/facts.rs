@@ -8,6 +8,7 @@ use crate::columns::Field;
 use crate::columns::choices::keys;
 use crate::columns::grid::{Column, Grid, Record, clipped};
 use crate::columns::rows::LeftOut;
+use crate::columns::status::Status;
 use crate::columns::words::has_letter;
 use crate::issue::Issue;
 
@@ -26,6 +27,7 @@ pub(in crate::columns) struct Facts<'a> {
     pub(in crate::columns) issues: &'a [Issue],
     /// Descriptions of the choices that match no row.
     pub(in crate::columns) unused: &'a [String],
+    pub(in crate::columns) statuses: &'a [Status],
     pub(in crate::columns) now: Option<Timestamp>,
 }
 

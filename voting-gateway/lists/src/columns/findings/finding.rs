@@ -60,6 +60,8 @@ kinds! {
     ChoicesUnused = "choices_unused", true;
     FormerMembers = "former_members", true;
     NotEntitled = "not_entitled", true;
+    StatusesKept = "statuses_unanswered", true;
+    StatusesLeftOut = "statuses_unanswered", true;
     FormerSection = "former_section", true;
     RepeatedRows = "repeated_rows", true;
     SamePerson = "same_person", true;
@@ -70,6 +72,7 @@ kinds! {
     WeightsDoubtful = "weights_doubtful", true;
     NumberColumn = "number_column", true;
     AddressColumn = "address_column", true;
+    EncodingAmbiguous = "encoding_ambiguous", true;
     Garbled = "garbled", true;
     PostalIncomplete = "postal_incomplete", true;
     PostalCodeShort = "postal_code_short", true;
@@ -77,6 +80,8 @@ kinds! {
     TotalRows = "total_rows", false;
     Subheadings = "subheadings", false;
     RowsLeftOut = "rows_left_out", false;
+    StatusesAnswered = "statuses_answered", false;
+    WeightsSerial = "weights_serial", false;
     SameName = "same_name", false;
     LanguageUnknown = "language_unknown", false;
     NoHeadings = "no_headings", false;
@@ -149,6 +154,15 @@ impl fmt::Display for Finding {
             Kind::NotEntitled => {
                 write!(f, "the column `{value}` suggests that {voters} may not vote, and would still get a vote: {other}")
             }
+            Kind::StatusesKept => {
+                write!(f, "say whether these values of the column `{value}` may vote: {other}; until then, they get a vote")
+            }
+            Kind::StatusesLeftOut => {
+                write!(f, "say whether these values of the column `{value}` may vote: {other}; until then, they are left out")
+            }
+            Kind::StatusesAnswered => write!(f, "by the column `{value}`, these {other}"),
+            Kind::WeightsSerial => write!(f, "the column `{value}` looks like serial numbers ({other}), and is not read as votes"),
+            Kind::EncodingAmbiguous => write!(f, "the file's encoding is ambiguous: it is {other} if `{value}` is spelled right"),
             Kind::FormerSection => write!(f, "{voters} {are} listed under `{value}`, and would still get a vote: {other}"),
             Kind::RepeatedRows => write!(f, "{rows} {are} the same as an earlier one: {other}"),
             Kind::SamePerson => write!(f, "{voters} may be on the list twice, and would get two votes: {other}"),
@@ -164,7 +178,7 @@ impl fmt::Display for Finding {
             }
             Kind::WeightsDoubtful => write!(
                 f,
-                "the column `{value}` is read as weights ({other}): check that these are votes, and not kg, money or years"
+                "the column `{value}` is read as weights ({other}): check that these are votes, and not kg, money, years or serial numbers"
             ),
             Kind::NumberColumn => {
                 write!(f, "the column `{value}` looks like member numbers ({other}), which would tell the voters apart")

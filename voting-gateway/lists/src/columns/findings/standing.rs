@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use voting_api::{ListChoices, RowFilter};
+use voting_api::{ListChoices, RowFilter, ValueCount};
 
 use super::dates::{Day, When, today, when};
 use super::facts::{Facts, caption};
@@ -11,7 +11,7 @@ use crate::columns::Field;
 use crate::columns::grid::{Column, Record, clipped};
 use crate::columns::leftovers::is_nothing;
 use crate::columns::rows::LeftOut;
-use crate::columns::words::{PARTICLES, Words, answer, has_letter, plain, words};
+use crate::columns::words::{PARTICLES, Words, answer, has_letter, is_digits, plain, words};
 
 /// Longer cells are prose, in which any word may occur.
 const MAX_CELL_BYTES: usize = 80;
@@ -26,7 +26,7 @@ static GONE: Words = Words::new(
 );
 /// Words that say so in a column about standing.
 static ENDED: Words = Words::new(
-    "left former ex past cancelled canceled terminated expired ended inactive archived deleted removed withdrawn suspended leaver \
+    "moved verzogen weggezogen left former ex past cancelled canceled terminated expired ended inactive archived deleted removed withdrawn suspended leaver \
      leavers disabled ehemalig ehemalige ehemaliges ehemaliger inaktiv inaktive austritt austritte ausgetretene verstorbene beendet \
      abgemeldet geloescht gesperrt tot ancien anciens inactif sorti baja bajas inactivo inattivo cessato inactief oud",
 );
@@ -37,6 +37,12 @@ static LIMITED: Words = Words::new(
 );
 static STATUS: Words =
     Words::new("status standing statut estado stato situation category kategorie mitgliedschaft membership mitgliedsart");
+/// Parts of headings that can mean nothing but a status. A category or a type is often just a section.
+static PLAIN_STATUS: Words = Words::new("status statut");
+/// Words that make it a date.
+static SINCE: Words = Words::new("date since changed datum seit depuis");
+/// Standings that come with a vote, and so show what their column is about.
+static CURRENT: Words = Words::new("active current aktiv aktives actif activo attivo actief");
 static KIND: Words = Words::new("type state art typ class level group gruppe");
 /// What a column can be about, other than membership.
 static OTHER_TOPIC: Words = Words::new(
@@ -100,13 +106,37 @@ pub(in crate::columns) fn is_about_former_members(title: &str) -> bool {
     GONE.has_any(&words) || ENDED.has_any(&words) || LIMITED.has(&words.concat().replace("members", ""))
 }
 
+/// Whether a column's values may decide who votes. `values` counts them, unless they are too many to ask about. `named` are those in
+/// the uploader's filters on it, which an earlier file may have had.
+pub(super) fn is_status(column: &Column, values: impl FnOnce() -> Option<Vec<ValueCount>>, named: &[&str]) -> bool {
+    // Most columns are ruled out by their heading, which saves counting. The answer stands for cells that say yes or no.
+    if !matches!(reading(column, ["yes"].into_iter()), Some(Reading::Right { .. } | Reading::Status)) {
+        return false;
+    }
+    let Some(values) = values() else { return false };
+    let cells = values.iter().map(|count| count.value.as_str()).filter(|cell| !cell.is_empty());
+    let (words, whole) = (words(&column.heading), plain(&column.heading));
+    let is_plain = PLAIN_STATUS.is_part_of(&whole) || RIGHT.is_part_of(&whole) || words.iter().any(|word| word == "standing");
+    let is_standing = |cell: &str| CURRENT.is(cell) || Reading::Status.judge(cell, None).is_some();
+    match reading(column, cells.clone()) {
+        // A 1 beside other numbers is no yes.
+        Some(Reading::Right { .. }) => cells.clone().all(|cell| !is_digits(cell) || answer(cell).is_some()),
+        Some(Reading::Status) if is_plain => !SINCE.has_any(&words),
+        Some(Reading::Status) => cells.clone().any(is_standing) || named.iter().copied().any(is_standing),
+        _ => false,
+    }
+}
+
 fn of_column(facts: &Facts<'_>, at: usize, column: &Column, today: Option<Day>) -> Option<Finding> {
-    let reading = reading(facts, at, column)?;
+    let reading = reading(column, facts.cells(at))?;
+    let status = facts.statuses.iter().find(|status| status.column == at);
     let mut verdicts = HashMap::new();
     let mut judge = |cell| match column.field {
         // In a name, only a mark counts: Dead and Ex are names somewhere.
         Some(_) => is_marked(cell).then_some(Kind::FormerMembers),
-        None => *verdicts.entry(cell).or_insert_with(|| reading.judge(cell, today)),
+        None => *verdicts
+            .entry(cell)
+            .or_insert_with(|| reading.judge(cell, today).filter(|_| status.is_none_or(|status| !status.allows(cell)))),
     };
     let (rows, kinds): (Vec<Record<'_>>, Vec<Kind>) =
         facts.taken().filter(|row| row.has(at)).filter_map(|row| Some((row, judge(row.cell(at))?))).unzip();
@@ -125,7 +155,8 @@ fn of_column(facts: &Facts<'_>, at: usize, column: &Column, today: Option<Day>) 
     Some(found.remedy(is_useful.then(|| ListChoices { filters, ..ListChoices::default() })))
 }
 
-fn reading(facts: &Facts<'_>, at: usize, column: &Column) -> Option<Reading> {
+/// `cells` are those that are not empty.
+fn reading<'a>(column: &Column, cells: impl Iterator<Item = &'a str> + Clone) -> Option<Reading> {
     let (words, whole) = (words(&column.heading), plain(&column.heading));
     if column.field.is_some() {
         return Some(Reading::Remark);
@@ -141,7 +172,7 @@ fn reading(facts: &Facts<'_>, at: usize, column: &Column) -> Option<Reading> {
     let is_right = RIGHT.is_part_of(&whole)
         || ENTITLED.has(&core(&|word| PARTICLES.has(word) || NEGATIONS.has(word)))
         || ["member", "ismember", "mitglied", "ineligible"].contains(&whole.as_str());
-    let answers = || facts.cells(at).map(answer);
+    let answers = || cells.clone().map(answer);
     Some(if is_right && answers().any(|answer| answer.is_some()) {
         Reading::Right { barring: is_negated, is_ticked: !is_negated && answers().all(|answer| answer == Some(true)) }
     } else if LEAVING.is_part_of(&whole) || LEFT.has(&bare) {

@@ -5,6 +5,7 @@ use super::finding::{Finding, Kind};
 use crate::columns::assign::{INSPECTED_CELLS, is_body_weight, is_number};
 use crate::columns::grid::Column;
 use crate::columns::guess::{VOTES, guess};
+use crate::columns::serial::{HIGH_START, first_serial};
 use crate::columns::words::{Words, is_digits, plain, words};
 use crate::columns::{Field, Weight};
 
@@ -16,8 +17,11 @@ static STAKE: Words = Words::new(
 /// The same, as parts of compounds.
 static STAKE_PARTS: Words = Words::new("stimm anteil aktien gewicht stueckzahl vollmacht tantiem aandel");
 /// Words that make it something else.
-static NOT_STAKE: Words =
-    Words::new("price preis date datum year jahr id class klasse certificate body koerpergewicht gewichtsklasse");
+static NOT_STAKE: Words = Words::new(
+    "price preis date datum year jahr id class klasse certificate certificates cert certs serial ref body koerpergewicht gewichtsklasse",
+);
+/// The same, as parts of compounds.
+static NOT_STAKE_PARTS: Words = Words::new("nummer schein zertifikat urkunde");
 static MONEY: Words = Words::new("eur euro usd gbp chf");
 static BARE_WEIGHT: Words = Words::new("weight gewicht");
 
@@ -33,14 +37,15 @@ fn missing(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
     Some(found.remedy(Some(&rows).filter(|rows| rows.len() < facts.voters.len()).and_then(|rows| facts.skipping(rows))))
 }
 
-/// Weights that are read, but look like kilograms, money or years.
+/// Weights that are read, but look like kilograms, money, years or serial numbers.
 fn doubtful(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
     let weights = || {
         facts.voters.iter().filter_map(|voter| voter.weight).map(|weight: Weight| weight.units / 10_u64.pow(weight.decimals.into()))
     };
     let all_within = |least, most| weights().min() < weights().max() && weights().all(|weight| (least..=most).contains(&weight));
     let is_money = column.heading.contains(['€', '$', '£']) || MONEY.has_any(&words(&column.heading));
-    let is_doubtful = is_money || all_within(1_901, 2_089) || BARE_WEIGHT.is(&column.heading) && all_within(30, 150);
+    let is_serial = first_serial(facts.taken().map(|row| row.get(Field::Weight))).is_some_and(|first| first >= HIGH_START);
+    let is_doubtful = is_money || is_serial || all_within(1_901, 2_089) || BARE_WEIGHT.is(&column.heading) && all_within(30, 150);
     let found = Finding::new(Kind::WeightsDoubtful, &column.name).with(column.samples.join(", "));
     (is_doubtful && !column.is_chosen).then(|| found.remedy(reading_as(column, None)))
 }
@@ -54,14 +59,19 @@ fn unread(facts: &Facts<'_>, at: usize, column: &Column) -> Option<Finding> {
     }
     let words = words(&column.heading);
     let is_named = VOTES.has_any(&words) || STAKE.has_any(&words) || STAKE_PARTS.is_part_of(&plain(&column.heading));
+    let is_numbered = NOT_STAKE_PARTS.is_part_of(&words.concat()) || words.last().is_some_and(|last| last == "nr");
     let has_weights = facts.grid.column_of(Field::Weight).is_some();
     let is_candidate = match column.heading.as_str() {
         "" => !has_weights,
         // Beside weights that are read, only a column that is plainly called the same is a rival.
         heading if has_weights => guess(heading).is_some_and(|(field, _)| field == Field::Weight),
-        _ => is_named && !NOT_STAKE.has_any(&words),
+        _ => is_named && !NOT_STAKE.has_any(&words) && !is_numbered,
     };
     let cells: Vec<&str> = is_candidate.then(|| facts.cells(at).take(INSPECTED_CELLS).collect())?;
+    if first_serial(facts.cells(at)).is_some() {
+        // Only a heading that would have been read needs an explanation.
+        return guess(&column.heading).filter(|(field, _)| *field == Field::Weight).map(|_| found(Kind::WeightsSerial));
+    }
     let are_numbers = cells.iter().filter(|cell| is_number(cell)).count() * 2 > cells.len();
     let is_just_yes_or_no = cells.iter().all(|cell| matches!(*cell, "0" | "1"));
     (are_numbers && !is_just_yes_or_no && (!column.heading.is_empty() || !are_labels(&cells, at)))

@@ -75,7 +75,9 @@ const BOTH: [&str; 2] = ["1|Ann Lee", "2|Bo Kim"];
 #[test]
 fn clean_lists_raise_no_alarm() {
     for columns in [
-        ["Status", "active", "Honorary"],
+        ["Status", "active", "Active"],
+        ["Status since", "May", "June"],
+        ["Group", "Tennis", "Judo"],
         ["Remarks", "wife died in May", "former treasurer"],
         ["Austritt", "31.12.9999", "0000-00-00"],
         ["Leaving date", "2031-12-31", "NULL"],
@@ -197,6 +199,82 @@ fn those_who_may_not_vote_are_named() {
         let file = format!("Member no;Name;{heading}\n1;Ann Lee;{may}\n3;Cy Fox;{may_not}\n2;Bo Kim;{may}\n");
         assert_eq!(warns(file, "not_entitled", heading), BOTH);
     }
+}
+
+/// The answer that some values of `Status` may vote, and others may not.
+fn answering(may: &[&str], may_not: &[&str]) -> ListChoices {
+    let filter = |values: &[&str], keep| RowFilter {
+        column: "Status".to_owned(),
+        values: values.iter().map(|value| (*value).to_owned()).collect(),
+        keep,
+    };
+    ListChoices { filters: vec![filter(may, true), filter(may_not, false)], ..ListChoices::default() }
+}
+
+fn message(list: &ParsedList, code: &str) -> String {
+    list.findings().find(|finding| finding.code == code).map(|finding| finding.message).unwrap_or_default()
+}
+
+#[test]
+fn every_status_is_asked_about_once() {
+    let file = "Member no;Name;Status\n1;Ann Lee;Resident\n2;Bo Kim;resident\n3;Cy Fox;Decanted\n4;Di Ng;\nTotal;4\n";
+    let asked = "may vote: `Resident` (2), empty (1), `Decanted` (1); until then, they get a vote";
+    assert!(message(&reading(file), "statuses_unanswered").ends_with(asked));
+    let counted = reading(file).reading(None).unwrap().columns.remove(2).values;
+    assert_eq!(counted.iter().map(|count| count.rows).collect::<Vec<_>>(), [2, 1, 1]);
+
+    let answer = answering(&["resident", "Suspended"], &["Decanted", ""]);
+    let answered = with(file, answer.clone());
+    assert_eq!((voters(&answered), warnings(&answered)), (BOTH.map(String::from).into(), vec![]));
+    assert!(message(&answered, "statuses_answered").ends_with("may vote: `Resident` (2); may not: empty (1), `Decanted` (1)"));
+    assert_eq!(view(&answered).choices, answer, "the answer for a value that is absent stays");
+
+    let next = with("Member no;Name;Status\n1;Ann Lee;Resident\n2;Bo Kim;Suspended\n5;Ed Ray;Lodger\n", answer);
+    assert_eq!((voters(&next), warnings(&next)), (BOTH.map(String::from).into(), vec!["statuses_unanswered".to_owned()]));
+    assert!(message(&next, "statuses_unanswered").ends_with("may vote: `Lodger` (1); until then, they are left out"));
+}
+
+#[test]
+fn leaving_out_the_known_statuses_does_not_settle_the_others() {
+    let file = "Member no;Name;Status\n1;Ann Lee;Current\n2;Bo Kim;Decanted\n3;Cy Fox;Applicant\n";
+    let remedy = reading(file).findings().find_map(|finding| finding.remedy).unwrap();
+    assert!(message(&with(file, remedy), "statuses_unanswered").contains("`Current` (1), `Decanted` (1);"));
+    for [heading, ann, bo] in [["Membership", "Current", "Decanted"], ["Type", "Full", "Moved out"], ["May vote", "yes", "ask Jo"]]
+    {
+        let list = reading(format!("Member no;Name;{heading}\n1;Ann Lee;{ann}\n2;Bo Kim;{bo}\n"));
+        assert!(message(&list, "statuses_unanswered").contains(bo), "{heading}");
+    }
+}
+
+#[test]
+fn serial_numbers_are_no_weights() {
+    let file = |heading: &str, [ann, bo, cy]: [u32; 3]| {
+        reading(format!("Member no;Name;{heading}\n1;Ann Lee;{ann}\n2;Bo Kim;{bo}\n3;Cy Fox;{cy}\n"))
+    };
+    let is_weighted = |list: &ParsedList| list.list.voters[0].weight.is_some();
+    for (heading, numbers) in [
+        ("Share cert", [101, 102, 103]),
+        ("Share cert", [7, 230, 41]),
+        ("Aktien-Nr.", [7, 230, 41]),
+        ("Holding", [101, 102, 103]),
+        ("Shares", [103, 101, 102]),
+    ] {
+        let list = file(heading, numbers);
+        assert_eq!((is_weighted(&list), warnings(&list)), (false, vec![]), "{heading}");
+    }
+    assert!(message(&file("Shares", [101, 102, 103]), "weights_serial").contains("101, 102, 103"));
+    assert_eq!(warnings(&file("Votes", [101, 102, 103])), ["weights_doubtful"]);
+    assert!(is_weighted(&file("Shares", [1, 2, 3])) && is_weighted(&file("Shares", [100, 101, 250])));
+}
+
+#[test]
+fn a_list_from_ms_dos_is_read_or_its_encoding_is_asked_for() {
+    gives(b"Mitglieds-Nr.;Name;Stra\xe1e\r\n1;J\x94rg M\x81ller;\r\n", &["1|Jörg Müller"]);
+    let unclear = b"Member no;Name\r\n1;Ann Wei\xe1\r\n";
+    let offered: Vec<_> = reading(unclear).findings().filter(|finding| finding.code == "encoding_ambiguous").collect();
+    assert_eq!(offered.iter().map(|finding| finding.value.as_str()).collect::<Vec<_>>(), ["Weiá", "Weiß"]);
+    let settled = with(unclear, offered[1].remedy.clone().unwrap());
+    assert_eq!((voters(&settled), warnings(&settled)), (vec!["1|Ann Weiß".to_owned()], vec![]));
 }
 
 #[test]
