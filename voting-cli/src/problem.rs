@@ -59,6 +59,7 @@ const ADVICE: &[(&str, &str)] = &[
         "give the key that `voting witness key` prints to the operator of the gateway: `witnesses` in its configuration",
     ),
     ("authorities_outdated", "`voting cluster status` shows each authority's version"),
+    ("member_exists", "choose another number, or change that member with `voting members edit`"),
     ("mix_roll", "create the election again with another --method, or with --open"),
     (
         "mix_weight",

@@ -34,7 +34,23 @@ fn fill_and_remove(admin: &Person) {
     admin.run(&["voters", "remove", "Autumn", "4", "77"]).exits(0).says("not on the roll: 77");
     let by_file = ["voters", "remove", "Autumn", "--file", "-", "--keep", "Section=Tennis", "--output", "json"];
     assert_eq!(admin.with_stdin(CLUB, &by_file).exits(0).json()["total"], 1);
+    one_member(admin);
     assert_eq!(admin.json(&["members", "delete"])["deleted"], 3);
+}
+
+fn one_member(admin: &Person) {
+    admin.run(&["members", "add", "5", "--name", "Eve Poe", "--email", "eve@example.org", "--group", "Section=Chess"]).exits(0);
+    admin.run(&["members", "add", "5", "--name", "Somebody Else"]).exits(3).says("Eve Poe");
+    admin.run(&["members", "enrol", "5", "--election", "Spring"]).exits(0).says("On the roll as 5 Eve Poe");
+    admin
+        .run(&["members", "edit", "5", "--number", "50", "--email", "poe@example.org"])
+        .exits(0)
+        .says("`Spring` still has the old");
+    admin.run(&["members", "edit", "50", "--update-rolls"]).exits(0).says("`Spring` has the new address");
+    assert_eq!(admin.json(&["members", "code", "50", "--election", "Spring"])["label"], "5");
+    admin.run(&["members", "card", "poe@example.org"]).exits(0).says("Section=Chess").says("code shown");
+    admin.with_stdin(CLUB_LATER, &["members", "import", "-", "--dry-run"]).exits(0).says("this file undoes that");
+    admin.run(&["members", "remove", "50"]).exits(0);
 }
 
 #[test]

@@ -24,6 +24,7 @@ use crate::config::Config;
 use crate::elections::Elections;
 use crate::erasure::Erasures;
 use crate::files::Files;
+use crate::helpdesk::Helpdesk;
 use crate::idempotency::Repetitions;
 use crate::jobs::Jobs;
 use crate::keyring::Keyring;
@@ -80,6 +81,7 @@ pub struct Inner {
     pub(crate) elections: Arc<Elections>,
     pub(crate) erasures: Erasures,
     pub(crate) files: Arc<Files>,
+    pub(crate) helpdesk: Helpdesk,
     pub(crate) jobs: Jobs,
     pub(crate) ledgers: Arc<Ledgers>,
     pub(crate) mail: Arc<Mail>,
@@ -198,6 +200,7 @@ impl GatewayState {
                 lock: tokio::sync::Mutex::default(),
             },
             meetings: Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()),
+            helpdesk: Helpdesk::new(ledgers.clone(), rolls.clone(), members.clone(), mail.clone()),
             jobs: Jobs::new(store()),
             minutes_texts: MinutesTexts::new(store(), ledgers.clone()),
             repetitions: Repetitions::new(store(), secret),

@@ -45,6 +45,7 @@ mod meeting_copy;
 mod meeting_mail;
 mod meeting_minutes;
 mod meetings;
+mod member_card;
 mod members;
 mod members_only;
 mod minutes;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
-use voting_api::{ChangedMembers, MemberGroup, RollFilled, RollSource};
+use voting_api::{ChangedMembers, MemberDetails, MemberGroup, RollFilled, RollSource};
 use voting_client::office::{Election, MemberImport, Members};
 use voting_client::{Client, Notice};
 use voting_core::Canonical as _;
@@ -166,6 +166,67 @@ async fn importing_again_shows_who_joined_changed_and_left_before_anything_chang
     club.members.delete().await.unwrap();
     assert_eq!((club.members.summary().await.unwrap().total, club.stored().await), (0, String::new()));
     assert!(club.draft().await.fill_roll(&RollSource::members([])).await.unwrap_err().has_code("no_members"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_member_is_put_and_removed_and_the_next_import_says_what_it_undoes() {
+    let club = Club::with_members().await;
+    let (members, draft) = (&club.members, club.draft().await);
+    draft.fill_roll(&RollSource::members([])).await.unwrap();
+    let eve = MemberDetails::named("Eve Poe").with_email("Eve@Example.org").with_weight("1.50").in_group("section", "ROWING");
+    let added = members.add("2019/5", &eve).await.unwrap();
+    assert_eq!((added.is_new, added.member.weight.as_str(), &added.member.groups), (true, "1.5", &groups(&["Section=Rowing"])));
+    assert_eq!(members.get("2019/5").await.unwrap(), Some(added.member));
+    let version = members.summary().await.unwrap().version;
+    assert!(!members.put("2019/5", &eve).await.unwrap().has_changed);
+    assert_eq!(members.summary().await.unwrap().version, version, "a repetition writes nothing");
+    assert!(members.add("1", &eve).await.unwrap_err().has_code("member_exists"));
+    let (status, problem) = club.gateway.ask(Method::PUT, "/members/6", Some(&club.admin), Some(json!({"email": "eve"}))).await;
+    assert_eq!((status, &problem["code"], &problem["field"]), (422, &json!("invalid_member"), &json!("email")));
+
+    let ann = members.get("1").await.unwrap().unwrap();
+    let saved =
+        members.replace(&ann, &MemberDetails::from(ann.clone()).with_number("10").with_email("lee@example.org")).await.unwrap();
+    assert_eq!((saved.member.former_labels.join(" ").as_str(), saved.outdated_rolls[0].label.as_str()), ("1", "1"));
+    assert_eq!(club.roll(&draft).await[0]["email"], "ann@example.org", "no roll changes by itself");
+    members.update_roll(&saved.outdated_rolls[0]).await.unwrap();
+    assert_eq!(club.roll(&draft).await[0]["email"], "lee@example.org");
+    draft.fill_roll(&RollSource::members([])).await.unwrap();
+    assert_eq!(club.labels(&draft).await, "1 2 3 4 2019/5", "her new number gives her no second vote");
+    assert!(members.add("1", &MemberDetails::named("Fay")).await.unwrap_err().has_code("member_exists"), "a roll knows Ann by it");
+
+    let ben = members.get("2").await.unwrap().unwrap();
+    members.put("2", &MemberDetails::from(ben.clone()).with_language("de")).await.unwrap();
+    assert!(members.replace(&ben, &MemberDetails::named("Ben")).await.unwrap_err().has_code("changed_meanwhile"));
+    assert_eq!((members.remove("4").await.unwrap(), members.remove("4").await.unwrap()), (true, false));
+
+    let changes = members.import_full(&MemberImport::new(CLUB)).await.unwrap();
+    assert_eq!([&changes.joined, &changes.left].map(named), [["Dan Roe"], ["Eve Poe"]]);
+    assert_eq!(named(changes.undone.as_ref().unwrap()), ["Ann Lee", "Ben Ott", "Eve Poe"]);
+    assert_eq!(json!(changes.changed.first[0].facts[0]), json!({"fact": "number", "old": "10", "new": "1"}));
+    assert!(members.review_full(&MemberImport::new(CLUB_LATER)).await.unwrap().changes.unwrap().undone.is_none());
+    let log = club.gateway.get("/audit", Some(&club.admin)).await.1.to_string();
+    assert!(log.contains("a member was added") && !log.contains("PUT /members/2") && !log.contains("DELETE /members/4"), "{log}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn members_who_are_put_at_once_at_two_gateways_are_all_kept() {
+    let club = Club::start().await;
+    let (other, store) = club.faulty(roomy()).await;
+    let slow = client(other.address().unwrap(), &club.admin).office().members();
+    let details = MemberDetails::named("Somebody");
+    // Before it begins, before its part, and just before it would take effect.
+    for writes in 0..3 {
+        store.plan(Fault::Held, "member-list", writes);
+        let overtaking = async {
+            store.reached.notified().await;
+            club.members.put(&format!("fast {writes}"), &details).await.unwrap();
+            store.released.notify_one();
+        };
+        let label = format!("slow {writes}");
+        tokio::join!(slow.put(&label, &details), overtaking).0.unwrap();
+    }
+    assert_eq!(club.members.summary().await.unwrap().total, 6);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,5 +1,7 @@
 //! `voting members`: the organisation's standing list of members.
 
+mod card;
+mod edit;
 mod import;
 mod one;
 
@@ -24,6 +26,13 @@ enum Command {
     Import(Box<import::ImportArgs>),
     Show(ShowArgs),
     List(ListArgs),
+    Add(Box<edit::AddArgs>),
+    Edit(Box<edit::EditArgs>),
+    Remove(edit::RemoveArgs),
+    Card(card::CardArgs),
+    Send(card::SendArgs),
+    Code(card::CodeArgs),
+    Enrol(card::EnrolArgs),
     Export(one::ExportArgs),
     Erase(one::EraseArgs),
     Delete(DeleteArgs),
@@ -67,13 +76,20 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let (out, members) = (&context.out, context.client()?.office().members());
     match args.command {
         Command::Import(args) => import::run(*args, &members, context).await,
+        Command::Add(args) => edit::add(*args, &members, out).await,
+        Command::Edit(args) => edit::edit(*args, &members, out).await,
+        Command::Remove(args) => edit::remove(args, &members, out).await,
+        Command::Card(args) => card::card(args, &members, context).await,
+        Command::Send(args) => card::send(args, context).await,
+        Command::Code(args) => card::code(args, context).await,
+        Command::Enrol(args) => card::enrol(args, context).await,
         Command::Export(args) => one::export(args, &members, out).await,
         Command::Erase(args) => one::erase(args, &members, out).await,
         Command::Show(ShowArgs {}) => {
             let summary = members.summary().await?;
             out.result(&summary, || match &summary.imported_at {
                 Some(at) => fields(&[("members", summary.total.to_string()), ("imported", at.clone())]) + &groups(&summary.columns),
-                None => "There is no member list. `voting members import FILE` creates one.".to_owned(),
+                None => "There is no member list. `voting members import FILE` or `voting members add` creates one.".to_owned(),
             })
         }
         Command::List(args) => {

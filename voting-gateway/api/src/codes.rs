@@ -232,6 +232,8 @@ codes! {
     UnknownGroup = "unknown_group", 422, "the member list has no such group or column";
     ExceptionNotOnRoll = "exception_not_on_roll", 422, "a group leaves out somebody who is not on the roll";
     InvalidGroups = "invalid_groups", 422, "a column cannot make groups; `detail` says why";
+    InvalidMember = "invalid_member", 422, "a detail of the member is invalid; `field` says which";
+    MemberExists = "member_exists", 409, "the number or address belongs to another member";
 
     // Erasing personal data
     UnknownMember = "unknown_member", 404, "no member has this number or address",

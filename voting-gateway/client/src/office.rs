@@ -26,6 +26,7 @@ mod mailings;
 mod meeting;
 mod meeting_copy;
 mod meeting_vote;
+mod member;
 mod members;
 mod paper;
 mod proceedings;

@@ -9,7 +9,7 @@ use crate::client::Client;
 use crate::election::{ShownElection, ShownResult};
 use crate::error::Result;
 use crate::meeting::MeetingChanges;
-use crate::office::{Draft, Election, Meeting, MeetingVote, Members, Question, VoteDraft};
+use crate::office::{Draft, Election, Meeting, MeetingVote, MemberImport, Members, Question, VoteDraft};
 use crate::voter::Voter;
 
 impl Client {
@@ -164,6 +164,16 @@ impl Members {
     /// Like [`Self::erase_full`], but returns the deprecated view.
     pub async fn erase(&self, member: impl Into<String>) -> Result<api::MemberErased> {
         self.erase_full(member).await.map(Into::into)
+    }
+
+    /// Like [`Self::review_full`], but returns the deprecated view.
+    pub async fn review(&self, import: &MemberImport) -> Result<api::MemberReview> {
+        self.review_full(import).await.map(Into::into)
+    }
+
+    /// Like [`Self::import_full`], but returns the deprecated view.
+    pub async fn import(&self, import: &MemberImport) -> Result<api::MemberChanges> {
+        self.import_full(import).await.map(Into::into)
     }
 }
 

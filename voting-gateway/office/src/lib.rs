@@ -12,6 +12,7 @@ pub mod attendance;
 pub mod decision_words;
 pub mod elections;
 pub mod erasure;
+pub mod helpdesk;
 pub mod mail;
 pub mod meetings;
 pub mod members;

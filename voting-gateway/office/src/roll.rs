@@ -58,6 +58,7 @@ pub use assign::{CountedAudience, min_audience};
 pub(crate) use audience::MemberGroups;
 pub use audience::{Audience, AudienceBuilder};
 pub use change::check_changeable;
+pub(crate) use change::check_extendable;
 pub use columns::ParseOptions;
 pub(crate) use company::{Company, ShownName};
 pub(crate) use compare::differences;

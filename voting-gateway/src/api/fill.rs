@@ -4,6 +4,7 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiRequest, OpenApi};
+use voting_core::ids::ElectionId;
 
 use super::models::{ListFinding, ListProblem, ListUpload, RollFilled, RollSource, VoterLabels, VotersRemoved};
 use super::upload::{VoterList, read_list};
@@ -61,7 +62,7 @@ impl FillApi {
     async fn fill(&self, headers: &HeaderMap, id: Path<String>, body: Json<RollSource>) -> Result<Json<RollFilled>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         check_changeable(&election)?;
-        let source = self.source(headers, body.0).await?;
+        let source = self.source(headers, election.id(), body.0).await?;
         if source.list.voters.is_empty() {
             return Err(Problem::new(Code::InvalidVoters, "nobody matches this choice; the roll stays as it is"));
         }
@@ -77,7 +78,7 @@ impl FillApi {
     #[oai(path = "/elections/:id/roll/fill/preview", method = "post", operation_id = "previewFill")]
     async fn preview(&self, headers: &HeaderMap, id: Path<String>, body: Json<RollSource>) -> Result<Json<RollFilled>, Problem> {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
-        let source = self.source(headers, body.0).await?;
+        let source = self.source(headers, election.id(), body.0).await?;
         let (difference, total) = self.0.rolls.preview_fill(&election, &source.list, source.unlisted).await?;
         Ok(Json(filled(&source, &difference, total)))
     }
@@ -130,11 +131,17 @@ impl FillApi {
         Ok((file.list.voters.into_iter().map(|voter| voter.label).collect(), findings))
     }
 
-    async fn source(&self, headers: &HeaderMap, RollSource { members, election, replace }: RollSource) -> Result<Source, Problem> {
+    async fn source(&self, headers: &HeaderMap, filled: ElectionId, source: RollSource) -> Result<Source, Problem> {
+        let RollSource { members, election, replace } = source;
         let unlisted = if replace == Some(true) { Unlisted::Removed } else { Unlisted::Kept };
         match (members, election) {
             (Some(groups), None) => {
-                Ok(Source { list: self.0.members.voters(groups).await?, skipped: 0, unlisted, name: "the member list".to_owned() })
+                let list = match unlisted {
+                    Unlisted::Kept => self.0.helpdesk.voters_for(filled, groups).await?,
+                    // A member's former label goes with all other unlisted ones.
+                    Unlisted::Removed => self.0.members.voters(groups).await?,
+                };
+                Ok(Source { list, skipped: 0, unlisted, name: "the member list".to_owned() })
             }
             (None, Some(id)) => {
                 let id = self.0.access.require_roll_manager(headers, &id).await?.1.id();

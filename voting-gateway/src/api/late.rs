@@ -78,13 +78,13 @@ impl LateApi {
 impl LateApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<LateRequest>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, id).await?;
-        let request = self.0.rolls.answer_late_voters(election.id(), &caller.account, number, agrees).await?;
+        let request = self.0.helpdesk.answer_late_voters(&election, &caller.account, number, agrees).await?;
         Ok(Json(self.show(&election, &caller.account, request)?))
     }
 
     fn show(&self, election: &ElectionState, account: &Account, request: Request<LateVoters>) -> Result<LateRequest, Problem> {
         let (is_awaited, state) = (request.awaits(account), request.state("added"));
-        let Request { number, proposal: LateVoters { voters, reason }, asked, answer } = request;
+        let Request { number, proposal: LateVoters { voters, reason, .. }, asked, answer } = request;
         Ok(LateRequest {
             number,
             state: state.to_owned(),

@@ -60,17 +60,19 @@ impl LinksApi {
     ///
     /// For those who run the election or meeting, such as at its door. Returns the access code and the link that the voter already
     /// has, to show or to print. Whoever sees them can vote in that voter's place, so each call is in the audit log, under
-    /// an id that does not name the voter. It is refused with `own_key` if their key was made offline, and with `roll_frozen`
-    /// once the roll is frozen. It also takes the label of a meeting's representative.
+    /// an id that does not name the voter, and on the voter's card. It is refused with `own_key` if their key was made offline, and
+    /// with `roll_frozen` once the roll is frozen. It also takes the label of a meeting's representative.
     #[oai(path = "/elections/:id/links/hand-out", method = "post", operation_id = "handOutLink")]
     async fn hand_out(&self, headers: &HeaderMap, id: Path<String>, body: Json<HandOutLink>) -> Result<Json<VotingLink>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         if let Some(representative) = self.0.rolls.representative_with_id(&election, &body.label).await? {
             note_voter(&self.0.rolls.audit_id(election.id(), &representative.id).await?);
             return Ok(Json(link_of_representative(&self.0, election.id(), representative)?));
         }
-        let voter = self.0.rolls.voter_with_link(&election, &body.label).await?;
-        note_voter(&self.0.rolls.audit_id(election.id(), &voter.label).await?);
+        let is_for_letter = body.for_letter == Some(true);
+        let voter = self.0.helpdesk.hand_out(&election, &body.label, &caller.account, is_for_letter).await?;
+        let audit_id = self.0.rolls.audit_id(election.id(), &voter.label).await?;
+        note_voter(&if is_for_letter { format!("{audit_id}, for a letter") } else { audit_id });
         let home = self.0.organisation.profile().await?.country;
         Ok(Json(link_model(&self.0, election.id(), voter, &home)?))
     }
@@ -93,6 +95,20 @@ impl LinksApi {
         };
         let taken = taken.await;
         if is_public { taken } else { Err(unknown_election(&id)) }
+    }
+
+    /// Send all of a voter's links again
+    ///
+    /// For somebody who has lost their code, and need not know the election. Mails the invitation of each current election and
+    /// meeting that has this address on its roll, and whose invitations were mailed. The response is the same if there is none.
+    /// It works three times for an address, and then once in four hours.
+    #[oai(path = "/auth/lost-code", method = "post", operation_id = "resendAllLinks")]
+    async fn resend_all(&self, device: Sender, body: Json<ResendLink>) -> Result<ResendResponse, Problem> {
+        let email = normalize_email(&body.email).map_err(AccountError::into_problem)?;
+        self.0.mail.current().await?.check_can_send()?;
+        self.0.auth.check_resend_all(&device, &email)?;
+        self.0.mail.resend_all_links(email);
+        Ok(ResendResponse::Taken)
     }
 
     /// Get delivery totals for voting links

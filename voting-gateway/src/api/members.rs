@@ -5,7 +5,8 @@ use poem_openapi::param::{Header, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
-use super::models::{MemberChanges, MemberPage, MemberReview, MemberSummary};
+use super::models::full::{MemberChanges, MemberReview};
+use super::models::{MemberPage, MemberSummary};
 use super::upload::{VoterList, read_list};
 use crate::accounts::Role;
 use crate::audit::note_about;
@@ -16,7 +17,7 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Whoever can fill a roll from the list can read it there, so hiding it from organisers would protect nothing.
-const READERS: &[Role] = &[Role::Admin, Role::Organiser];
+pub(super) const READERS: &[Role] = &[Role::Admin, Role::Organiser];
 
 pub(crate) struct MembersApi(pub(super) GatewayState);
 
@@ -85,7 +86,8 @@ impl MembersApi {
 
     /// Import the member list
     ///
-    /// For administrators. The file replaces the whole list, atomically. If any line is invalid, nothing changes. No roll changes.
+    /// For administrators. The file replaces the whole list, atomically, including members who were added or changed on their own.
+    /// If any line is invalid, nothing changes. No roll changes.
     #[oai(path = "/members", method = "post", operation_id = "importMembers")]
     async fn import(
         &self,
@@ -102,8 +104,7 @@ impl MembersApi {
     ) -> Result<Json<MemberChanges>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
         let (file, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
-        let expected = if_match.0.as_deref().map(|version| version.trim().trim_matches('"'));
-        let changes = self.0.members.import(file, chosen(group_by.0), expected).await?;
+        let changes = self.0.members.import(file, chosen(group_by.0), if_match.0.as_deref().map(unquoted)).await?;
         let MemberChanges { total, joined, changed, left, .. } = &changes;
         note_about(&format!("{total} members: {} joined, {} changed, {} left", joined.count, changed.count, left.count));
         Ok(Json(changes))
@@ -118,6 +119,11 @@ impl MembersApi {
         self.0.members.delete().await?;
         Ok(MembersDeleted::NoContent)
     }
+}
+
+/// Reads the version in `If-Match`.
+pub(super) fn unquoted(version: &str) -> &str {
+    version.trim().trim_matches('"')
 }
 
 /// Reads the parameter `group_by`.

@@ -28,6 +28,7 @@ mod mail;
 mod mail_server;
 mod meeting_copy;
 mod meetings;
+mod member;
 mod members;
 mod minutes;
 pub(crate) mod models;
@@ -81,7 +82,7 @@ pub(crate) type Api = (
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
-    (late::LateApi, fill::FillApi, members::MembersApi, jobs::JobsApi),
+    (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
     (withdrawals::WithdrawalsApi, paper::PaperApi),
 );
 
@@ -137,6 +138,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             late::LateApi(state.clone()),
             fill::FillApi(state.clone()),
             members::MembersApi(state.clone()),
+            member::MemberApi(state.clone()),
             jobs::JobsApi(state.clone()),
         ),
         (withdrawals::WithdrawalsApi(state.clone()), paper::PaperApi(state.clone())),

@@ -97,12 +97,11 @@ impl RollApi {
     /// For those who run the election. The voter's earlier links stop working.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
-        let election = self.0.access.require_confirmed_roll_manager(headers, &id).await?.1.id();
-        note_voter(&self.0.rolls.audit_id(election, &label).await?);
+        let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
+        note_voter(&self.0.rolls.audit_id(election.id(), &label).await?);
         let home = self.0.organisation.profile().await?.country;
-        let correction = Correction { has_new_link: true, ..Correction::default() };
-        let voter = self.0.rolls.correct_voter(election, &label, &correction).await?;
-        Ok(Json(link_model(&self.0, election, voter, &home)?))
+        let voter = self.0.helpdesk.replace_link(&election, &label, &caller.account).await?;
+        Ok(Json(link_model(&self.0, election.id(), voter, &home)?))
     }
 }
 

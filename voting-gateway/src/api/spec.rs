@@ -70,6 +70,7 @@ const WITHOUT_SESSION: &[&str] = &[
     "forgotPassword",
     "addFirstAdministrator",
     "resendLink",
+    "resendAllLinks",
     "refresh",
     "getBallot",
     "getReceipt",

@@ -13,7 +13,7 @@ pub(crate) enum Handling {
     Ignored(&'static str),
 }
 
-const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "createToken", "askToLeaveOut"];
+const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "mailLink", "createToken", "askToLeaveOut"];
 const NAMES_ID: &[&str] = &["createElection", "createMeeting", "copyMeeting", "createVote"];
 
 /// The operations that ignore a key, by reason.
@@ -42,11 +42,12 @@ const IGNORED: &[(&str, &[&str])] = &[
             "addFirstAdministrator",
         ],
     ),
-    ("anybody may send it, so a key would have no owner", &["forgotPassword", "resendLink"]),
+    ("anybody may send it, so a key would have no owner", &["forgotPassword", "resendLink", "resendAllLinks"]),
     (
         "a voter's or a trustee's own key identifies the step, and the ledger records it only once",
         &["certifyKey", "takeAttendanceStep", "postTrusteeStep"],
     ),
+    ("it changes no link, and every call must be logged", &["handOutLink"]),
     ("a repetition finishes the same erasure", &["eraseElection"]),
     (
         "it changes nothing",
@@ -57,7 +58,6 @@ const IGNORED: &[(&str, &[&str])] = &[
             "previewMail",
             "readBallotFile",
             "exportMember",
-            "handOutLink",
             "getTrusteeInvitation",
             "postChallenge",
         ],

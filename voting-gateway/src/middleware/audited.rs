@@ -41,7 +41,7 @@ fn is_voter_action(path: &str) -> bool {
     path.starts_with("/votes/") || is_about_oneself || ["/key", "/challenges", "/attendance"].iter().any(|end| path.ends_with(end))
 }
 
-/// Returns the method and the path, with voters' labels and unusual or overlong segments masked.
+/// Returns the method and the path, with the labels of voters and members, and unusual or overlong segments masked.
 fn request_line(method: &Method, path: &str) -> String {
     let is_plain =
         |part: &&str| part.len() <= MAX_SEGMENT_BYTES && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
@@ -49,6 +49,11 @@ fn request_line(method: &Method, path: &str) -> String {
         path.split('/').skip(1).map(|part| Some(part).filter(is_plain).unwrap_or("…")).take(MAX_SEGMENTS).collect();
     if let ["elections", _, "voters", label, rest @ ..] = parts.as_mut_slice()
         && !(*method == Method::POST && *label == "preview" && rest.is_empty())
+    {
+        *label = "…";
+    }
+    if let ["members", label, rest @ ..] = parts.as_mut_slice()
+        && !(*method == Method::POST && ["preview", "export", "erase"].contains(&*label) && rest.is_empty())
     {
         *label = "…";
     }
@@ -64,6 +69,7 @@ mod tests {
         let request_line = |path: &str| request_line(&Method::POST, path);
         assert_eq!(request_line("/elections/0a1b/publish-result"), "POST /elections/0a1b/publish-result");
         assert_eq!(request_line("/elections/0a1b/voters/ada-lovelace/link"), "POST /elections/0a1b/voters/…/link");
+        assert_eq!(["/members/1042", "/members/erase"].map(request_line), ["POST /members/…", "POST /members/erase"]);
         assert_eq!(request_line("/votes/<script>\n/x"), "POST /votes/…/x");
         assert_eq!(request_line(&format!("/{}/a/b/c/d/e/f", "x".repeat(65))), "POST /…/a/b/c/d");
     }

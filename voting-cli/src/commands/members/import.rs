@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use voting_client::office::{MemberImport, Members};
-use voting_gateway::api::{ChangedMember, FactCorrection, ListReading, MemberChanges};
+use voting_gateway::api::full::MemberChanges;
+use voting_gateway::api::{ChangedMember, FactCorrection, ListReading};
 
 use super::groups;
 use crate::consent::Consent;
@@ -18,7 +19,8 @@ const LISTED_MAX: usize = 20;
 /// Replace the member list with a file, and show who joined, changed and left (administrators).
 ///
 /// The file is read as by `voting voters add`. Only the columns that have a meaning or make groups are stored. At a terminal, the
-/// command shows the changes and asks before it replaces a list. No election's roll changes.
+/// command shows the changes and asks before it replaces a list. It warns if the file undoes `voting members add` or `edit`. No
+/// election's roll changes.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -50,11 +52,16 @@ pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }
         import = import.group_by(args.group_by);
     }
     let bar = out.progress(1, "reading the list {spinner} {elapsed}");
-    let review = members.review(&import).await?;
+    let review = members.review_full(&import).await?;
     bar.finish_and_clear();
     print_findings(&review.reading, out);
     let Some(changes) = &review.changes else { return Err(refusal(&review.reading)) };
     print_columns(&review.reading, changes, out);
+    if let Some(undone) = &changes.undone {
+        let (who, first) = (pluralize(undone.count, "member was", "members were"), undone.first.iter().take(LISTED_MAX));
+        let lines: String = first.map(line).collect();
+        out.warn(format!("{who} added or edited since the last import, and this file undoes that:\n{}", lines.trim_end()));
+    }
     if args.dry_run {
         return out.result(&review, || describe(changes) + "\nThis was a dry run; nothing has changed.");
     }
@@ -65,7 +72,7 @@ pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }
         args.consent.confirm(out, "Replace the member list?", "the list stays as it is")?;
     }
     let bar = out.progress(1, "importing the list {bar:40} {percent} %");
-    let done = members.import(&import.as_reviewed(changes)).await.map_err(|error| match CliError::from(error) {
+    let done = members.import_full(&import.as_reviewed_full(changes)).await.map_err(|error| match CliError::from(error) {
         stale if stale.has_code("changed_meanwhile") => {
             CliError { next: "run the command again to see what would change now".to_owned(), ..stale }
         }

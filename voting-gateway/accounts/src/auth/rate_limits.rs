@@ -35,8 +35,8 @@ pub(crate) struct RateLimiters {
     resets: Buckets<String>,
     /// Password reset mails, by client address.
     resets_address: Buckets<String>,
-    /// Voting links that are sent again, by election and mailbox.
-    resends: Buckets<(ElectionId, String)>,
+    /// Voting links that are sent again, by election and mailbox. A request for all of a mailbox's links has no election.
+    resends: Buckets<(Option<ElectionId>, String)>,
     /// Voting links that are sent again, by client address.
     resends_address: Buckets<String>,
 }
@@ -115,7 +115,7 @@ impl RateLimiters {
     }
 
     /// Checks that the client at `address` may have a voting link sent to `email` again.
-    pub(super) fn check_resend(&self, address: &String, election: ElectionId, email: &str) -> Result<(), Problem> {
+    pub(super) fn check_resend(&self, address: &String, election: Option<ElectionId>, email: &str) -> Result<(), Problem> {
         if !self.resends_address.take_one(address) {
             return Err(Problem::too_many("too many requests for links from this address", RESENDS_PER_ADDRESS.1));
         }

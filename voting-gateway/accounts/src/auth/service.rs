@@ -82,7 +82,12 @@ impl Auth {
 
     /// Checks that a device may have a voting link sent to `email` again.
     pub fn check_resend(&self, device: &Device, election: ElectionId, email: &str) -> Result<(), Problem> {
-        self.rate_limiters.check_resend(&device.address, election, email)
+        self.rate_limiters.check_resend(&device.address, Some(election), email)
+    }
+
+    /// Like [`Self::check_resend`], for the links of all elections at once.
+    pub fn check_resend_all(&self, device: &Device, email: &str) -> Result<(), Problem> {
+        self.rate_limiters.check_resend(&device.address, None, email)
     }
 
     /// Records a wrong link or access code, and returns the response: `problem`, or 429 after too many.

@@ -34,12 +34,14 @@ pub struct VotingLink {
 pub struct HandOutLink {
     /// Their number or address on the roll.
     pub label: String,
+    /// Whether it is for a letter to this voter, and not to be shown. The audit log and their card say which. Default: false.
+    pub for_letter: Option<bool>,
 }
 
 impl HandOutLink {
     /// Names the voter.
     pub fn new(label: impl Into<String>) -> Self {
-        Self { label: label.into() }
+        Self { label: label.into(), for_letter: None }
     }
 }
 

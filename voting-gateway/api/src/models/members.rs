@@ -75,9 +75,9 @@ pub struct GroupSize {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
 pub struct MemberSummary {
-    /// Changes with every import. It is `none` if there is no list.
+    /// Changes whenever the list does. It is `none` if there is no list.
     pub version: String,
-    /// When the list was imported. Omitted if there is none.
+    /// When the list was imported, or got its first member without an import. Omitted if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub imported_at: Option<String>,
     /// Number of members.
@@ -125,6 +125,8 @@ pub struct MemberPage {
 }
 
 /// How a file was read, and what importing it as the member list would change.
+///
+/// Deprecated: use [`full::MemberReview`](crate::full::MemberReview), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
@@ -137,6 +139,8 @@ pub struct MemberReview {
 }
 
 /// How a new member list differs from the one before it.
+///
+/// Deprecated: use [`full::MemberChanges`](crate::full::MemberChanges), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]

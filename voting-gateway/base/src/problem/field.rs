@@ -101,7 +101,7 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
 
 /// Adds the two fields to the schema of a problem.
 pub fn describe_fields(schema: &mut Value) {
-    let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition` and `invalid_organisation`.";
+    let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member` and `invalid_organisation`.";
     let limit = "The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.";
     schema["properties"]["field"] = json!({"type": "string", "description": field});
     schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});

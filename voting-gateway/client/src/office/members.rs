@@ -1,10 +1,8 @@
 //! The organisation's standing list of members, and rolls that are filled from it.
 
 use http::Method;
-use voting_api::{
-    MemberChanges, MemberGroup, MemberItem, MemberPage, MemberReview, MemberSummary, RollFilled, RollSource, VoterLabels,
-    VotersRemoved,
-};
+use voting_api::full::{MemberChanges, MemberReview};
+use voting_api::{MemberGroup, MemberItem, MemberPage, MemberSummary, RollFilled, RollSource, VoterLabels, VotersRemoved};
 
 use super::{Election, Office, VoterList};
 use crate::client::{Client, Request, with_query};
@@ -37,7 +35,12 @@ impl MemberImport {
     }
 
     /// Makes the import fail with `changed_meanwhile` if the list is no longer the one that a review compared it with.
-    pub fn as_reviewed(self, changes: &MemberChanges) -> Self {
+    pub fn as_reviewed_full(self, changes: &MemberChanges) -> Self {
+        Self { replaces: Some(changes.replaces.clone()), ..self }
+    }
+
+    /// Like [`Self::as_reviewed_full`], from the deprecated view.
+    pub fn as_reviewed(self, changes: &voting_api::MemberChanges) -> Self {
         Self { replaces: Some(changes.replaces.clone()), ..self }
     }
 
@@ -79,12 +82,12 @@ impl Members {
     }
 
     /// Shows how the gateway reads a file, and who would join, change and leave. Changes nothing.
-    pub async fn review(&self, import: &MemberImport) -> Result<MemberReview> {
+    pub async fn review_full(&self, import: &MemberImport) -> Result<MemberReview> {
         import.request(&self.client, "/members/preview")?.fetch().await
     }
 
     /// Replaces the whole list with the members in a file. No roll changes.
-    pub async fn import(&self, import: &MemberImport) -> Result<MemberChanges> {
+    pub async fn import_full(&self, import: &MemberImport) -> Result<MemberChanges> {
         let request = import.request(&self.client, "/members")?;
         match &import.replaces {
             Some(version) => request.header("if-match", format!("\"{version}\"")).fetch().await,

@@ -148,13 +148,13 @@ impl Election {
     }
 
     /// Returns the link and the access code of the voter with this number or address, to show or to print. It stays the same, and
-    /// the audit log records that it was handed out.
+    /// the audit log and the voter's [card](Self::card) record that it was handed out.
     pub async fn hand_out_link(&self, label: &str) -> Result<Invitation> {
         let link = self.client().post(&self.path("/links/hand-out"), &HandOutLink::new(label)).await?;
         Ok(self.invitation_of(link))
     }
 
-    fn invitation_of(&self, VotingLink { label, name, email, postal, code, url, .. }: VotingLink) -> Invitation {
+    pub(super) fn invitation_of(&self, VotingLink { label, name, email, postal, code, url, .. }: VotingLink) -> Invitation {
         Invitation { label, name, email, link: url.unwrap_or_else(|| format!("/vote/{}#{code}", self.id())), postal, code }
     }
 }

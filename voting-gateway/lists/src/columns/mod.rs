@@ -26,6 +26,7 @@ mod rows;
 mod serial;
 mod status;
 mod strays;
+mod typed;
 mod view;
 mod weight;
 mod words;
@@ -38,6 +39,7 @@ pub use parsed::ParsedList;
 pub use read::read;
 pub(crate) use rows::Collector;
 pub use rows::one_line;
+pub use typed::check_member;
 pub use weight::Weight;
 pub use words::folded;
 

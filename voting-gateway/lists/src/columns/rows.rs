@@ -72,13 +72,13 @@ impl LeftOut {
 
 /// A row's fields before validation.
 #[derive(Debug, Default)]
-struct RawVoter {
-    number: String,
-    email: String,
-    name: String,
-    weight: Option<Weight>,
-    language: Option<String>,
-    postal: Option<String>,
+pub(super) struct RawVoter {
+    pub(super) number: String,
+    pub(super) email: String,
+    pub(super) name: String,
+    pub(super) weight: Option<Weight>,
+    pub(super) language: Option<String>,
+    pub(super) postal: Option<String>,
 }
 
 impl Collector {
@@ -168,7 +168,7 @@ fn postal(row: Record<'_>) -> String {
 }
 
 /// Validates one row.
-fn validate(place: &Place, raw: RawVoter) -> Result<ListedVoter, Issue> {
+pub(super) fn validate(place: &Place, raw: RawVoter) -> Result<ListedVoter, Issue> {
     let issue = |kind, value: &str| Issue::at(place, kind, value);
     let mailbox = address::parse(&raw.email).map_err(|kind| issue(kind, &raw.email))?;
     let number = one_line(&raw.number);

@@ -47,7 +47,7 @@ impl Erasures {
     pub async fn erase_member(&self, typed: &str) -> Result<MemberErased, Problem> {
         let (member, labels) = self.members.find(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
         self.order_purge().await?;
-        self.members.remove(&member.label).await?;
+        self.members.remove(&member.label, None).await?;
         self.erase_deleted_drafts().await?;
         forget_responses(self.store.as_ref()).await?;
         let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);

@@ -7,6 +7,7 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
 
+use super::history::HISTORY_PREFIX;
 use super::notices::{CONFIRMING_PREFIX, SETTINGS_PATH};
 use super::queue::{
     DELIVERY_PREFIX, GLOBAL_TAG, GRANT_PATH, MAILBOX_PATH, MAILING_PREFIX, Mailing, MailingState, QUOTA_PATH, SERVER_PREFIX,
@@ -20,7 +21,7 @@ const NUMBER_DIGITS: usize = 6;
 
 /// The global tags and path prefixes to back up, followed by the prefixes per election, each in key order.
 pub const GLOBAL_RECORDS: [(&str, &str); 2] = [(GLOBAL_TAG, SERVER_PREFIX), (GLOBAL_TAG, CONFIRMING_PREFIX)];
-pub const ELECTION_PREFIXES: [&str; 3] = [MAILING_PREFIX, SETTINGS_PATH, DELIVERY_PREFIX];
+pub const ELECTION_PREFIXES: [&str; 4] = [HISTORY_PREFIX, MAILING_PREFIX, SETTINGS_PATH, DELIVERY_PREFIX];
 /// The tag and the path prefix of trustees' addresses. They sort after all other records.
 pub const TRUSTEE_RECORDS: (&str, &str) = (trustees::TAG, trustees::PATH_PREFIX);
 
@@ -51,6 +52,9 @@ pub fn classify(tag: &str, path: &str) -> Option<bool> {
     if let Some(number) = path.strip_prefix(MAILING_PREFIX) {
         return is_number(number).then_some(true);
     }
+    if let Some(hash) = path.strip_prefix(HISTORY_PREFIX) {
+        return is_hash(hash).then_some(false);
+    }
     let delivery = path.strip_prefix(DELIVERY_PREFIX).and_then(|rest| rest.split_once(':'));
     (path == SETTINGS_PATH || delivery.is_some_and(|(number, hash)| is_number(number) && is_hash(hash))).then_some(false)
 }
@@ -80,6 +84,8 @@ mod tests {
         assert_eq!(of(delivery_key(election, 12, "ann@example.org").unwrap()), Some(false));
         assert_eq!(of(retry_key(election, 12, Timestamp::default(), "ann@example.org").unwrap()), None);
         let tag = tag_of(election);
+        assert_eq!(classify(&tag, &format!("{HISTORY_PREFIX}{}", "a".repeat(64))), Some(false));
+        assert!(ELECTION_PREFIXES.is_sorted(), "a backup has its keys in order");
         for (tag, path, expected) in [
             (tag.as_str(), "settings", Some(false)),
             (tag.as_str(), "single:1:2", None),

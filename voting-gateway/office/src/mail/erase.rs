@@ -4,23 +4,47 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{StoreError, StoreKey};
 
 use super::bounce::RELAYED_TAG;
+use super::history::Help;
 use super::notices::{CONFIRMING_PREFIX, NOTICE_PREFIX, SETTINGS_PATH};
 use super::pause::PAUSE_PATH;
-use super::queue::{self, ACTIVE_PREFIX, Delivery, GLOBAL_TAG, LINK_TAG};
+use super::queue::{self, ACTIVE_PREFIX, Delivery, GLOBAL_TAG, LINK_TAG, Mailing, MailingState};
 use super::service::Mail;
 use super::template::Kind;
 use super::{outbox, proxy_mail, trustees};
+use crate::roll::{PATH_PREFIX, Voter};
+use crate::secrets::sha256_hex;
 use crate::store::{BUCKETS, delete_all, delete_where};
 
 impl Mail {
-    /// Returns what became of each mailing to a voter.
+    /// Returns what became of each mailing to a voter, and of each mail with their link alone.
     pub(crate) async fn deliveries_to(&self, election: ElectionId, label: &str) -> Result<Vec<(Kind, Delivery)>, StoreError> {
         let mut deliveries = Vec::new();
         for mailing in self.mailings(election).await? {
             let delivery = queue::delivery(self.store.as_ref(), election, mailing.number, label).await?;
             deliveries.extend(delivery.map(|delivery| (mailing.kind, delivery)));
         }
+        let own = self.history(election, label).await?;
+        deliveries.extend(own.iter().filter_map(Help::delivery).map(|delivery| (Kind::Invitation, delivery.clone())));
         Ok(deliveries)
+    }
+
+    /// Returns the mailings that include a voter, each with what became of their mail. One that has yet to reach them waits.
+    pub(crate) async fn mailings_to(&self, election: ElectionId, voter: &Voter) -> Result<Vec<(Mailing, Delivery)>, StoreError> {
+        let (place, mut found) = (format!("{PATH_PREFIX}{}", sha256_hex(&voter.label)), Vec::new());
+        for mailing in self.mailings(election).await? {
+            let is_ahead = mailing.state == MailingState::Going
+                && mailing.hours_before_end.is_none()
+                && mailing.cursor.as_ref().is_none_or(|cursor| *cursor <= place);
+            match queue::delivery(self.store.as_ref(), election, mailing.number, &voter.label).await? {
+                Some(delivery) => found.push((mailing, delivery)),
+                None if is_ahead && voter.key.is_none() && voter.mail_address().is_some() => {
+                    let waiting = Delivery::waiting(voter, mailing.created_at);
+                    found.push((mailing, waiting));
+                }
+                None => {}
+            }
+        }
+        Ok(found)
     }
 
     /// Deletes an election's mailings, delivery records, queued and stored mails, and trustees' addresses. Returns their number.

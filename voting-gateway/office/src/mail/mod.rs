@@ -9,6 +9,8 @@ mod changes;
 mod compose;
 mod dispatch;
 mod erase;
+mod history;
+mod link_mail;
 mod meeting;
 mod notices;
 mod outbox;
@@ -47,6 +49,7 @@ use template::Language;
 #[cfg(feature = "smtp")]
 pub use account::SmtpSettingsError;
 pub use compose::{Templates, sample, wording};
+pub use history::{Deed, Help};
 pub use notices::MailSettings;
 pub use outbox::Outbox;
 pub use outbox::StoredMail;

@@ -20,6 +20,7 @@ use voting_gateway_accounts::auth::mail::{AccountMail, PersonMail, SecurityEvent
 
 use super::alerts::Alert;
 use super::doubts::Refusal;
+use super::link_mail::LinkMail;
 use super::person;
 use super::proxy_mail::{self, ProxyMail};
 use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, sortable_time, tag, truncate_reason};
@@ -70,7 +71,7 @@ struct CertifiedVoter {
 enum Notice {
     Person { email: String, mail: PersonMail },
     Alert(Alert),
-    Link { election: ElectionId, label: String },
+    Link(LinkMail),
     Recorded { election: ElectionId, label: String, language: Language },
     Turn(TurnMail),
     KeyDeletion(KeyDeletion),
@@ -122,8 +123,8 @@ pub(super) fn queued_turn(at: Timestamp, mail: TurnMail) -> Result<Op, StoreErro
 
 impl Mail {
     /// Puts a voter's invitation on the queue.
-    pub(super) async fn send_link(&self, election: ElectionId, label: String) -> Result<(), Problem> {
-        self.queue_notice(Notice::Link { election, label }).await
+    pub(super) async fn send_link(&self, mail: LinkMail) -> Result<(), Problem> {
+        self.queue_notice(Notice::Link(mail)).await
     }
 
     pub(super) async fn send_key_deletion(&self, mail: KeyDeletion) -> Result<(), Problem> {
@@ -140,7 +141,7 @@ impl Mail {
         let tag = match notice {
             // An erasure empties the other queues of its election.
             Notice::Alert(_) | Notice::KeyDeletion(_) => ALERT_TAG,
-            Notice::Link { .. } => LINK_TAG,
+            Notice::Link(_) => LINK_TAG,
             Notice::Turn(_) => trustees::record::TAG,
             Notice::Proxy(_) => proxy_mail::TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
@@ -319,7 +320,7 @@ impl Sender {
                 letter.id = format!("s.{}", sha256_hex(id).get(..24).unwrap_or_default());
             }
             let calendar = match &waiting.notice {
-                Notice::Link { election, .. } => self.mail.calendar_for(*election, Kind::Invitation).await?,
+                Notice::Link(link) => self.mail.calendar_for(link.election, Kind::Invitation).await?,
                 _ => None,
             };
             let sent = self.deliver(&letter, calendar.as_ref()).await;
@@ -335,9 +336,18 @@ impl Sender {
             if let Some(limit) = refusal.as_ref().filter(|refusal| refusal.is_limit()) {
                 self.pause_for(MailTrouble::ProviderLimit, &limit.reason).await;
             }
+            let waits = sent.as_ref().is_err_and(|error| match Retry::of(error) {
+                Retry::WhenOpen => true,
+                retry => (refusal.is_some() || retry == Retry::Later) && tries < MAX_ATTEMPTS,
+            });
+            if let Notice::Link(link) = &waiting.notice
+                && let Err(problem) = link.note(&self.mail, &address, &sent, waits).await
+            {
+                warn!(code = problem.code(), "the outcome of a mail with a voting link cannot be noted");
+            }
             match sent {
                 Err(error) if Retry::of(&error) == Retry::WhenOpen => break, // this sender keeps the claim
-                Err(error) if (refusal.is_some() || Retry::of(&error) == Retry::Later) && tries < MAX_ATTEMPTS => {
+                Err(_) if waits => {
                     let delay = self.mail.post().retry_delay(1, tries).max(Duration::from_millis(1));
                     ops.push(single(tag, now.saturating_add(delay), id, &QueuedNotice { tries, claim: None, ..waiting })?);
                 }
@@ -365,7 +375,7 @@ impl Sender {
             Notice::Turn(turn) => turn.compose(&self.mail).await,
             Notice::KeyDeletion(deletion) => deletion.compose(&self.mail).await,
             Notice::Proxy(news) => news.compose(&self.mail).await,
-            Notice::Link { election, label } => self.mail.link_letter(*election, label).await,
+            Notice::Link(link) => link.compose(&self.mail).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
                 let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();

@@ -5,6 +5,7 @@
 //! | `mail:E` | `mailing:N` | a mailing of election E: its templates, progress and current sender |
 //! | | `voter:N:H` | the delivery record of the voter whose label has the hash H |
 //! | | `later:N:T:H` | a retry for that voter at time T |
+//! | | `help:H` | see [`history`](super::history) |
 //! | | `settings`, `certified:P` | see [`notices`](super::notices) |
 //! | `mail`, `mail:E`, `alerts` | `single:T:I` | a notice that is due at time T |
 //! | `mail` | `active:E:N` | the index of unfinished mailings, because a store cannot list its tags |
@@ -25,6 +26,7 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::template::{Kind, Language, Template};
+use crate::roll::Voter;
 use crate::secrets::sha256_hex;
 use crate::store::{from_json, to_json};
 
@@ -129,6 +131,14 @@ pub struct Delivery {
     pub tries: u32,
     pub at: Timestamp,
     pub became: DeliveryStatus,
+}
+
+impl Delivery {
+    /// Returns the record of a mail that has been on the queue since this time, and was not tried yet.
+    pub(super) fn waiting(voter: &Voter, at: Timestamp) -> Self {
+        let (label, name, address) = (voter.label.clone(), voter.name.clone(), voter.mail_address().map(str::to_owned));
+        Self { label, name, address, link: voter.link, tries: 0, at, became: DeliveryStatus::Later(at, String::new()) }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -37,7 +37,7 @@ impl Mail {
     }
 
     /// Whether the organiser has mailed invitations. Until then, no mail that others can cause may have a member's link.
-    pub(super) async fn has_mailed_links(&self, election: ElectionId) -> Result<bool, StoreError> {
+    pub(crate) async fn has_mailed_links(&self, election: ElectionId) -> Result<bool, StoreError> {
         Ok(self.last_invitation(election).await?.is_some())
     }
 
@@ -51,25 +51,56 @@ impl Mail {
         });
     }
 
+    /// Like [`Self::resend_links`], for every current election and meeting whose links can be sent again, hidden ones included.
+    pub fn resend_all_links(self: &Arc<Self>, address: String) {
+        let mail = Arc::clone(self);
+        tokio::spawn(async move {
+            for election in mail.unfinished() {
+                if mail.check_can_resend(&election).await.is_ok()
+                    && let Err(problem) = mail.queue_links(&election, &address).await
+                {
+                    warn!(code = problem.code(), "a voting link was not sent again");
+                }
+            }
+        });
+    }
+
+    /// Returns the elections and meetings that have a roll of their own, and are not finished.
+    fn unfinished(&self) -> Vec<Arc<ElectionState>> {
+        let all = self.ledgers.chains().snapshot();
+        all.elections().filter(|one| one.meeting_id().is_none() && !one.phase().is_finished()).cloned().collect()
+    }
+
     async fn queue_links(&self, election: &ElectionState, address: &str) -> Result<(), Problem> {
         for voter in self.rolls.voters_at(election, address, MAX_VOTERS_AT_ADDRESS).await? {
-            self.send_link(election.id(), voter.label).await?;
+            if voter.key.is_none() && voter.undeliverable.is_none() {
+                self.mail_link(election.id(), &voter, None).await?;
+            }
         }
         Ok(())
     }
 
-    /// Composes the mail in the words of the last invitation. Returns `None` if it is of no use any more.
-    pub(super) async fn link_letter(&self, election: ElectionId, label: &str) -> Result<Option<Letter>, StoreError> {
-        let has_link = |voter: &Voter| voter.key.is_none() && voter.mail_address().is_some() && voter.undeliverable.is_none();
+    /// Composes the mail in the words of the last invitation. Returns `None` if it is of no use any more. One that an organiser
+    /// has ordered needs no earlier invitation, and also goes to an address that has failed.
+    pub(super) async fn link_letter(
+        &self,
+        election: ElectionId,
+        label: &str,
+        is_ordered: bool,
+    ) -> Result<Option<Letter>, StoreError> {
+        let has_link =
+            |voter: &Voter| voter.key.is_none() && voter.mail_address().is_some() && (is_ordered || voter.undeliverable.is_none());
         let voter = self.rolls.voter(election, label).await?.filter(has_link);
-        let invitation = self.last_invitation(election).await?;
+        let (words, language, reply_to) = match self.last_invitation(election).await? {
+            Some(invitation) => (Some(invitation.words), invitation.language, invitation.reply_to),
+            None if is_ordered => (None, self.mail_settings(election).await?.language, None),
+            None => return Ok(None),
+        };
         let election = self.ledgers.chains().election(election).filter(|election| takes_votes(election.phase()));
-        let (Some(voter), Some(invitation), Some(election)) = (voter, invitation, election) else { return Ok(None) };
+        let (Some(voter), Some(election)) = (voter, election) else { return Ok(None) };
         let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
-        let letter =
-            compose::letter(self, (&election, &secret), &voter, Kind::Invitation, Some(&invitation.words), invitation.language)
-                .await?;
-        Ok(Some(Letter { reply_to: letter.reply_to.clone().or(invitation.reply_to), ..letter }))
+        let letter = compose::letter(self, (&election, &secret), &voter, Kind::Invitation, words.as_ref(), language).await?;
+        Ok(Some(Letter { reply_to: letter.reply_to.clone().or(reply_to), ..letter }))
     }
 
     async fn last_invitation(&self, election: ElectionId) -> Result<Option<Mailing>, StoreError> {

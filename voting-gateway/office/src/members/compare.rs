@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use voting_api::{ChangedMember, ChangedMembers, FactCorrection, MemberChanges};
+use voting_api::full::MemberChanges;
+use voting_api::{ChangedMember, ChangedMembers, FactCorrection};
 
 use super::groups::key_of;
 use super::list::{Member, MemberList};
@@ -17,9 +18,10 @@ pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> M
     let columns = new.groups.column_names().enumerate();
     let shared: Vec<_> = columns.filter_map(|(now, name)| Some((name, old.groups.column(name)?, now))).collect();
     let mut unmatched: HashMap<&str, usize> = old.members.iter().map(|member| member.label.as_str()).zip(0..).collect();
-    let [mut joined, mut changed, mut left] = std::array::from_fn(|_| ChangedMembers::default());
+    let [mut joined, mut changed, mut left, mut undone] = std::array::from_fn(|_| ChangedMembers::default());
     for member in &new.members {
-        let Some(before) = unmatched.remove(member.label.as_str()).map(|at| &old.members[at]) else {
+        let mut labels = std::iter::once(&member.label).chain(&member.formerly);
+        let Some(before) = labels.find_map(|label| unmatched.remove(label.as_str())).map(|at| &old.members[at]) else {
             note(&mut joined, member, Vec::new(), Vec::new());
             continue;
         };
@@ -30,21 +32,34 @@ pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> M
         };
         let (facts, groups) = (changed_facts(before, member), shared.iter().filter_map(moved).collect::<Vec<_>>());
         if !facts.is_empty() || !groups.is_empty() {
+            if before.edited_at.is_some() {
+                note(&mut undone, member, facts.clone(), groups.clone());
+            }
             note(&mut changed, member, facts, groups);
         }
     }
     for at in unmatched.into_values().collect::<BTreeSet<_>>() {
-        note(&mut left, &old.members[at], Vec::new(), Vec::new());
+        let member = &old.members[at];
+        note(&mut left, member, Vec::new(), Vec::new());
+        if member.edited_at.is_some() {
+            note(&mut undone, member, Vec::new(), Vec::new());
+        }
     }
-    let dropped_columns = old.groups.column_names().filter(|name| new.groups.column(name).is_none()).map(str::to_owned).collect();
-    MemberChanges { replaces, joined, changed, left, total: new.members.len() as u64, columns: new.groups.model(), dropped_columns }
+    let mut changes = MemberChanges::default();
+    (changes.replaces, changes.total, changes.columns) = (replaces, new.members.len() as u64, new.groups.model());
+    (changes.joined, changes.changed, changes.left) = (joined, changed, left);
+    changes.undone = Some(undone).filter(|undone| undone.count > 0);
+    changes.dropped_columns =
+        old.groups.column_names().filter(|name| new.groups.column(name).is_none()).map(str::to_owned).collect();
+    changes
 }
 
 fn changed_facts(before: &Member, after: &Member) -> Vec<FactCorrection> {
-    if before.details == after.details {
+    if before.details == after.details && before.label == after.label {
         return Vec::new();
     }
-    let facts = differences(&before.voter(), &after.voter()).into_iter();
+    let number = (before.label != after.label).then(|| ("number", before.label.clone(), after.label.clone()));
+    let facts = number.into_iter().chain(differences(&before.voter(), &after.voter()));
     facts.map(|(fact, old, new)| FactCorrection { fact: fact.to_owned(), old, new }).collect()
 }
 

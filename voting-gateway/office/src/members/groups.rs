@@ -92,6 +92,30 @@ impl Groups {
         Ok(selection)
     }
 
+    /// Returns these groups with all of `wanted`, the ids of a member who is in those, and the ids that every other member gains
+    /// by having no value in a new column. The numbers of members are wrong until they are [recounted](Self::recounted).
+    pub(super) fn extended(&self, wanted: &[MemberGroup]) -> Result<(Self, Vec<GroupId>, Vec<GroupId>), Problem> {
+        let mut headings: Vec<_> = self.column_names().map(str::to_owned).collect();
+        for MemberGroup { column, value } in wanted {
+            let is_known = |heading: &String| key_of(heading) == key_of(column);
+            if headings.len() <= MAX_COLUMNS && !one_line(value).is_empty() && !headings.iter().any(is_known) {
+                headings.push(column.clone());
+            }
+        }
+        let mut builder = GroupsBuilder::new(&headings)?;
+        for (at, (column, places)) in builder.groups.0.iter_mut().zip(&mut builder.places).enumerate() {
+            column.values = self.0.get(at).map_or_else(|| vec![(String::new(), 0)], |known| known.values.clone());
+            places.extend(column.values.iter().map(|(value, _)| value.to_lowercase()).zip(0..));
+        }
+        let cell = |heading: &String| {
+            let own = wanted.iter().filter(|group| key_of(&group.column) == key_of(heading));
+            own.map(|group| group.value.as_str()).collect::<Vec<_>>().join(";")
+        };
+        let cells: Vec<String> = headings.iter().map(cell).collect();
+        let own = builder.add(None, cells.iter().map(String::as_str))?;
+        Ok((builder.done(), own, (self.0.len()..headings.len()).map(|at| GroupId(at, 0)).collect()))
+    }
+
     /// Returns only the groups that `ids` name, each with that many members, and renumbers `ids` to match.
     pub(super) fn recounted<'a>(&self, ids: impl Iterator<Item = &'a mut GroupId>) -> Self {
         let mut columns: Vec<_> = self.column_names().map(|name| Column { name: name.to_owned(), values: Vec::new() }).collect();
@@ -139,15 +163,16 @@ impl GroupsBuilder {
         Ok(Self { groups: Groups(columns), places: vec![HashMap::new(); headings.len()] })
     }
 
-    /// Counts a member who has these cells, one for each column. Returns the member's groups.
-    pub(super) fn add<'a>(&mut self, line: u64, cells: impl IntoIterator<Item = &'a str>) -> Result<Vec<GroupId>, Problem> {
+    /// Counts a member who has these cells, one for each column, in this line of a file. Returns the member's groups.
+    pub(super) fn add<'a>(&mut self, line: Option<u64>, cells: impl IntoIterator<Item = &'a str>) -> Result<Vec<GroupId>, Problem> {
         let mut ids = Vec::with_capacity(self.places.len());
         for (at, ((column, places), cell)) in self.groups.0.iter_mut().zip(&mut self.places).zip(cells).enumerate() {
             let values = cell.split(SEPARATORS).map(one_line).filter(|value| !value.is_empty());
             let mut values: Vec<_> = values.take(MAX_GROUPS_PER_CELL + 1).collect();
             if values.len() > MAX_GROUPS_PER_CELL || !values.iter().all(|value| is_name(value)) {
+                let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
                 let reason = "is too long or has invisible characters";
-                return Err(unusable(format!("`{}` cannot make groups: its value in line {line} {reason}", column.name)));
+                return Err(unusable(format!("`{}` cannot make groups: its value{place} {reason}", column.name)));
             }
             if values.is_empty() {
                 values.push(String::new());
@@ -207,7 +232,7 @@ mod tests {
         let mut builder = builder(&["Section", "Status"]);
         let rows =
             [["Rowing", "active"], [" rowing ", "passive"], ["Tennis; ROWING;rowing", "Active"], ["Chess, Go", "active"], ["", ""]];
-        let members = rows.map(|cells| builder.add(1, cells).unwrap());
+        let members = rows.map(|cells| builder.add(Some(1), cells).unwrap());
         let groups = builder.done();
         let selected = |names: &[&str]| {
             let selection = groups.select(&names.iter().map(|name| name.parse().unwrap()).collect::<Vec<_>>())?;
@@ -231,11 +256,11 @@ mod tests {
         let mut builder = builder(&["A", "B", "C", "D", "E", "F", "G", "H"]);
         let value = |number: usize| format!("{number:\"<MAX_NAME_BYTES$}");
         for number in 0..MAX_GROUPS {
-            builder.add(1, [value(number).as_str(); MAX_COLUMNS]).unwrap();
+            builder.add(Some(1), [value(number).as_str(); MAX_COLUMNS]).unwrap();
         }
         assert!(serde_json::to_vec(&builder.groups).unwrap().len() < MAX_VALUE_BYTES * 9 / 10);
         for cell in [value(MAX_GROUPS), value(0) + "x", "0;".repeat(MAX_GROUPS_PER_CELL + 1)] {
-            assert!(builder.add(1, [cell.as_str()]).unwrap_err().is(Code::InvalidGroups));
+            assert!(builder.add(Some(1), [cell.as_str()]).unwrap_err().is(Code::InvalidGroups));
         }
     }
 }

@@ -1,15 +1,19 @@
 //! One version of the member list, in memory.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use serde::{Deserialize, Serialize};
 use voting_api::{MemberGroup, MemberItem};
+use voting_core::Timestamp;
 
 use super::groups::{GroupId, Groups, GroupsBuilder, key_of, unknown};
 use crate::problem::Problem;
 use crate::roll::columns::{ParsedList, Weight, display_address};
 use crate::roll::search::{Search, Searchable, plain_spelling};
 use crate::roll::{List, ListedVoter, Voter};
+
+/// Former labels that are kept for one member. No roll that is still of use has an older one.
+const MAX_FORMER_LABELS: usize = 5;
 
 /// All members, sorted by name, and their groups.
 #[derive(Debug, Default)]
@@ -25,6 +29,12 @@ pub(super) struct Member {
     pub(super) details: Details,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) groups: Vec<GroupId>,
+    /// The labels that they had before, the latest first. No other member has one of these.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) formerly: Vec<String>,
+    /// When they were added or changed on their own, unless an import has come since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) edited_at: Option<Timestamp>,
 }
 
 /// What a roll needs to know about a member.
@@ -67,14 +77,29 @@ impl MemberList {
         let (mut builder, mut listed) = (GroupsBuilder::new(&headings)?, Vec::with_capacity(parsed.list.voters.len()));
         for (index, voter) in parsed.list.voters.iter().enumerate() {
             let cells = parsed.cells(index).enumerate().filter(|(at, _)| places.contains(at)).map(|(_, (_, cell))| cell);
-            listed.push((voter, builder.add(voter.line, cells)?));
+            listed.push((voter, builder.add(Some(voter.line), cells)?));
         }
-        listed.sort_by_cached_key(|(voter, _)| {
-            plain_spelling(voter.name.as_deref().filter(|name| !name.is_empty()).unwrap_or(&voter.label))
-        });
+        listed.sort_by_cached_key(|(voter, _)| sort_key(voter.name.as_deref().unwrap_or_default(), &voter.label));
         // Copying after sorting puts neighbours in the list side by side in memory, which every later pass gains from.
         let members = listed.iter().map(|(voter, groups)| Member::of(voter, groups)).collect();
         Ok(Self { members, groups: builder.done() })
+    }
+
+    /// Lets the members keep the labels that they had in `old`. A row with a former label is that member, unless the file has their
+    /// present label too.
+    pub(super) fn inherit(&mut self, old: &Self) {
+        let renamed: Vec<_> = old.members.iter().filter(|member| !member.formerly.is_empty()).collect();
+        if renamed.is_empty() {
+            return;
+        }
+        let places: HashMap<String, usize> = self.members.iter().map(|member| member.label.clone()).zip(0..).collect();
+        for before in renamed {
+            let place = std::iter::once(&before.label).chain(&before.formerly).find_map(|label| places.get(label));
+            if let Some(member) = place.and_then(|place| self.members.get_mut(*place)) {
+                member.succeed(before);
+                member.formerly.retain(|former| !places.contains_key(former));
+            }
+        }
     }
 
     /// Returns the members in these groups.
@@ -110,6 +135,11 @@ impl MemberList {
     }
 }
 
+/// Returns what the list is sorted by.
+pub(super) fn sort_key(name: &str, label: &str) -> String {
+    plain_spelling(if name.is_empty() { label } else { name })
+}
+
 /// Describes a member, or a voter who was one.
 pub fn member_item(voter: Voter, groups: Vec<MemberGroup>) -> MemberItem {
     let Voter { label, name, weight: units, decimals, email, language, postal, .. } = voter;
@@ -118,14 +148,28 @@ pub fn member_item(voter: Voter, groups: Vec<MemberGroup>) -> MemberItem {
 }
 
 impl Member {
-    fn of(voter: &ListedVoter, groups: &[GroupId]) -> Self {
+    pub(super) fn of(voter: &ListedVoter, groups: &[GroupId]) -> Self {
         let ListedVoter { label, name, weight, email, language, postal, .. } = voter.clone();
         let weight = weight.map(|weight| (weight.units, weight.decimals));
         Self {
             label,
             details: Details { name: name.unwrap_or_default(), weight, email, language, postal },
             groups: groups.to_vec(),
+            formerly: Vec::new(),
+            edited_at: None,
         }
+    }
+
+    /// Makes this the entry of the same person as `before`.
+    pub(super) fn succeed(&mut self, before: &Self) {
+        let labels = std::iter::once(&before.label).chain(&before.formerly);
+        self.formerly = labels.filter(|label| **label != self.label).take(MAX_FORMER_LABELS).cloned().collect();
+    }
+
+    /// Whether both have the same label, details and groups.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        // A column that has just been added is still missing in one of them, so that counts as a difference.
+        self.voter() == other.voter() && BTreeSet::from_iter(&self.groups) == BTreeSet::from_iter(&other.groups)
     }
 
     pub(super) fn voter(&self) -> Voter {

@@ -1,15 +1,42 @@
-//! Finds one member in the list, and takes them out of it.
+//! Finds one member in the list, describes them, and takes them out of it.
 
-use std::collections::BTreeSet;
+use voting_api::MemberRecord;
 
 use super::list::{Member, MemberList};
 use crate::codes::Code;
 use crate::problem::Problem;
+use crate::roll::Voter;
+use crate::roll::columns::{Weight, display_address};
+use crate::secrets::sha256_hex;
+
+/// Hexadecimal digits of a member's version.
+const VERSION_DIGITS: usize = 16;
+
+/// A member, with all that it takes to find them on a roll, or to put them on one.
+#[derive(Debug, Clone)]
+pub struct Known {
+    pub record: MemberRecord,
+    pub voter: Voter,
+    /// The labels that a roll may have for them, the likeliest first.
+    pub labels: Vec<String>,
+    /// Whether they have an address that no other member has.
+    pub has_own_address: bool,
+}
 
 impl MemberList {
-    /// Returns the member who has this label, or else the only one who has it as their address.
+    /// Returns the member who has this label.
+    pub(super) fn get(&self, label: &str) -> Option<&Member> {
+        self.members.iter().find(|member| member.label == label)
+    }
+
+    /// Returns the member who had this label before.
+    pub(super) fn formerly(&self, label: &str) -> Option<&Member> {
+        self.members.iter().find(|member| member.formerly.iter().any(|former| former == label))
+    }
+
+    /// Returns the member who has or had this label, or else the only one who has it as their address.
     pub(super) fn find(&self, label: &str) -> Result<Option<&Member>, Problem> {
-        if let Some(member) = self.members.iter().find(|member| member.label == label) {
+        if let Some(member) = self.get(label).or_else(|| self.formerly(label)) {
             return Ok(Some(member));
         }
         match self.at_address(label).collect::<Vec<_>>()[..] {
@@ -19,10 +46,30 @@ impl MemberList {
         }
     }
 
-    /// Returns the labels that a roll may have for a member. An address that they share could be a relative's label.
-    pub(super) fn labels_of(&self, member: &Member) -> BTreeSet<String> {
-        let own = member.details.email.clone().filter(|address| !address.is_empty() && self.at_address(address).count() == 1);
-        own.into_iter().chain([member.label.clone()]).collect()
+    pub(super) fn known(&self, member: &Member) -> Known {
+        let voter = member.voter();
+        // An address that they share could be a relative's label.
+        let own = voter.mail_address().filter(|address| self.at_address(address).count() == 1).map(str::to_owned);
+        let mut labels: Vec<_> = std::iter::once(&member.label).chain(&member.formerly).cloned().collect();
+        let has_own_address = own.is_some();
+        if let Some(address) = own.filter(|address| !labels.contains(address)) {
+            labels.push(address);
+        }
+        Known { record: self.record(member), voter, labels, has_own_address }
+    }
+
+    pub(super) fn record(&self, member: &Member) -> MemberRecord {
+        let (voter, mut record) = (member.voter(), MemberRecord::default());
+        record.number = Some(voter.label.clone()).filter(|label| voter.email.is_some() || !label.contains('@'));
+        record.email = voter.mail_address().map(display_address);
+        record.weight = Weight { units: voter.weight, decimals: voter.decimals }.to_string();
+        (record.label, record.name, record.postal, record.language) = (voter.label, voter.name, voter.postal, voter.language);
+        record.groups = self.groups.named(&member.groups);
+        record.groups.retain(|group| !group.value.is_empty());
+        record.version = version_of(&record);
+        record.former_labels.clone_from(&member.formerly);
+        record.edited_at = member.edited_at.map(|at| at.to_string());
+        record
     }
 
     /// Returns this list without a member, and without the groups that only they were in.
@@ -35,4 +82,14 @@ impl MemberList {
     fn at_address<'a>(&'a self, address: &str) -> impl Iterator<Item = &'a Member> {
         self.members.iter().filter(move |member| member.details.email.as_ref().unwrap_or(&member.label) == address)
     }
+}
+
+/// Hashes what a member's entry says. So the version outlives changes to other members, and an import that leaves this one alone.
+fn version_of(record: &MemberRecord) -> String {
+    let optional = [&record.email, &record.postal, &record.language].map(|field| field.clone().unwrap_or_default());
+    let mut fields = vec![record.label.clone(), record.name.clone(), record.weight.clone()];
+    fields.extend(optional);
+    fields.extend(record.groups.iter().map(ToString::to_string));
+    // No field has a control character other than the line feed.
+    sha256_hex(&fields.join("\0")).chars().take(VERSION_DIGITS).collect()
 }

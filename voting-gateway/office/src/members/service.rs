@@ -1,34 +1,55 @@
 //! The service that keeps the member list.
 
-use std::collections::BTreeSet;
-use std::sync::{Arc, Weak};
+use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use parking_lot::Mutex;
-use voting_api::{MemberChanges, MemberGroup, MemberItem, MemberPage, MemberReview, MemberSummary, RowWindow};
+use voting_api::full::{MemberChanges, MemberReview};
+use voting_api::{MemberGroup, MemberItem, MemberPage, MemberRecord, MemberSummary, RowWindow};
 use voting_core::seams::{Clock, Store, StoreError};
 
 use super::compare::compare;
+use super::edit::MemberEdit;
 use super::list::{GroupBy, MemberList};
+use super::one::Known;
 use super::storage::{self, Writer};
 use crate::codes::Code;
 use crate::jobs;
 use crate::problem::Problem;
 use crate::roll::columns::ParsedList;
-use crate::roll::{List, MemberGroups, refused_list};
+use crate::roll::{List, MemberGroups, refused_list, typed_label};
+use crate::secrets::random_bytes;
 
 /// The version of the list while there is none.
 const NO_VERSION: &str = "none";
 /// How long the list stays in memory after it was read: long enough to page through it, or to import after a preview.
 const CACHE_TTL: Duration = Duration::from_secs(60);
+/// Attempts to change one member while other gateways change the list too.
+const MAX_ATTEMPTS: u32 = 12;
+/// The longest pause after the first attempt. It grows with each, so that two writers stop overtaking each other.
+const PAUSE: Duration = Duration::from_millis(40);
+
+/// A version of the list, and its members.
+type Version = (String, Arc<MemberList>);
+/// Returns the list that is to replace this one, or `None` if it stays.
+type Change = dyn Fn(&MemberList) -> Result<Option<MemberList>, Problem> + Send + Sync;
 
 /// The organisation's members.
 pub struct Members {
     store: Arc<dyn Store>,
     clock: Arc<dyn Clock>,
-    /// The version that was read last.
-    cached: Mutex<(String, Weak<MemberList>)>,
+    /// The version that was read or written last. Only one is held, however fast a program changes members.
+    cached: Arc<Mutex<Option<Version>>>,
+    /// Serialises this gateway's writers, so that they do not take the fence from each other.
+    lock: tokio::sync::Mutex<()>,
+}
+
+/// A member before and after an edit.
+pub struct Saved {
+    pub before: Option<Known>,
+    pub after: Known,
 }
 
 /// Which members to show.
@@ -40,7 +61,7 @@ pub struct Filter {
 
 impl Members {
     pub fn new(store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
-        Self { store, clock, cached: Mutex::default() }
+        Self { store, clock, cached: Arc::default(), lock: tokio::sync::Mutex::default() }
     }
 
     /// Returns the list's size and groups, without reading its members.
@@ -90,7 +111,7 @@ impl Members {
             reading.findings.retain(|finding| finding.code != "columns_ignored");
             let is_acceptable = file.issues.is_empty() && !file.list.voters.is_empty();
             let new = is_acceptable.then(|| successor(&old, &file, group_by)).transpose()?;
-            Ok(MemberReview { reading, changes: new.map(|new| compare(&old, &new, version)) })
+            Ok(MemberReview::new(reading, new.map(|new| compare(&old, &new, version))))
         })
         .await?
     }
@@ -114,6 +135,7 @@ impl Members {
         if expected.is_some_and(|expected| expected != changes.replaces) {
             return Err(Problem::with_second_status(Code::ChangedMeanwhile, CHANGED_MEANWHILE));
         }
+        let _one_at_a_time = self.lock.lock().await;
         let writer = Writer::begin(self.store.as_ref()).await.map_err(write_problem)?;
         if writer.current.as_deref().unwrap_or(NO_VERSION) != changes.replaces {
             return Err(changed_meanwhile());
@@ -124,26 +146,101 @@ impl Members {
 
     /// Deletes the list. Rolls keep their copies.
     pub async fn delete(&self) -> Result<(), Problem> {
+        let _one_at_a_time = self.lock.lock().await;
         Writer::begin(self.store.as_ref()).await.map_err(write_problem)?.delete().await.map_err(write_problem)
     }
 
     /// Returns the member with this label or address, and the labels that a roll may have for them.
     pub async fn find(&self, label: &str) -> Result<Option<(MemberItem, BTreeSet<String>)>, Problem> {
         let ((_, list), label) = (self.current().await?, label.to_owned());
-        blocking(move || Ok(list.find(&label)?.map(|member| (list.model(member), list.labels_of(member))))).await?
+        blocking(move || Ok(list.find(&label)?.map(|member| (list.model(member), list.known(member).labels.into_iter().collect()))))
+            .await?
     }
 
-    /// Replaces the list with one that lacks this member, and deletes every earlier version.
-    pub async fn remove(&self, label: &str) -> Result<(), Problem> {
-        let (store, label) = (self.store.as_ref(), label.to_owned());
-        let writer = Writer::begin(store).await.map_err(write_problem)?;
-        let Some(summary) = storage::summary(store).await? else { return Ok(()) };
-        let (_, old) = self.current().await?;
-        let new = blocking(move || old.without(&label)).await?;
-        let written = if new.members.is_empty() { writer.delete().await } else { writer.replace(&new, summary.imported_at).await };
-        written.map_err(write_problem)?;
+    /// Like [`Self::find`], with all that the list says about them.
+    pub async fn known(&self, label: &str) -> Result<Option<Known>, Problem> {
+        let ((_, list), label) = (self.current().await?, label.to_owned());
+        blocking(move || Ok(list.find(&label)?.map(|member| list.known(member)))).await?
+    }
+
+    /// Returns the member who has exactly this label.
+    pub async fn get(&self, label: &str) -> Result<MemberRecord, Problem> {
+        let ((_, list), label) = (self.current().await?, typed_label(label));
+        let found = blocking(move || list.get(&label).map(|member| list.record(member))).await?;
+        found.ok_or_else(|| Code::UnknownMember.into())
+    }
+
+    /// Returns the present label of the member who had this one before.
+    pub async fn formerly(&self, label: &str) -> Result<Option<String>, Problem> {
+        let ((_, list), label) = (self.current().await?, label.to_owned());
+        blocking(move || list.formerly(&label).map(|member| member.label.clone())).await
+    }
+
+    /// Returns the present and the former labels of each member who has had several, by the present one.
+    pub async fn renamed(&self) -> Result<HashMap<String, Vec<String>>, Problem> {
+        let (_, list) = self.current().await?;
+        let mut renamed = HashMap::new();
+        for member in list.members.iter().filter(|member| !member.formerly.is_empty()) {
+            renamed.insert(member.label.clone(), std::iter::once(&member.label).chain(&member.formerly).cloned().collect());
+        }
+        Ok(renamed)
+    }
+
+    /// Adds a member, or replaces their entry.
+    pub async fn put(&self, edit: MemberEdit) -> Result<Saved, Problem> {
+        let (wanted, now) = (edit.clone(), self.clock.now());
+        let (old, new) = self.change(Arc::new(move |list: &MemberList| list.with(&wanted, now))).await?;
+        blocking(move || {
+            let after = new.get(edit.label()).ok_or_else(|| Problem::internal("a member who was saved is not in the list"))?;
+            Ok(Saved { before: old.subject_of(&edit).map(|member| old.known(member)), after: new.known(after) })
+        })
+        .await?
+    }
+
+    /// Replaces the list with one that lacks this member, if they have the `expected` version, and deletes every earlier list.
+    pub async fn remove(&self, label: &str, expected: Option<&str>) -> Result<(), Problem> {
+        let (label, expected) = (label.to_owned(), expected.map(str::to_owned));
+        let without = move |list: &MemberList| -> Result<Option<MemberList>, Problem> {
+            let Some(member) = list.get(&label) else { return Ok(None) };
+            list.check_version(Some(member), expected.as_deref())?;
+            Ok(Some(list.without(&label)))
+        };
+        self.change(Arc::new(without)).await?;
         // `replace` tolerates a failure to delete the old version.
-        Ok(storage::tidy(store).await?)
+        let _one_at_a_time = self.lock.lock().await;
+        Ok(storage::tidy(self.store.as_ref()).await?)
+    }
+
+    /// Applies a change to the current list. If another writer comes first, it applies it again, to that writer's list. Returns the
+    /// list before and after.
+    async fn change(&self, change: Arc<Change>) -> Result<(Arc<MemberList>, Arc<MemberList>), Problem> {
+        let _one_at_a_time = self.lock.lock().await;
+        for attempt in 1..=MAX_ATTEMPTS {
+            let (version, old) = self.current().await?;
+            let (list, change) = (Arc::clone(&old), Arc::clone(&change));
+            let Some(new) = blocking(move || change(&list)).await?? else { return Ok((Arc::clone(&old), old)) };
+            match self.write(&version, &new).await {
+                Ok(Some(written)) => return Ok((old, self.cache(written, new))),
+                Ok(None) | Err(StoreError::Conflict { .. }) => {}
+                Err(error) => return Err(error.into()),
+            }
+            let [share] = random_bytes::<1>().map_err(Problem::internal)?;
+            tokio::time::sleep(PAUSE * attempt * u32::from(share) / 256).await;
+        }
+        Err(Problem::new(Code::ChangedMeanwhile, "others keep changing the member list, so nothing was changed; try again"))
+    }
+
+    /// Replaces this version of the list, and returns the new version. Returns `None` if it is not the current one any more.
+    async fn write(&self, replaced: &str, list: &MemberList) -> Result<Option<String>, StoreError> {
+        let writer = Writer::begin(self.store.as_ref()).await?;
+        if writer.current.as_deref().unwrap_or(NO_VERSION) != replaced {
+            return Ok(None);
+        }
+        if list.members.is_empty() {
+            return writer.delete().await.map(|()| Some(NO_VERSION.to_owned()));
+        }
+        let imported_at = storage::summary(self.store.as_ref()).await?.map_or(self.clock.now(), |summary| summary.imported_at);
+        writer.replace(list, imported_at).await.map(Some)
     }
 
     /// Returns the list, which must exist.
@@ -153,13 +250,13 @@ impl Members {
     }
 
     /// Returns the current version and its members, from the cache if possible.
-    async fn current(&self) -> Result<(String, Arc<MemberList>), StoreError> {
+    async fn current(&self) -> Result<Version, StoreError> {
         let (store, mut incomplete) = (self.store.as_ref(), None);
         loop {
             let Some(summary) = storage::summary(store).await? else { return Ok((NO_VERSION.to_owned(), Arc::default())) };
-            let (version, cached) = self.cached.lock().clone();
-            if let Some(list) = cached.upgrade().filter(|_| version == summary.version) {
-                return Ok((version, list));
+            let cached = self.cached.lock().clone();
+            if let Some(cached) = cached.filter(|(version, _)| *version == summary.version) {
+                return Ok(cached);
             }
             match storage::read(store, &summary).await? {
                 Some(list) => return Ok((summary.version.clone(), self.cache(summary.version, list))),
@@ -175,11 +272,12 @@ impl Members {
 
     fn cache(&self, version: String, list: MemberList) -> Arc<MemberList> {
         let list = Arc::new(list);
-        *self.cached.lock() = (version, Arc::downgrade(&list));
-        let held = Arc::clone(&list);
+        *self.cached.lock() = Some((version.clone(), Arc::clone(&list)));
+        let cached = Arc::clone(&self.cached);
         tokio::spawn(async move {
             tokio::time::sleep(CACHE_TTL).await;
-            drop(held);
+            let expired = cached.lock().take_if(|(held, _)| *held == version);
+            drop(expired);
         });
         list
     }
@@ -189,14 +287,20 @@ impl Members {
 impl MemberGroups for Members {
     async fn labels(&self, groups: Vec<MemberGroup>) -> Result<Vec<String>, Problem> {
         let list = self.imported().await?;
-        blocking(move || Ok(list.selected(&groups)?.map(|member| member.label.clone()).collect())).await?
+        // A roll may still know a member by a former label.
+        blocking(move || {
+            Ok(list.selected(&groups)?.flat_map(|member| std::iter::once(&member.label).chain(&member.formerly)).cloned().collect())
+        })
+        .await?
     }
 }
 
 /// Makes the list that would replace `old`.
 fn successor(old: &MemberList, file: &ParsedList, group_by: Option<Vec<String>>) -> Result<MemberList, Problem> {
     let remembered = || GroupBy::Remembered(old.groups.column_names().map(str::to_owned).collect());
-    MemberList::of(file, &group_by.map_or_else(remembered, GroupBy::Chosen))
+    let mut new = MemberList::of(file, &group_by.map_or_else(remembered, GroupBy::Chosen))?;
+    new.inherit(old);
+    Ok(new)
 }
 
 const CHANGED_MEANWHILE: &str = "somebody else has changed the member list in the meantime; look at it again";

@@ -93,8 +93,8 @@ impl<'a> Writer<'a> {
         Ok(writer)
     }
 
-    /// Makes `list` the current version.
-    pub(super) async fn replace(mut self, list: &MemberList, now: Timestamp) -> Result<(), StoreError> {
+    /// Makes `list` the current version, and returns that.
+    pub(super) async fn replace(mut self, list: &MemberList, imported_at: Timestamp) -> Result<String, StoreError> {
         let version = HEXLOWER.encode(&random_bytes::<8>().map_err(|error| StoreError::Unavailable(error.to_string()))?);
         let (total, mut parts, mut part) = (list.members.len() as u64, 0, Vec::new());
         for (done, member) in (1..).zip(&list.members) {
@@ -107,14 +107,14 @@ impl<'a> Writer<'a> {
                 jobs::report(done, total);
             }
         }
-        let summary = Summary { version, imported_at: now, members: total, parts, groups: list.groups.clone() };
+        let summary = Summary { version, imported_at, members: total, parts, groups: list.groups.clone() };
         self.write(vec![put(key(SUMMARY_PATH)?, to_json(&summary)?)]).await?;
-        self.current = Some(summary.version);
+        self.current = Some(summary.version.clone());
         // The import has succeeded whatever happens now, and the next writer sweeps again.
         if let Err(error) = ignore_overtaken(self.sweep().await) {
             tracing::warn!(%error, "the previous member list stays in the store until the next import");
         }
-        Ok(())
+        Ok(summary.version)
     }
 
     /// Deletes the list.

@@ -308,7 +308,7 @@ async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, St
 }
 
 /// Checks that late voters can be added.
-pub(super) fn check_extendable(election: &ElectionState) -> Result<(), Problem> {
+pub(crate) fn check_extendable(election: &ElectionState) -> Result<(), Problem> {
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
         Phase::Scheduled | Phase::Open => Ok(()),

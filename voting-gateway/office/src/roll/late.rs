@@ -13,6 +13,7 @@ use super::issue::refused_list;
 use super::plan::Edit;
 use super::progress::Progress;
 use super::service::Rolls;
+use super::voter::is_default;
 use super::{List, Voter};
 use crate::accounts::Account;
 use crate::codes::Code;
@@ -28,6 +29,9 @@ pub struct LateVoters {
     pub voters: Vec<Voter>,
     /// The public reason why they were not on the roll.
     pub reason: String,
+    /// Whether the approval also mails their invitations.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub are_invited: bool,
 }
 
 impl Proposal for LateVoters {
@@ -43,6 +47,23 @@ impl Rolls {
         list: &List,
         reason: &str,
     ) -> Result<Request<LateVoters>, Problem> {
+        self.proposals.propose(election.id(), account, self.late_voters(election, list, reason).await?).await
+    }
+
+    /// Like [`Self::request_late_voters`], for voters who are to be invited as soon as they are on the roll.
+    pub(crate) async fn request_invited_late_voters(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        list: &List,
+        reason: &str,
+    ) -> Result<Request<LateVoters>, Problem> {
+        let proposal = LateVoters { are_invited: true, ..self.late_voters(election, list, reason).await? };
+        self.proposals.propose(election.id(), account, proposal).await
+    }
+
+    /// Checks that the new voters on a list can be added, and returns the proposal to add them.
+    async fn late_voters(&self, election: &ElectionState, list: &List, reason: &str) -> Result<LateVoters, Problem> {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
         check_line(reason, MAX_REASON_BYTES)
@@ -67,7 +88,7 @@ impl Rolls {
             more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),
         }
         self.assign_late_voters(election, &mut voters).await?;
-        self.proposals.propose(id, account, LateVoters { voters, reason: reason.to_owned() }).await
+        Ok(LateVoters { voters, reason: reason.to_owned(), are_invited: false })
     }
 
     /// Answers a request. An approval adds the voters; if that fails, approving again resumes it.
@@ -82,7 +103,7 @@ impl Rolls {
         match self.proposals.answer(id, account, number, agrees, check).await? {
             Resolution::Settled(request) => Ok(request),
             Resolution::Agreed(request, version) => {
-                let LateVoters { voters, reason } = &request.proposal;
+                let LateVoters { voters, reason, .. } = &request.proposal;
                 self.edit_roll(id, &Edit::Extend { voters, reason }, &Progress::default()).await?;
                 self.proposals.settle(id, request, version).await
             }

@@ -12,7 +12,7 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use super::contact::{ContactMethod, LetterMark, MARK_BYTES};
 use super::directory::Person;
 use super::service::Rolls;
-use super::tag;
+use super::{Voter, tag};
 use crate::store::BUCKETS;
 
 /// The number of voters per contact method.
@@ -62,6 +62,14 @@ impl Rolls {
         let directory = self.directories.get(self.store.as_ref(), election).await?;
         let sent_letters = sent_letters(self.store.as_ref(), election).await?;
         Ok(Reach::new(directory.people().iter(), sends_mail, &sent_letters))
+    }
+
+    /// Whether a letter with a voter's current code is marked as sent.
+    pub(crate) async fn is_letter_out(&self, election: ElectionId, voter: &Voter) -> Result<bool, StoreError> {
+        let mark = LetterMark::of(voter);
+        let bucket = BUCKETS.chars().nth(mark.bucket()).unwrap_or('0');
+        let found = self.store.get(&key_of(election, bucket)?).await?;
+        Ok(found.is_some_and(|found| found.value.as_chunks::<MARK_BYTES>().0.contains(&mark.0)))
     }
 
     /// Marks all needed letters as sent, or clears all marks.

@@ -85,6 +85,13 @@ convert!(it: full::SecrecyModel => view::SecrecyModel {
 convert!(it: full::ErasureStatus => view::ErasureStatus {
     erased_at due_at hold report;
 });
+convert!(it: full::MemberChanges => view::MemberChanges {
+    replaces joined changed left total columns dropped_columns;
+});
+convert!(it: full::MemberReview => view::MemberReview {
+    reading;
+    changes: it.changes.map(Into::into),
+});
 convert!(it: full::MemberErased => view::MemberErased {
     still_on remains;
 });

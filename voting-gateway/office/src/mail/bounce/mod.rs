@@ -33,7 +33,7 @@ use super::pause::Pause;
 use super::queue::{self, Delivery, DeliveryStatus, GLOBAL_TAG, truncate_reason};
 use super::sender::MAX_ATTEMPTS;
 use super::service::Mail;
-use super::trustees;
+use super::{link_mail, trustees};
 use crate::problem::Problem;
 
 const FOLDER_INTERVAL: Duration = Duration::from_secs(10);
@@ -92,6 +92,11 @@ impl Mail {
         let trouble = if let (Cause::Sender(trouble), false) = (*cause, is_forwarded) { Some(trouble) } else { None };
         let is_unreachable =
             *cause == Cause::Address && self.rolls.set_undeliverable(id.election, &voter.label, address, Some(&reason)).await?;
+
+        if id.number == link_mail::BOUNCE_NUMBER {
+            self.note_return(id.election, &voter.label, address, &reason).await?;
+            return Ok(u32::from(is_unreachable));
+        }
 
         let (now, post) = (self.clock.now(), &self.configured);
         let became = |sent: &Delivery| match trouble {

@@ -1,0 +1,228 @@
+//! `voting members card`, `send`, `code` and `enrol`: help for a member who cannot vote.
+
+use serde_json::json;
+use voting_client::office::{Election, Members};
+use voting_gateway::api::{
+    CardElection, CardEvent, CardEventKind, CardLink, CardMissing, CardVoter, MemberCard, MemberRecord, RollAddition, VoterFacts,
+};
+
+use crate::context::Context;
+use crate::exit::{CliError, Exit, Result};
+use crate::naming::managed;
+use crate::output::{fields, sanitize};
+
+/// Show where one member stands in each current election, and what was sent to them (organisers).
+///
+/// It also shows who has seen their code. With --election, it takes any voter of that election, in whatever phase it is.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members card 1042
+  voting members card ada@example.org --election \"Board 2026\"")]
+pub(super) struct CardArgs {
+    /// Their member number or email address
+    member: String,
+    /// Only this election or meeting: its title, its id, or a prefix of either
+    #[arg(long, short, value_name = "ELECTION")]
+    election: Option<String>,
+}
+
+/// Mail one member their voting link again (organisers).
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members send 1042 --election \"Board 2026\"
+  voting members send 1042 --election \"Board 2026\" --email ada@example.net --new-link")]
+pub(super) struct SendArgs {
+    #[command(flatten)]
+    who: VoterArgs,
+    /// First correct their email address on this election's roll
+    #[arg(long, value_name = "ADDRESS")]
+    email: Option<String>,
+    /// First replace their link, so that the earlier ones stop working
+    #[arg(long)]
+    new_link: bool,
+}
+
+/// Show one member's access code and link (organisers).
+///
+/// Check first who is asking: anyone who has the code can vote in that member's place. The audit log and the member's card record
+/// that you have seen it.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members code 1042 --election \"Board 2026\"")]
+pub(super) struct CodeArgs {
+    #[command(flatten)]
+    who: VoterArgs,
+    /// Replace their link and show the new one; the earlier ones stop working
+    #[arg(long)]
+    new_link: bool,
+}
+
+/// Put one member of the member list on an election's roll (organisers).
+///
+/// Once the election is announced, this needs a reason, and another organiser must agree. If invitations were mailed, the member
+/// then gets theirs.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members enrol 1042 --election \"Board 2026\" --reason \"Joined in May\"")]
+pub(super) struct EnrolArgs {
+    #[command(flatten)]
+    who: VoterArgs,
+    /// The reason why they were not on the roll, which is public
+    #[arg(long, value_name = "TEXT")]
+    reason: Option<String>,
+}
+
+#[derive(Debug, clap::Args)]
+struct VoterArgs {
+    /// Their member number or email address
+    member: String,
+    /// The election or meeting: its title, its id, or a prefix of either
+    #[arg(long, short, value_name = "ELECTION")]
+    election: String,
+}
+
+impl VoterArgs {
+    /// Finds the member on the roll, which may know them by a former number.
+    async fn find(&self, context: &Context) -> Result<(Election, CardVoter)> {
+        let election = managed(&context.client()?, &self.election).await?;
+        let voter = election.card(&self.member).await?.elections.pop().and_then(|part| part.voter).ok_or_else(|| {
+            let what = format!("`{}` is not on the roll", sanitize(&self.member));
+            CliError::new(Exit::Refused, what, "`voting members enrol` adds them").with_code("unknown_voter")
+        })?;
+        Ok((election, voter))
+    }
+}
+
+pub(super) async fn card(args: CardArgs, members: &Members, context: &Context) -> Result<()> {
+    let card = match &args.election {
+        Some(election) => managed(&context.client()?, election).await?.card(&args.member).await?,
+        None => members.card(&args.member).await?,
+    };
+    context.out.result(&card, || describe(&card))
+}
+
+pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
+    let (election, voter) = args.who.find(context).await?;
+    if args.email.is_some() {
+        election.correct_voter(&voter.label, &VoterFacts { email: args.email, ..VoterFacts::default() }).await?;
+    }
+    if args.new_link {
+        election.replace_link(&voter.label).await?;
+    }
+    let queued = election.mail_link(&voter.label).await?;
+    let address = sanitize(queued.email.as_deref().unwrap_or_default());
+    context.out.result(&queued, || format!("The link is on its way to {address}. `voting members card` shows what becomes of it."))
+}
+
+pub(super) async fn code(args: CodeArgs, context: &Context) -> Result<()> {
+    let (election, voter) = args.who.find(context).await?;
+    let to = if args.new_link { election.replace_link(&voter.label).await? } else { election.hand_out_link(&voter.label).await? };
+    // A gateway without a public URL gives only the path.
+    let link = if to.link.starts_with('/') { format!("{}{}", election.client().address(), to.link) } else { to.link.clone() };
+    context.out.note("Give this to nobody else: anyone who has it can vote in this person's place.");
+    context.out.result(&json!({ "label": to.label, "name": to.name, "code": to.code, "link": link }), || {
+        fields(&[("for", who(&to.label, &to.name)), ("code", to.code.clone()), ("link", link.clone())])
+    })
+}
+
+pub(super) async fn enrol(args: EnrolArgs, context: &Context) -> Result<()> {
+    let election = managed(&context.client()?, &args.who.election).await?;
+    let mut addition = RollAddition::new(args.who.member);
+    addition.reason = args.reason;
+    let part = election.add_member(&addition).await?;
+    context.out.result(&part, || describe_election(&part))
+}
+
+fn who(label: &str, name: &str) -> String {
+    format!("{label} {name}").trim_end().to_owned()
+}
+
+pub(super) fn describe_member(member: &MemberRecord) -> String {
+    let groups: Vec<_> = member.groups.iter().map(ToString::to_string).collect();
+    let mut rows = vec![
+        ("member", who(&member.label, &member.name)),
+        ("formerly", member.former_labels.join(", ")),
+        ("email", member.email.clone().unwrap_or_default()),
+        ("postal", member.postal.as_deref().unwrap_or_default().replace('\n', ", ")),
+        ("votes", member.weight.clone()),
+        ("language", member.language.clone().unwrap_or_default()),
+        ("groups", groups.join("; ")),
+    ];
+    rows.retain(|(_, value)| !value.is_empty());
+    fields(&rows)
+}
+
+fn describe(card: &MemberCard) -> String {
+    let mut text = match &card.member {
+        Some(member) => describe_member(member),
+        None => format!("{} is not in the member list.\n", who(&card.label, &card.name)),
+    };
+    if card.elections.is_empty() {
+        text += "\nYou run no current election or meeting.\n";
+    }
+    for election in &card.elections {
+        text += &format!("\n{}", describe_election(election));
+    }
+    text
+}
+
+fn describe_election(election: &CardElection) -> String {
+    let lines = match (&election.voter, &election.missing) {
+        (Some(voter), _) => standing(voter).into_iter().chain(voter.history.iter().map(event)).collect(),
+        (None, Some(missing)) => vec![how_to_add(&election.id, missing)],
+        (None, None) => Vec::new(),
+    };
+    let lines: String = lines.iter().map(|line| format!("  {line}\n")).collect();
+    format!("{} ({})\n{lines}", election.title, election.phase)
+}
+
+fn how_to_add(election: &str, missing: &CardMissing) -> String {
+    match missing.request {
+        Some(number) => format!("They can vote once another organiser agrees: voting voters late {election} --agree {number}"),
+        None if missing.can_be_added => "Not on the roll. `voting members enrol` adds them.".to_owned(),
+        None => "Not on the roll, and nobody can be added any more.".to_owned(),
+    }
+}
+
+fn standing(voter: &CardVoter) -> Vec<String> {
+    let facts = [
+        voter.has_voted.map(|has_voted| if has_voted { "Has voted." } else { "Has not voted." }),
+        voter.is_present.map(|is_present| if is_present { "Checked in." } else { "Not checked in." }),
+        voter.has_no_question.then_some("Every question is for a group that they are not in."),
+        voter.is_letter_out.then_some("Their letter is marked as sent."),
+        match voter.link {
+            CardLink::OwnKey => Some("Their key was made elsewhere, so this server has no code for them."),
+            CardLink::Frozen => Some("The roll is frozen, so their code admits no further device."),
+            CardLink::NoAddress => Some("They have no email address."),
+            _ => None,
+        },
+    ];
+    let facts: Vec<_> = facts.into_iter().flatten().collect();
+    let mut lines = vec![format!("On the roll as {}. {}", who(&voter.label, &voter.name), facts.join(" ")).trim_end().to_owned()];
+    lines.extend(voter.undeliverable.iter().map(|reason| format!("Mail does not reach them: {reason}")));
+    lines
+        .extend(voter.outdated.iter().map(|fact| format!("The member list has another address: {}", fact.new.replace('\n', ", "))));
+    lines
+}
+
+fn event(event: &CardEvent) -> String {
+    let what = match event.kind {
+        CardEventKind::Invitation => "invitation",
+        CardEventKind::Reminder => "reminder",
+        CardEventKind::Correction => "correction",
+        CardEventKind::Result => "result",
+        CardEventKind::LinkSent => "link mailed",
+        CardEventKind::LinkRequested => "link mailed on request",
+        CardEventKind::CodeShown => "code shown",
+        CardEventKind::LetterPrinted => "letter printed",
+        CardEventKind::LinkReplaced => "link replaced",
+        _ => "something else",
+    };
+    let parts = [(" to ", &event.email), (" by ", &event.by), (": ", &event.state), (", ", &event.reason)];
+    let details: String = parts.iter().filter_map(|(before, part)| Some(format!("{before}{}", part.as_deref()?))).collect();
+    format!("{}  {what}{details}", event.at)
+}

@@ -1,0 +1,157 @@
+//! `voting members add`, `edit` and `remove`: one entry of the member list.
+
+use serde_json::json;
+use voting_client::office::Members;
+use voting_gateway::api::{MemberDetails, MemberGroup, MemberRecord, MemberSaved, OutdatedRoll};
+
+use super::card::describe_member;
+use crate::consent::Consent;
+use crate::exit::{CliError, Exit, Result};
+use crate::output::{Output, sanitize};
+
+const NEXT_IMPORT: &str = "The next import replaces the whole list, so make this change in your own file too.";
+
+/// Add one member to the member list (administrators).
+///
+/// The details are checked like a line of an import. No roll changes: `voting members enrol` adds the member to an election.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members add 1042 --name \"Ada Lovelace\" --email ada@example.org --group Section=Rowing
+  voting members add ada@example.org --name \"Ada Lovelace\"")]
+pub(super) struct AddArgs {
+    /// Their member number, or their email address if they have none
+    member: String,
+    #[command(flatten)]
+    details: DetailArgs,
+}
+
+/// Change one member in the member list (administrators).
+///
+/// Whatever you leave out stays as it is, and an empty value clears it. A member whose number changes stays the same person for
+/// the elections that already have them.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members edit 1042 --email ada@example.net --update-rolls
+  voting members edit 1042 --number 1024 --group Section=Tennis")]
+pub(super) struct EditArgs {
+    /// Their member number, or their email address if they have none
+    member: String,
+    /// Their new member number
+    #[arg(long)]
+    number: Option<String>,
+    #[command(flatten)]
+    details: DetailArgs,
+    /// Also give a changed address to the current elections that have the old one; on its own, to all that have another
+    #[arg(long)]
+    update_rolls: bool,
+}
+
+/// Remove one member from the member list (administrators).
+///
+/// Elections keep their rolls. `voting members erase` also clears the server's files of the member.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting members remove 1042")]
+pub(super) struct RemoveArgs {
+    /// Their member number, or their email address if they have none
+    member: String,
+    #[command(flatten)]
+    consent: Consent,
+}
+
+#[derive(Debug, clap::Args)]
+struct DetailArgs {
+    /// Their name
+    #[arg(long)]
+    name: Option<String>,
+    /// Their email address
+    #[arg(long, value_name = "ADDRESS")]
+    email: Option<String>,
+    /// A line of their postal address; repeat it for more
+    #[arg(long, value_name = "LINE")]
+    postal: Vec<String>,
+    /// How many votes their ballot counts for, such as 2 or 12.5
+    #[arg(long, value_name = "VOTES")]
+    weight: Option<String>,
+    /// The language of their mails and letters, such as de
+    #[arg(long, value_name = "CODE")]
+    language: Option<String>,
+    /// A group that they are in; repeat it for more. It replaces their other groups of that column
+    #[arg(long = "group", value_name = "COLUMN=VALUE")]
+    groups: Vec<MemberGroup>,
+}
+
+impl DetailArgs {
+    /// Returns `details` with what the options say.
+    fn over(self, mut details: MemberDetails) -> MemberDetails {
+        details.name = self.name.or(details.name);
+        details.email = self.email.or(details.email);
+        details.weight = self.weight.or(details.weight);
+        details.language = self.language.or(details.language);
+        if !self.postal.is_empty() {
+            details.postal = Some(self.postal.join("\n"));
+        }
+        details.groups.retain(|old| self.groups.iter().all(|new| new.column.to_lowercase() != old.column.to_lowercase()));
+        details.groups.extend(self.groups);
+        details
+    }
+}
+
+pub(super) async fn add(args: AddArgs, members: &Members, out: &Output) -> Result<()> {
+    print(&members.add(&args.member, &args.details.over(MemberDetails::default())).await?, out)
+}
+
+pub(super) async fn edit(args: EditArgs, members: &Members, out: &Output) -> Result<()> {
+    let read = members.get(&args.member).await?.ok_or_else(|| unknown(&args.member))?;
+    let mut details = args.details.over(read.clone().into());
+    details.number = args.number.or(details.number);
+    let mut saved = members.replace(&read, &details).await?;
+    if args.update_rolls {
+        let rolls = if saved.has_changed { std::mem::take(&mut saved.outdated_rolls) } else { differing(members, &read).await? };
+        for roll in rolls {
+            members.update_roll(&roll).await?;
+            out.note(format!("`{}` has the new address now.", sanitize(&roll.title)));
+        }
+    }
+    for roll in &saved.outdated_rolls {
+        let (title, label) = (sanitize(&roll.title), sanitize(&saved.member.label));
+        out.warn(format!("`{title}` still has the old address. To update it: voting members edit {label} --update-rolls"));
+    }
+    print(&saved, out)
+}
+
+/// Returns the current rolls that have another address for a member than the list has.
+async fn differing(members: &Members, member: &MemberRecord) -> Result<Vec<OutdatedRoll>> {
+    let mut rolls = Vec::new();
+    for election in members.card(&member.label).await?.elections {
+        if let Some(voter) = election.voter.filter(|voter| !voter.outdated.is_empty()) {
+            let mut roll = OutdatedRoll::default();
+            (roll.election, roll.title, roll.label, roll.facts) = (election.id, election.title, voter.label, voter.outdated);
+            rolls.push(roll);
+        }
+    }
+    Ok(rolls)
+}
+
+pub(super) async fn remove(args: RemoveArgs, members: &Members, out: &Output) -> Result<()> {
+    let member = sanitize(&args.member);
+    args.consent.confirm(out, &format!("Remove {member} from the member list?"), "the list stays as it is")?;
+    if !members.remove(&args.member).await? {
+        return Err(unknown(&args.member));
+    }
+    out.note(NEXT_IMPORT);
+    out.result(&json!({ "removed": args.member }), || format!("Removed {member} from the member list."))
+}
+
+fn print(saved: &MemberSaved, out: &Output) -> Result<()> {
+    out.note(if saved.has_changed { NEXT_IMPORT } else { "The member list has not changed." });
+    out.result(saved, || describe_member(&saved.member))
+}
+
+fn unknown(member: &str) -> CliError {
+    let what = format!("the member list has no member `{}`", sanitize(member));
+    CliError::new(Exit::Refused, what, "`voting members list --search WORDS` finds their number").with_code("unknown_member")
+}

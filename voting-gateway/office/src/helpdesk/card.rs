@@ -1,0 +1,156 @@
+//! Puts a member's card together.
+
+use std::sync::Arc;
+
+use voting_api::{CardElection, CardLink, CardMissing, CardVoter, MemberCard, RollPlace, VoterStanding, VotingStatus};
+use voting_core::election::Phase;
+use voting_core::state::ElectionState;
+
+use super::service::{Helpdesk, Runs, outdated};
+use crate::codes::Code;
+use crate::ledger::members::own_key;
+use crate::members::Known;
+use crate::problem::Problem;
+use crate::roll::columns::display_address;
+use crate::roll::{Voter, check_changeable, check_extendable, typed_label};
+
+impl Helpdesk {
+    /// Returns the card of the person with this number or address, for all current elections that the caller runs.
+    pub async fn card(&self, typed: &str, runs: Runs<'_>) -> Result<MemberCard, Problem> {
+        let label = typed_label(typed);
+        let member = self.members.known(&label).await?;
+        let mut found = Vec::new();
+        for election in self.current(runs) {
+            let voter = match &member {
+                Some(member) => self.on_roll(&election, member).await?,
+                None => self.named(&election, &label).await?,
+            };
+            found.push((election, voter));
+        }
+        self.assemble(member, found).await
+    }
+
+    /// Returns their card for one election, in any phase. Here the roll's own labels come first.
+    pub async fn card_in(&self, typed: &str, election: Arc<ElectionState>) -> Result<MemberCard, Problem> {
+        let label = typed_label(typed);
+        let (member, voter) = (self.members.known(&label).await, self.named(&election, &label).await?);
+        let (member, voter) = match voter {
+            // An address that several members share may still be one voter's label.
+            Some(voter) => {
+                (member.or_else(|problem| if problem.is(Code::InvalidRequest) { Ok(None) } else { Err(problem) })?, Some(voter))
+            }
+            None => match member? {
+                Some(member) => {
+                    let voter = self.on_roll(&election, &member).await?;
+                    (Some(member), voter)
+                }
+                None => (None, None),
+            },
+        };
+        self.assemble(member, vec![(election, voter)]).await
+    }
+
+    /// Finds the voter who has this label, or else is the only one at this address.
+    pub(super) async fn named(&self, election: &ElectionState, label: &str) -> Result<Option<Voter>, Problem> {
+        match self.rolls.voter(election.id(), label).await? {
+            None if label.contains('@') => Ok(self.rolls.only_voter_at(election, label).await?),
+            found => Ok(found),
+        }
+    }
+
+    async fn assemble(
+        &self,
+        member: Option<Known>,
+        found: Vec<(Arc<ElectionState>, Option<Voter>)>,
+    ) -> Result<MemberCard, Problem> {
+        let mut card = MemberCard::default();
+        let on_a_roll = found.iter().find_map(|(_, voter)| voter.as_ref()).map(|voter| (voter.label.clone(), voter.name.clone()));
+        let listed = member.as_ref().map(|member| (member.record.label.clone(), member.record.name.clone()));
+        let nobody = || Problem::new(Code::UnknownMember, "neither the member list nor a current roll has this number or address");
+        (card.label, card.name) = listed.or(on_a_roll).ok_or_else(nobody)?;
+        for (election, voter) in found {
+            // Somebody who is in no member list cannot be added to a roll from it.
+            if voter.is_some() || member.is_some() {
+                card.elections.push(self.part(&election, member.as_ref(), voter).await?);
+            }
+        }
+        card.member = member.map(|member| member.record);
+        Ok(card)
+    }
+
+    /// Returns the part of a card that is about one election.
+    pub(super) async fn part(
+        &self,
+        election: &ElectionState,
+        member: Option<&Known>,
+        voter: Option<Voter>,
+    ) -> Result<CardElection, Problem> {
+        let mut part = CardElection::default();
+        part.id = election.id().to_string();
+        part.title = election.definition().title.clone();
+        part.is_meeting = election.is_meeting();
+        part.phase = election.phase().to_string();
+        match (voter, member) {
+            (Some(voter), _) => part.voter = Some(self.entry(election, member, voter).await?),
+            (None, Some(member)) => part.missing = Some(self.missing(election, member).await?),
+            (None, None) => {}
+        }
+        Ok(part)
+    }
+
+    async fn entry(&self, election: &ElectionState, member: Option<&Known>, voter: Voter) -> Result<CardVoter, Problem> {
+        let (id, phase, mut entry) = (election.id(), election.phase(), CardVoter::default());
+        if let Some(secret) = self.rolls.keyring().load(id).await? {
+            let (pseudonym, place) =
+                (secret.pseudonym(&voter.label), RollPlace::Listed(Some(self.rolls.entitlement(election, &voter))));
+            let standing = VoterStanding::of_voter(election, election, Some(&pseudonym), place, &|_| true);
+            let has_ballots = matches!(phase, Phase::Open | Phase::Closed | Phase::Tallied | Phase::Published);
+            entry.has_key = own_key(election, &pseudonym).is_some();
+            entry.has_voted = (has_ballots && !election.is_meeting()).then_some(standing.voted.is_some());
+            entry.is_present =
+                (phase == Phase::Open && election.is_meeting()).then(|| election.attendance().is_present(&pseudonym));
+            entry.has_no_question = !election.is_meeting() && standing.status == VotingStatus::NoQuestion;
+            entry.audit_id = Some(self.rolls.audit_id(id, &voter.label).await?);
+        }
+        entry.link = self.way_to(election, &voter).await?;
+        entry.is_letter_out = self.rolls.is_letter_out(id, &voter).await?;
+        entry.history = self.events(id, &voter).await?;
+        if let Some(member) = member {
+            entry.outdated = outdated(&voter, &member.record);
+            // A roll from another file may know more than the list does.
+            entry.outdated.retain(|fact| !fact.new.is_empty());
+        }
+        entry.email = voter.mail_address().map(display_address);
+        (entry.label, entry.name, entry.postal, entry.undeliverable) = (voter.label, voter.name, voter.postal, voter.undeliverable);
+        Ok(entry)
+    }
+
+    /// Says how a voter's link can get to them.
+    pub(super) async fn way_to(&self, election: &ElectionState, voter: &Voter) -> Result<CardLink, Problem> {
+        let can_send = self.mail.can_send().await?;
+        Ok(match election.phase() {
+            _ if voter.key.is_some() => CardLink::OwnKey,
+            Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled => CardLink::Over,
+            _ if election.frozen_roll().is_some() => CardLink::Frozen,
+            Phase::Draft | Phase::Ready => CardLink::NotAnnounced,
+            _ if !can_send => CardLink::NoMailServer,
+            _ if voter.mail_address().is_none() => CardLink::NoAddress,
+            Phase::Scheduled | Phase::Open => CardLink::Mailable,
+        })
+    }
+
+    pub(super) async fn missing(&self, election: &ElectionState, member: &Known) -> Result<CardMissing, Problem> {
+        let mut missing = CardMissing::default();
+        missing.needs_approval = check_extendable(election).is_ok();
+        missing.can_be_added = missing.needs_approval || check_changeable(election).is_ok();
+        if missing.needs_approval {
+            let requests = self.rolls.late_requests(election.id()).await?;
+            let waiting = requests.into_iter().find(|request| {
+                request.answer.as_ref().is_none_or(|answer| answer.agrees && !answer.is_done)
+                    && request.proposal.voters.iter().any(|voter| member.labels.contains(&voter.label))
+            });
+            (missing.request, missing.asked_by) = waiting.map(|request| (request.number, request.asked.name)).unzip();
+        }
+        Ok(missing)
+    }
+}

@@ -1,0 +1,52 @@
+//! Gets one voter's link to them, and records that in their history.
+
+use voting_api::{CardEvent, CardLink};
+use voting_core::state::ElectionState;
+
+use super::history::of_help;
+use super::service::{Helpdesk, name_of};
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::mail::Deed;
+use crate::problem::Problem;
+use crate::roll::{Correction, Voter};
+
+impl Helpdesk {
+    /// Mails a voter their link, in the words of the last invitation. It also tries an address that has failed before.
+    pub async fn send_link(&self, election: &ElectionState, label: &str, account: &Account) -> Result<CardEvent, Problem> {
+        let voter = self.rolls.voter_with_link(election, label).await?;
+        match self.way_to(election, &voter).await? {
+            CardLink::Mailable => Ok(of_help(&self.mail.mail_link(election.id(), &voter, Some(name_of(account))).await?)),
+            CardLink::NoMailServer => Err(Code::NoMailServer.into()),
+            CardLink::NoAddress => {
+                Err(Problem::new(Code::InvalidVoter, "this voter has no email address: add one, or print their letter"))
+            }
+            _ => {
+                let detail = format!("the election is {}; links are mailed from its announcement to its end", election.phase());
+                Err(Problem::new(Code::WrongPhase, detail))
+            }
+        }
+    }
+
+    /// Returns the voter whose code an organiser is about to see. If that cannot be recorded, they do not see it.
+    pub async fn hand_out(
+        &self,
+        election: &ElectionState,
+        label: &str,
+        account: &Account,
+        is_for_letter: bool,
+    ) -> Result<Voter, Problem> {
+        let voter = self.rolls.voter_with_link(election, label).await?;
+        let deed = if is_for_letter { Deed::LetterPrinted } else { Deed::CodeShown };
+        self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), deed).await?;
+        Ok(voter)
+    }
+
+    /// Gives a voter a new link. Their earlier ones stop working.
+    pub async fn replace_link(&self, election: &ElectionState, label: &str, account: &Account) -> Result<Voter, Problem> {
+        let correction = Correction { has_new_link: true, ..Correction::default() };
+        let voter = self.rolls.correct_voter(election.id(), label, &correction).await?;
+        self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), Deed::LinkReplaced).await?;
+        Ok(voter)
+    }
+}

@@ -1,0 +1,121 @@
+//! Changes a member in the list, and takes members from the list onto a roll.
+
+use voting_api::{CardElection, CardLink, MemberGroup, MemberSaved, OutdatedRoll, RollAddition};
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::service::{Helpdesk, Runs, name_of, outdated};
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::members::{Known, MemberEdit, Saved};
+use crate::problem::Problem;
+use crate::proposals::Request;
+use crate::roll::{LateVoters, List, check_changeable, typed_label};
+
+impl Helpdesk {
+    /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address.
+    pub async fn save(&self, edit: MemberEdit, runs: Runs<'_>) -> Result<MemberSaved, Problem> {
+        self.check_unclaimed(&edit).await?;
+        let Saved { before, after } = self.members.put(edit).await?;
+        let mut saved = MemberSaved::default();
+        saved.is_new = before.is_none();
+        saved.has_changed = before.as_ref().is_none_or(|before| before.record.version != after.record.version);
+        let has_moved = |before: &Known| before.record.email != after.record.email || before.record.postal != after.record.postal;
+        if let Some(before) = before.filter(has_moved) {
+            for election in self.current(runs) {
+                saved.outdated_rolls.extend(self.outdated_roll(&election, &before, &after).await?);
+            }
+        }
+        saved.member = after.record;
+        Ok(saved)
+    }
+
+    async fn outdated_roll(
+        &self,
+        election: &ElectionState,
+        before: &Known,
+        after: &Known,
+    ) -> Result<Option<OutdatedRoll>, Problem> {
+        let Some(voter) = self.on_roll(election, before).await? else { return Ok(None) };
+        // An address that already differed was chosen for this election.
+        let chosen = outdated(&voter, &before.record);
+        let mut roll = OutdatedRoll::default();
+        roll.facts = outdated(&voter, &after.record);
+        roll.facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
+        (roll.election, roll.title, roll.label) = (election.id().to_string(), election.definition().title.clone(), voter.label);
+        Ok(Some(roll).filter(|roll| !roll.facts.is_empty()))
+    }
+
+    /// Refuses a label by which a current roll still knows another member. Their cards would lead to one and the same code.
+    async fn check_unclaimed(&self, edit: &MemberEdit) -> Result<(), Problem> {
+        let label = edit.label();
+        let Some(other) = self.members.formerly(label).await?.filter(|other| !edit.is_about(other)) else { return Ok(()) };
+        for election in self.current(&|_| true) {
+            if self.rolls.voter(election.id(), label).await?.is_some() {
+                let detail =
+                    format!("a current roll still knows the member `{other}` as `{label}`: wait until that election is over");
+                return Err(Problem::new(Code::MemberExists, detail));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the members in these groups as voters for a roll. Whoever it has under a former label keeps that, and gets no
+    /// second vote.
+    pub async fn voters_for(&self, election: ElectionId, groups: Vec<MemberGroup>) -> Result<List, Problem> {
+        let (mut list, renamed) = (self.members.voters(groups).await?, self.members.renamed().await?);
+        for voter in &mut list.voters {
+            let Some(labels) = renamed.get(&voter.label) else { continue };
+            let Some(known) = self.first_of(election, labels).await? else { continue };
+            let label = std::mem::replace(&mut voter.label, known.label);
+            if voter.email.is_none() && label != voter.label && label.contains('@') {
+                voter.email = Some(label);
+            }
+        }
+        Ok(list)
+    }
+
+    /// Puts a member on a draft's roll, or asks a second organiser to add them to an announced one. It is safe to repeat.
+    pub async fn add_to_roll(
+        &self,
+        election: &ElectionState,
+        addition: &RollAddition,
+        account: &Account,
+    ) -> Result<CardElection, Problem> {
+        let member = self.members.known(&typed_label(&addition.member)).await?.ok_or(Code::UnknownMember)?;
+        if self.on_roll(election, &member).await?.is_none() && self.missing(election, &member).await?.request.is_none() {
+            let mut list = List::default();
+            member.voter.clone().copy_into(&mut list);
+            if check_changeable(election).is_ok() {
+                self.rolls.enrol(election.id(), &list).await?;
+            } else {
+                let reason = addition.reason.as_deref().unwrap_or_default();
+                self.rolls.request_invited_late_voters(election, account, &list, reason).await?;
+            }
+        }
+        let voter = self.on_roll(election, &member).await?;
+        self.part(election, Some(&member), voter).await
+    }
+
+    /// Answers a request for late voters. An approval also mails their invitations, if the request says so and the others have
+    /// had theirs. Approving again resumes that too.
+    pub async fn answer_late_voters(
+        &self,
+        election: &ElectionState,
+        account: &Account,
+        number: u32,
+        agrees: bool,
+    ) -> Result<Request<LateVoters>, Problem> {
+        let id = election.id();
+        let request = self.rolls.answer_late_voters(id, account, number, agrees).await?;
+        if agrees && request.proposal.are_invited && self.mail.has_mailed_links(id).await? {
+            for voter in &request.proposal.voters {
+                let is_due = self.mail.deliveries_to(id, &voter.label).await?.is_empty();
+                if is_due && self.way_to(election, voter).await? == CardLink::Mailable {
+                    self.mail.mail_link(id, voter, Some(name_of(account))).await?;
+                }
+            }
+        }
+        Ok(request)
+    }
+}

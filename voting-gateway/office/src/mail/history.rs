@@ -1,0 +1,183 @@
+//! What was done for one voter apart from the mailings: their link was mailed, shown, printed or replaced.
+//!
+//! The audit log has the officials' part too, but it is one file for each gateway, and cannot be searched by voter. This record is
+//! in the store, under `help:H` of the election's mail tag, so it is backed up and erased with the delivery records.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
+use voting_core::time::Timestamp;
+
+use super::queue::{Delivery, DeliveryStatus, tag};
+use super::service::Mail;
+use crate::problem::Problem;
+use crate::secrets::sha256_hex;
+use crate::store::{from_json, to_json};
+
+/// The path prefix of these records.
+pub(super) const HISTORY_PREFIX: &str = "help:";
+/// Entries of each kind that are kept. The kinds count apart, so that a stranger's requests cannot push out who saw the code.
+const MAX_OF_A_KIND: usize = 20;
+/// Mails that organisers may send to one voter within the period. More would only fill a mailbox.
+const MAX_ORDERED: (usize, Duration) = (5, Duration::from_hours(1));
+
+/// One entry of a voter's history.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Help {
+    pub at: Timestamp,
+    /// The organiser's name. A mail that anybody may have asked for has none.
+    pub by: Option<String>,
+    pub deed: Deed,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Deed {
+    Mailed {
+        /// Connects the entry with the mail on the queue.
+        ticket: u32,
+        delivery: Delivery,
+    },
+    CodeShown,
+    LetterPrinted,
+    LinkReplaced,
+}
+
+impl Help {
+    /// Returns what became of it, if it is a mail.
+    pub fn delivery(&self) -> Option<&Delivery> {
+        if let Deed::Mailed { delivery, .. } = &self.deed { Some(delivery) } else { None }
+    }
+
+    fn is_like(&self, other: &Self) -> bool {
+        std::mem::discriminant(&self.deed) == std::mem::discriminant(&other.deed) && self.by.is_some() == other.by.is_some()
+    }
+}
+
+fn key(election: ElectionId, label: &str) -> Result<StoreKey, StoreError> {
+    StoreKey::new(tag(election), KeyClass::Account, format!("{HISTORY_PREFIX}{}", sha256_hex(label)))
+}
+
+/// Appends an entry, within the limits.
+fn append(history: &mut Vec<Help>, help: &Help) -> Result<(), Problem> {
+    let (most, period) = MAX_ORDERED;
+    let recent = history.iter().filter(|earlier| earlier.is_like(help) && help.at.since(earlier.at) < period).count();
+    if help.by.is_some() && help.delivery().is_some() && recent >= most {
+        let detail = format!("this voter was mailed their link {most} times in the last hour: show them the code instead");
+        return Err(Problem::too_many(detail, period));
+    }
+    if history.iter().filter(|earlier| earlier.is_like(help)).count() >= MAX_OF_A_KIND
+        && let Some(oldest) = history.iter().position(|earlier| earlier.is_like(help))
+    {
+        history.remove(oldest);
+    }
+    history.push(help.clone());
+    Ok(())
+}
+
+impl Mail {
+    /// Returns a voter's history, oldest first.
+    pub async fn history(&self, election: ElectionId, label: &str) -> Result<Vec<Help>, StoreError> {
+        self.store.get(&key(election, label)?).await?.map_or(Ok(Vec::new()), |found| from_json(&found.value))
+    }
+
+    /// Adds to a voter's history.
+    pub async fn note_help(&self, election: ElectionId, label: &str, by: Option<&str>, deed: Deed) -> Result<Help, Problem> {
+        let help = Help { at: self.clock.now(), by: by.map(str::to_owned), deed };
+        self.change_history(election, label, &|history| append(history, &help)).await?;
+        Ok(help)
+    }
+
+    /// Records what became of the mail with this ticket.
+    pub(super) async fn note_outcome(
+        &self,
+        (election, label): (ElectionId, &str),
+        wanted: u32,
+        address: Option<&str>,
+        became: &DeliveryStatus,
+    ) -> Result<(), Problem> {
+        let now = self.clock.now();
+        self.change_history(election, label, &|history| {
+            for help in history {
+                if let Deed::Mailed { ticket, delivery } = &mut help.deed
+                    && *ticket == wanted
+                {
+                    // The address may have been corrected while the mail waited.
+                    delivery.address = address.map(str::to_owned).or(delivery.address.take());
+                    (delivery.at, delivery.became) = (now, became.clone());
+                }
+            }
+            Ok(())
+        })
+        .await
+    }
+
+    /// Records that the last mail to this address has come back.
+    pub(super) async fn note_return(&self, election: ElectionId, label: &str, address: &str, reason: &str) -> Result<(), Problem> {
+        let last = self.history(election, label).await?.iter().rev().find_map(|help| match &help.deed {
+            Deed::Mailed { ticket, delivery } if delivery.address.as_deref() == Some(address) => Some(*ticket),
+            _ => None,
+        });
+        let Some(ticket) = last else { return Ok(()) };
+        self.note_outcome((election, label), ticket, None, &DeliveryStatus::Refused(reason.to_owned())).await
+    }
+
+    /// It writes only a change, so an outcome that comes after an erasure brings no record back.
+    async fn change_history(
+        &self,
+        election: ElectionId,
+        label: &str,
+        change: &(dyn Fn(&mut Vec<Help>) -> Result<(), Problem> + Sync),
+    ) -> Result<(), Problem> {
+        let key = key(election, label)?;
+        loop {
+            let (before, condition) = match self.store.get(&key).await? {
+                Some(found) => (from_json::<Vec<Help>>(&found.value)?, Condition::Version(found.version)),
+                None => (Vec::new(), Condition::Absent),
+            };
+            let mut history = before.clone();
+            change(&mut history)?;
+            if history == before {
+                return Ok(());
+            }
+            match self.store.put(key.clone(), to_json(&history)?, condition, None).await {
+                Err(StoreError::Conflict { .. }) => {} // somebody else has just added to it
+                written => return Ok(written?),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codes::Code;
+
+    fn mailed(by: Option<&str>) -> Help {
+        let (at, became) = (Timestamp::default(), DeliveryStatus::Sent);
+        let delivery = Delivery { label: "1".to_owned(), name: String::new(), address: None, link: 0, tries: 0, at, became };
+        Help { at, by: by.map(str::to_owned), deed: Deed::Mailed { ticket: 0, delivery } }
+    }
+
+    #[test]
+    fn requests_for_the_link_do_not_push_out_who_saw_the_code() {
+        let shown = Help { deed: Deed::CodeShown, ..mailed(Some("Olga")) };
+        let mut history = vec![shown.clone()];
+        for _ in 0..3 * MAX_OF_A_KIND {
+            append(&mut history, &mailed(None)).unwrap();
+        }
+        assert_eq!((history.len(), &history[0]), (MAX_OF_A_KIND + 1, &shown));
+    }
+
+    #[test]
+    fn organisers_cannot_flood_one_mailbox() {
+        let (mut history, mail) = (Vec::new(), mailed(Some("Olga")));
+        for _ in 0..MAX_ORDERED.0 {
+            append(&mut history, &mail).unwrap();
+        }
+        assert!(append(&mut history, &mail).unwrap_err().is(Code::TooManyRequests));
+        append(&mut history, &Help { at: mail.at.saturating_add(MAX_ORDERED.1), ..mail }).unwrap();
+    }
+}
