@@ -65,6 +65,9 @@ pub struct CardVoter {
     /// The address that this election's letter goes to, with line breaks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub postal: Option<String>,
+    /// The language of their mails and their letter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
     /// Why mail does not reach them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undeliverable: Option<String>,

@@ -121,7 +121,8 @@ impl Helpdesk {
             entry.outdated.retain(|fact| !fact.new.is_empty());
         }
         entry.email = voter.mail_address().map(display_address);
-        (entry.label, entry.name, entry.postal, entry.undeliverable) = (voter.label, voter.name, voter.postal, voter.undeliverable);
+        (entry.label, entry.name, entry.postal) = (voter.label, voter.name, voter.postal);
+        (entry.language, entry.undeliverable) = (voter.language, voter.undeliverable);
         Ok(entry)
     }
 
