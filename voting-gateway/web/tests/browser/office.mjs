@@ -7,11 +7,13 @@ const DAY = 86_400_000;
 
 export async function officeAt(url, person = PEOPLE.admin) {
   const token = await tokenOf(url, person);
+  /** Sends a string as CSV. */
   const api = async (method, path, body) => {
+    const isCsv = typeof body === 'string';
     const answer = await fetch(url + path, {
       method,
-      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
-      body: body && JSON.stringify(body),
+      headers: { 'content-type': isCsv ? 'text/csv' : 'application/json', authorization: `Bearer ${token}` },
+      body: isCsv ? body : body && JSON.stringify(body),
     });
     const value = await answer.json();
     if (!answer.ok) throw new Error(`${path}: ${answer.status} ${JSON.stringify(value)}`);

@@ -63,10 +63,10 @@ export function TaskButton({ action, task, election, voted, isMain = false }: Ta
   }
 }
 
-const PAGES = { check: '/edit?step=check', write: '/mail', remind: '/mail', letters: '/letters', paper: '/paper', ballots: '/paper/ballots' } as const;
+const PAGES = { check: '/edit?step=check', write: '/mail', remind: '/mail?kind=reminder', letters: '/letters', paper: '/paper', ballots: '/paper/ballots' } as const;
 
 /** Lets the organiser record that the letters were posted. */
-function LettersButton({ id, out }: { id: string; out: boolean }): ReactNode {
+export function LettersButton({ id, out }: { id: string; out: boolean }): ReactNode {
   const t = useTranslations('admin.tasks.deeds');
   const queries = useQueryClient();
   const noting = useMutation({ mutationFn: () => noteLetters(id, out), onSuccess: (reach) => queries.setQueryData(reachQuery(id).queryKey, reach) });

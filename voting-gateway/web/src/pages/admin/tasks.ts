@@ -46,6 +46,8 @@ export interface TaskInputs {
   /** Known only if people are trustees. */
   secrecy?: Pick<SecrecyStatus, 'shared_key' | 'mixes'>;
   voted: number;
+  /** With those whose paper ballot counts, once the result says how many they are. */
+  votedInAll?: number;
   roll: number;
   reach: Reach;
   mails: Pick<Mailings, 'can_send' | 'mailings'>;
@@ -171,8 +173,9 @@ function lettersTask({ election: { phase }, reach: { by_letter: all, letters_out
 /** Returns the total number of reminders sent. */
 const reminders = ({ mailings }: TaskInputs['mails']): number => mailings.reduce((sum, { kind, counts }) => sum + (kind === 'reminder' ? counts.sent : 0), 0);
 
-function openTask({ election: { phase, timing, start_date: opens, closes_at: closes }, voted, roll, mails }: TaskInputs): Task {
-  if (hasReached(phase, 'closed')) return task('open', 'done', { textKey: 'voted', count: voted, of: roll });
+function openTask({ election: { phase, timing, start_date: opens, closes_at: closes, paper }, voted, votedInAll, roll, mails }: TaskInputs): Task {
+  const textKey = paper && votedInAll === undefined ? 'votedOnline' : 'voted';
+  if (hasReached(phase, 'closed')) return task('open', 'done', { textKey, count: votedInAll ?? voted, of: roll });
   if (phase === 'open') {
     const count = reminders(mails);
     const until: Note = count > 0 ? { textKey: 'untilReminded', at: closes, count } : { textKey: 'until', at: closes };

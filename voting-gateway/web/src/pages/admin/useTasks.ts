@@ -4,6 +4,7 @@ import { isDraft } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { reduceTurnout } from '../../services/live';
+import { resultsQuery } from '../../services/results';
 import { secrecyQuery } from '../../services/secrecy';
 import { localZone } from '../../ui/format';
 import { useNow } from '../../ui/hooks';
@@ -42,8 +43,11 @@ export function useTasks(election: Election): LiveTasks {
   const { data: mails, error: mailError } = useQuery({ ...mailingsQuery(election.id), refetchInterval: POLL_MS });
   const { data: secrecy } = useQuery({ ...secrecyQuery(election), enabled: hasTrustees(election), placeholderData: keepPreviousData });
   const { data: audiences } = useQuery(audiencesQuery(isChangeable(election) ? election : null));
+  const hasCountedPaper = election.paper !== undefined && (election.phase === 'tallied' || election.phase === 'published');
+  const { data: result } = useQuery({ ...resultsQuery(election.id), enabled: hasCountedPaper });
+  const votedInAll = hasCountedPaper ? result?.total_votes : undefined;
   if (reach === undefined || mails === undefined) return { ...turnout, tasks: undefined, error: reachError ?? mailError };
   const roll = { onRoll: reach.by_mail + reach.by_letter + reach.own_key, isWeighted: isWeighted(election), waiting: false, audiences };
   const issues = isChangeable(election) ? publishIssues(draftFrom(election, localZone()), now, roll) : [];
-  return { ...turnout, tasks: tasksOf({ election, secrecy, ...turnout, reach, mails, issues, now }), error: null };
+  return { ...turnout, tasks: tasksOf({ election, secrecy, ...turnout, votedInAll, reach, mails, issues, now }), error: null };
 }

@@ -2,9 +2,9 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
 import { useAccount } from '../../session';
 import { Button } from '../../ui/Button';
-import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { formatMoment } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -12,7 +12,6 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ActionDialog } from '../admin/ActionDialog';
 import { Remains } from './Remains';
-import { Retention } from './Retention';
 import { type ErasureStatus, eraseElection, erasureQuery, liftHold, organisersErasureQuery, placeHold } from './service';
 
 /** Within the gateway's 1,000 bytes in any script. */
@@ -74,11 +73,7 @@ function Choices({ id, status: { hold, due_at: due } }: { id: string; status: Er
           </div>
         </>
       )}
-      {isAdmin && (
-        <Details title={t('retention.title')}>
-          <Retention />
-        </Details>
-      )}
+      {isAdmin && <Link href="/app/retention">{t('retention.title')}</Link>}
       {question && <Ask id={id} question={question} onLeave={() => setQuestion(null)} />}
     </div>
   );

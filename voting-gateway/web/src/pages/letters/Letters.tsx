@@ -3,15 +3,17 @@ import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
-import '../../styles/admin.css';
 import '../../styles/receipt.css';
 import { confirmedAtFirst } from '../../api/client';
 import type { Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../i18n/sections';
 import { electionQuery } from '../../services/elections';
 import { Button } from '../../ui/Button';
-import { LoadedPage } from '../../ui/Loaded';
-import { Page } from '../../ui/Page';
+import { Loaded } from '../../ui/Loaded';
+import { ElectionFrame } from '../admin/frame/ElectionFrame';
+import { VoterPages } from '../admin/frame/VoterPages';
+import { reachQuery } from '../admin/service';
+import { LettersButton } from '../admin/TaskButton';
 import type { EnclosuresProps } from '../paper/Enclosures';
 import { MeetingLetters } from './MeetingLetters';
 import { Sheet } from './Sheet';
@@ -21,61 +23,82 @@ const Enclosures = lazy(() => withTexts<EnclosuresProps>('paper', () => import('
 
 export default function Letters() {
   const { id = '' } = useParams();
-  const t = useTranslations('admin.letters');
-  const election = useQuery(electionQuery(id));
+  const { data: election } = useQuery(electionQuery(id));
   const locale = useLocale();
   const links = useQuery({ queryKey: ['links', id, locale], queryFn: confirmedAtFirst(() => getAddressees(id, locale)), gcTime: 0 });
-  return (
-    <LoadedPage query={election} title={t('title')}>
-      {(election) => (
-        <LoadedPage query={links} title={t('title')}>
-          {(links) => <Sheets election={election} links={links} />}
-        </LoadedPage>
-      )}
-    </LoadedPage>
-  );
-}
-
-function Sheets({ election, links }: { election: Election; links: Addressee[] }) {
-  const t = useTranslations('admin.letters');
-  const [forAll, setForAll] = useState(false);
-  const [withBallots, setWithBallots] = useState(election.paper !== undefined);
-  const unreached = links.filter(needsLetter);
-  const shown = forAll ? links : unreached;
+  const [choices, setChoices] = useState<Choices>({ forAll: false, withBallots: true });
+  const shown = links.data?.filter((link) => choices.forAll || needsLetter(link));
   return (
     <>
       <div className="no-print">
-        <Page title={t('title')} lead={election.title} back={{ to: `/app/admin/${election.id}`, label: election.meeting ? election.title : t('back') }}>
-          <div className="stack">
-            <p>{t('lead', { count: unreached.length })}</p>
-            <label className="check">
-              <input type="checkbox" checked={forAll} onChange={(event) => setForAll(event.target.checked)} />
-              {t('forAll', { count: links.length })}
-            </label>
-            {election.paper && (
-              <label className="check">
-                <input type="checkbox" checked={withBallots} onChange={(event) => setWithBallots(event.target.checked)} />
-                {t('withBallots')}
-              </label>
-            )}
-            <div>
-              <Button variant="primary" aria-disabled={shown.length === 0} onClick={() => shown.length > 0 && print()}>
-                {t('print')}
-              </Button>
+        <ElectionFrame id={id} tab="voters" hasOwnAction servesMeetings>
+          {(election) => (
+            <div className="stack">
+              <VoterPages election={election} page="letters" />
+              <Loaded query={links}>{(all) => <Form election={election} links={all} choices={choices} onChange={setChoices} />}</Loaded>
             </div>
-            <p className="small muted">{t('secret')}</p>
-          </div>
-        </Page>
+          )}
+        </ElectionFrame>
       </div>
-      {election.meeting === election.id ? (
-        <MeetingLetters election={election} links={shown} />
-      ) : withBallots ? (
-        <Suspense>
-          <Enclosures election={election} links={shown} letter={(place, hasBallot) => shown[place] && <Sheet election={election} to={shown[place]} hasBallot={hasBallot} />} />
-        </Suspense>
-      ) : (
-        shown.map((link) => <Sheet key={link.label} election={election} to={link} />)
-      )}
+      {/* Outside the frame, whose spacing would move the addresses out of the envelope's window. */}
+      {election && shown && <Sheets election={election} links={shown} withBallots={election.paper !== undefined && choices.withBallots} />}
     </>
+  );
+}
+
+interface Choices {
+  forAll: boolean;
+  withBallots: boolean;
+}
+
+interface FormProps {
+  election: Election;
+  links: Addressee[];
+  choices: Choices;
+  onChange: (choices: Choices) => void;
+}
+
+function Form({ election, links, choices, onChange }: FormProps) {
+  const t = useTranslations('admin.letters');
+  const unreached = links.filter(needsLetter).length;
+  const isEmpty = (choices.forAll ? links.length : unreached) === 0;
+  return (
+    <>
+      <h2 className="h3">{t('title')}</h2>
+      <p>{t('lead', { count: unreached })}</p>
+      <label className="check">
+        <input type="checkbox" checked={choices.forAll} onChange={({ target }) => onChange({ ...choices, forAll: target.checked })} />
+        {t('forAll', { count: links.length })}
+      </label>
+      {election.paper && (
+        <label className="check">
+          <input type="checkbox" checked={choices.withBallots} onChange={({ target }) => onChange({ ...choices, withBallots: target.checked })} />
+          {t('withBallots')}
+        </label>
+      )}
+      <div className="row">
+        <Button variant="primary" aria-disabled={isEmpty} onClick={() => print()}>
+          {t('print')}
+        </Button>
+        <PostedButton id={election.id} />
+      </div>
+      <p className="small muted">{t('secret')}</p>
+    </>
+  );
+}
+
+/** Until the letters are marked as sent, the page Today asks for them. */
+function PostedButton({ id }: { id: string }) {
+  const { data: reach } = useQuery(reachQuery(id));
+  return reach && reach.by_letter > 0 && <LettersButton id={id} out={reach.letters_out < reach.by_letter} />;
+}
+
+function Sheets({ election, links, withBallots }: { election: Election; links: Addressee[]; withBallots: boolean }) {
+  if (election.meeting === election.id) return <MeetingLetters election={election} links={links} />;
+  if (!withBallots) return links.map((link) => <Sheet key={link.label} election={election} to={link} />);
+  return (
+    <Suspense>
+      <Enclosures election={election} links={links} letter={(place, hasBallot) => links[place] && <Sheet election={election} to={links[place]} hasBallot={hasBallot} />} />
+    </Suspense>
   );
 }

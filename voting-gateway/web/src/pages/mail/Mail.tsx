@@ -1,15 +1,14 @@
-/** The page for writing to an election's voters and tracking the mailings. */
+/** The tab Messages: writing to the voters of an election or a meeting, and tracking the mailings. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
-import { useParams } from 'wouter';
-import '../../styles/admin.css';
-import { electionQuery } from '../../services/elections';
+import type { Election } from 'voting-sdk/api/types';
+import { Link, useParams } from 'wouter';
 import { useAccount } from '../../session';
 import { ButtonLink } from '../../ui/Button';
-import { LoadedPage } from '../../ui/Loaded';
+import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
+import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { MailingList } from './MailingList';
 import { mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
 import { Compose } from './Compose';
@@ -17,35 +16,45 @@ import { StatusNotices } from './StatusNotices';
 
 export default function Mail() {
   const { id = '' } = useParams();
-  const t = useTranslations('mail');
-  const election = useQuery(electionQuery(id));
   const mailings = useQuery(mailingsQuery(id));
-  const isAdmin = useAccount()?.roles.includes('admin') === true;
   return (
-    <LoadedPage query={mailings} title={t('title')}>
-      {(mails) => (
-        <Page title={t('title')} lead={election.data?.title} back={{ to: `/app/admin/${id}`, label: election.data?.meeting ? election.data.title : t('back') }}>
-          <div className="stack-wide">
-            {!mails.can_send && (
-              <Notice tone="warning" title={t('noServer.title')}>
-                <p>{t('noServer.body')}</p>
-                {isAdmin && <ButtonLink to="/app/mail-server">{t('noServer.setUp')}</ButtonLink>}
-              </Notice>
-            )}
-            {mails.keeps_mail && (
-              <Notice title={t('demo.title')}>
-                <ButtonLink to="/app/outbox">{t('outbox.title')}</ButtonLink>
-              </Notice>
-            )}
-            {mails.can_send && !mails.keeps_mail && <StatusNotices />}
-            {mails.unreached > 0 && <UnreachedNotice id={id} mails={mails} />}
-            {mails.mailings.length > 0 && <MailingList id={id} mailings={mails.mailings} />}
-            {election.data && mails.can_send && <Compose election={election.data} mails={mails} />}
-            {mails.can_send && <AutomaticMail id={id} settings={mails.settings} />}
-          </div>
-        </Page>
+    <ElectionFrame id={id} tab="messages" hasOwnAction={mailings.data?.can_send !== false} servesMeetings>
+      {(election) => <Loaded query={mailings}>{(mails) => <Messages election={election} mails={mails} />}</Loaded>}
+    </ElectionFrame>
+  );
+}
+
+function Messages({ election, mails }: { election: Election; mails: Mailings }) {
+  const t = useTranslations('mail');
+  const isAdmin = useAccount()?.roles.includes('admin') === true;
+  const { id } = election;
+  return (
+    <>
+      {!mails.can_send && (
+        <Notice tone="warning" title={t('noServer.title')}>
+          <p>{t('noServer.body')}</p>
+          {isAdmin && <ButtonLink to="/app/mail-server">{t('noServer.setUp')}</ButtonLink>}
+        </Notice>
       )}
-    </LoadedPage>
+      {mails.can_send && !mails.keeps_mail && <StatusNotices />}
+      <div className="halves">
+        {mails.can_send && (
+          <div className="stack-wide">
+            <Compose election={election} mails={mails} />
+            <AutomaticMail id={id} settings={mails.settings} />
+          </div>
+        )}
+        <div className="stack-wide">
+          {mails.keeps_mail && (
+            <Notice title={t('demo.title')}>
+              <Link href="/app/outbox">{t('outbox.title')}</Link>
+            </Notice>
+          )}
+          {mails.mailings.length > 0 && <MailingList id={id} mailings={mails.mailings} />}
+          {mails.unreached > 0 && <UnreachedNotice id={id} mails={mails} />}
+        </div>
+      </div>
+    </>
   );
 }
 
@@ -67,7 +76,7 @@ function UnreachedNotice({ id, mails }: { id: string; mails: Mailings }) {
         {mails.unreached > named.length && <li>{t('more', { count: mails.unreached - named.length })}</li>}
       </ul>
       <p>{t('body')}</p>
-      <ButtonLink to={`/app/admin/${id}#roll`}>{t('correct')}</ButtonLink>
+      <ButtonLink to={`/app/admin/${id}/voters`}>{t('correct')}</ButtonLink>
     </Notice>
   );
 }

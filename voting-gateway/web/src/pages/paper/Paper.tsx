@@ -3,14 +3,13 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
-import '../../styles/admin.css';
 import type { Election } from 'voting-sdk/api/types';
-import { electionQuery } from '../../services/elections';
 import { Button, ButtonLink } from '../../ui/Button';
-import { Loaded, LoadedPage } from '../../ui/Loaded';
+import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { Page } from '../../ui/Page';
 import { ActionDialog } from '../admin/ActionDialog';
+import { ElectionFrame } from '../admin/frame/ElectionFrame';
+import { VoterPages } from '../admin/frame/VoterPages';
 import { areFewBallots } from '../sealed/sealing';
 import { Ballots } from './Ballots';
 import { Count } from './Count';
@@ -18,7 +17,6 @@ import { Scanner } from './Scanner';
 import { Search } from './Search';
 import { nameOf, type PaperStatus, paperQuery, setAsideQuery, settle, useRefresh } from './service';
 
-/** One route serves both pages, because every visitor loads the table of routes. */
 export default function Paper() {
   const { id = '', view } = useParams();
   return view === 'ballots' ? <Ballots id={id} /> : <Office id={id} />;
@@ -26,16 +24,18 @@ export default function Paper() {
 
 function Office({ id }: { id: string }) {
   const t = useTranslations('paper');
-  const election = useQuery(electionQuery(id));
-  const status = useQuery(paperQuery(id));
+  const query = useQuery(paperQuery(id));
+  const stage = query.data?.stage;
   return (
-    <LoadedPage query={election} title={t('title')}>
+    <ElectionFrame id={id} tab="voters" hasOwnAction={stage !== 'complete' && stage !== 'not-open'} servesMeetings>
       {(election) => (
-        <LoadedPage query={status} title={t('title')}>
-          {(status) => <Desk election={election} status={status} />}
-        </LoadedPage>
+        <div className="stack page-narrow">
+          <VoterPages election={election} page="paper" />
+          <h2 className="h3">{t('title')}</h2>
+          <Loaded query={query}>{(status) => <Desk election={election} status={status} />}</Loaded>
+        </div>
       )}
-    </LoadedPage>
+    </ElectionFrame>
   );
 }
 
@@ -46,43 +46,35 @@ interface DeskProps {
 
 function Desk({ election, status }: DeskProps) {
   const t = useTranslations('paper');
-  const meetings = useTranslations('admin.meetings');
   const { id } = election;
   const { stage, marked, both_ways: bothWays, precedence } = status;
   const isMarking = stage === 'marking' || stage === 'settling';
   const home = `/app/admin/${id}`;
   return (
-    <Page
-      title={t('title')}
-      lead={election.title}
-      back={{ to: home, label: election.meeting ? meetings('back') : t('back') }}
-      narrow
-    >
-      <div className="stack-wide">
-        <div className="stack">
-          <Notice tone={stage === 'complete' ? 'success' : 'info'}>
-            <p>{t(`${election.meeting ? 'hallStages' : 'stages'}.${stage}`)}</p>
-            {stage === 'complete' && <ButtonLink to={home}>{election.meeting ? meetings('back') : t('goOn')}</ButtonLink>}
-          </Notice>
-          {stage !== 'not-open' && (
-            <p>
-              <strong>{t('marked', { count: marked })}</strong> {bothWays > 0 && t('bothWays', { count: bothWays })}
-            </p>
-          )}
-          <p className="muted">{t(`precedence.${precedence}`)}</p>
-          {(stage === 'not-open' || stage === 'marking') && (
-            <div>
-              <ButtonLink to={`${home}/paper/ballots`}>{t('print.link')}</ButtonLink>
-            </div>
-          )}
-        </div>
-        {isMarking && <Scanner id={id} />}
-        {isMarking && <Search id={id} status={status} />}
-        {bothWays > 0 && precedence !== 'paper-wins' && <SetAside id={id} status={status} />}
-        {stage === 'settling' && <Settle election={election} status={status} />}
-        {stage !== 'cancelled' && status.contests.length > 0 && <Count election={election} status={status} />}
+    <div className="stack-wide">
+      <div className="stack">
+        <Notice tone={stage === 'complete' ? 'success' : 'info'}>
+          <p>{t(`${election.meeting ? 'hallStages' : 'stages'}.${stage}`)}</p>
+          {stage === 'complete' && !election.meeting && <ButtonLink to={home}>{t('goOn')}</ButtonLink>}
+        </Notice>
+        {stage !== 'not-open' && (
+          <p>
+            <strong>{t('marked', { count: marked })}</strong> {bothWays > 0 && t('bothWays', { count: bothWays })}
+          </p>
+        )}
+        <p className="muted">{t(`precedence.${precedence}`)}</p>
+        {(stage === 'not-open' || stage === 'marking') && (
+          <div>
+            <ButtonLink to={`${home}/paper/ballots`}>{t('print.link')}</ButtonLink>
+          </div>
+        )}
       </div>
-    </Page>
+      {isMarking && <Scanner id={id} />}
+      {isMarking && <Search id={id} status={status} />}
+      {bothWays > 0 && precedence !== 'paper-wins' && <SetAside id={id} status={status} />}
+      {stage === 'settling' && <Settle election={election} status={status} />}
+      {stage !== 'cancelled' && status.contests.length > 0 && <Count election={election} status={status} />}
+    </div>
   );
 }
 

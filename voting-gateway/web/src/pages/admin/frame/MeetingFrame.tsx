@@ -106,7 +106,6 @@ function More({ meeting, election }: Omit<LoadedMeeting, 'isLost'>): ReactNode {
   const isErased = useErasedAt(election) !== undefined;
   return (
     <MoreMenu>
-      {isDraft(phase) && <ButtonLink to={`${home}/edit`}>{t('chair.new.edit')}</ButtonLink>}
       <ButtonLink to={`${home}/copy`}>{t('chair.copy.begin')}</ButtonLink>
       {isDraft(phase) && <ActButton act="delete" election={election} className="danger-text" />}
       {phase === 'scheduled' && <CancelMeeting meeting={meeting} />}

@@ -22,7 +22,15 @@ export function MoreMenu({ children }: { children: ReactNode }): ReactNode {
       hadDialog = hasDialog;
     });
     observer.observe(details, { subtree: true, childList: true, attributeFilter: ['open'] });
-    return () => observer.disconnect();
+    // A link to a part of the open page changes no path, so nothing else would close the menu.
+    const close = ({ target }: Event): void => {
+      if ((target as Element).matches('.more-panel > a')) details.open = false;
+    };
+    details.addEventListener('click', close);
+    return () => {
+      observer.disconnect();
+      details.removeEventListener('click', close);
+    };
   }, [menu]);
   return (
     <details className="menu" ref={menu}>

@@ -30,7 +30,7 @@ import { ElectionFrame } from './ElectionFrame';
 const Helpers = lazy(() => withTexts('people', () => import('../../people/Helpers')));
 
 /** Saved links may name a part that another tab has. */
-const TAB_OF_PART: Record<string, string> = { '#roll': 'voters', '#proxies': 'voters', '#erasure': 'result', '#public': 'result' };
+const TAB_OF_PART: Record<string, string> = { '#roll': 'voters', '#proxy-list': 'voters', '#erasure': 'result', '#public': 'result' };
 
 export default function OverviewTab(): ReactNode {
   const { id = '' } = useParams();

@@ -1,14 +1,13 @@
 /** An election's tab Result: the result, run-offs, the public pages, the bundle and the erasure of personal data. */
 import { useMutation } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isCancelled, isDraft } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
-import { useParams } from 'wouter';
-import { HOME } from '../../../basePath';
+import { Link, useParams } from 'wouter';
+import { withTexts } from '../../../i18n/sections';
 import { getBundle } from '../../../services/results';
-import { Button, ButtonLink } from '../../../ui/Button';
-import { CopyButton } from '../../../ui/CopyButton';
+import { Button } from '../../../ui/Button';
 import { Icon } from '../../../ui/Icon';
 import { saveFile } from '../../../ui/saveFile';
 import { Erasure } from '../../erasure';
@@ -17,6 +16,8 @@ import { ViewingLink } from '../../membersOnly';
 import { AdminProblem } from '../AdminProblem';
 import { RunOffs } from '../RunOffs';
 import { ElectionFrame } from './ElectionFrame';
+
+const Summary = lazy(() => withTexts<{ election: Election }>('result', () => import('./ResultSummary')));
 
 export default function ResultTab(): ReactNode {
   const { id = '' } = useParams();
@@ -30,10 +31,13 @@ export default function ResultTab(): ReactNode {
 function Result({ election }: { election: Election }): ReactNode {
   const t = useTranslations('desk.result');
   const isErased = useErasedAt(election) !== undefined;
-  if (isDraft(election.phase)) return <p className="empty">{t('notYet')}</p>;
+  const { phase } = election;
+  const notYet = <p className="empty">{t('notYet')}</p>;
+  if (isDraft(phase)) return notYet;
   return (
     <div className="two-columns">
       <div className="stack-wide">
+        {phase === 'tallied' || phase === 'published' ? <Summary election={election} /> : !isCancelled(phase) && notYet}
         {!isErased && <RunOffs election={election} />}
         <Erasure election={election} />
       </div>
@@ -46,34 +50,29 @@ function PublicPages({ election: { id, phase } }: { election: Election }): React
   const t = useTranslations('admin.overview');
   const loading = useMutation({ mutationFn: () => getBundle(id), onSuccess: (bundle) => saveFile(bundle, `election-${id}.bundle`) });
   return (
-    <section className="stack-tight" aria-labelledby="public">
+    <section className="card stack" aria-labelledby="public">
       <h2 id="public" className="h3">
         {t('pages')}
       </h2>
-      <ul className="aside-links stack-tight">
-        {!isCancelled(phase) && (
-          <li>
-            <CopyButton text={`${HOME}/app/elections/${id}`} label={t('copyLink')} />
-          </li>
-        )}
+      <ul className="stack-tight">
         <li>
-          <ButtonLink to={`/app/elections/${id}`}>{t('page')}</ButtonLink>
+          <Link href={`/app/elections/${id}`}>{t('page')}</Link>
         </li>
         {!isCancelled(phase) && (
           <li>
-            <ButtonLink to={`/app/elections/${id}/result`}>{t('result')}</ButtonLink>
+            <Link href={`/app/elections/${id}/result`}>{t('result')}</Link>
           </li>
         )}
         <li>
-          <ButtonLink to={`/app/elections/${id}/board`}>{t('board')}</ButtonLink>
-        </li>
-        <li>
-          <Button busy={loading.isPending} onClick={() => loading.mutate()}>
-            <Icon name="download" />
-            {t('bundle')}
-          </Button>
+          <Link href={`/app/elections/${id}/board`}>{t('board')}</Link>
         </li>
       </ul>
+      <div>
+        <Button busy={loading.isPending} onClick={() => loading.mutate()}>
+          <Icon name="download" />
+          {t('bundle')}
+        </Button>
+      </div>
       <p className="small muted">{t('bundleHint')}</p>
       <ViewingLink id={id} page={`/app/elections/${id}`} />
       {loading.error && <AdminProblem error={loading.error} />}

@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { isDraft, isOver } from 'voting-sdk/api/phases';
 import { Redirect } from 'wouter';
 import { withTexts } from '../../../i18n/sections';
+import { ButtonLink } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { Restored } from '../../meeting/Restored';
@@ -18,7 +19,7 @@ import { Session } from './session/Session';
 const Helpers = lazy(() => withTexts('people', () => import('../../people/Helpers')));
 
 /** Saved links may name a part that another tab has. */
-const TAB_OF_PART: Record<string, string> = { '#roll': 'members', '#proxies': 'members', '#erasure': 'minutes' };
+const TAB_OF_PART: Record<string, string> = { '#roll': 'members', '#proxy-list': 'members', '#erasure': 'minutes' };
 
 export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   const t = useTranslations();
@@ -27,7 +28,8 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   if (tab) return <Redirect to={`/app/admin/meetings/${id}/${tab}${location.hash}`} replace />;
   const aside = (
     <aside className="stack" aria-label={t('chair.pages.aside')}>
-      {!isDraft(phase) && !isOver(phase) && <MeetingPages meeting={meeting} />}
+      {isDraft(phase) && <ButtonLink to={`/app/admin/meetings/${id}/edit`}>{t('chair.new.edit')}</ButtonLink>}
+      {!isDraft(phase) && !isOver(phase) && <MeetingPages meeting={meeting} hasTabs={phase !== 'open'} />}
       {!isOver(phase) && <p className="small muted">{t('chair.takeOver')}</p>}
       <Helpers id={id} title={t('chair.team')} />
     </aside>

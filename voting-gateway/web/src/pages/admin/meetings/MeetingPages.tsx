@@ -12,8 +12,8 @@ import { ViewingLink } from '../../membersOnly';
 import { AdminProblem } from '../AdminProblem';
 import { getAttendanceSheet } from './service';
 
-/** Leads to the other pages of an announced meeting, and to its records. */
-export function MeetingPages({ meeting }: { meeting: Meeting }) {
+/** Leads to the other pages of an announced meeting, and to its records. Without tabs, it leads to the door too. */
+export function MeetingPages({ meeting, hasTabs = true }: { meeting: Meeting; hasTabs?: boolean }) {
   const { id, phase } = meeting;
   const t = useTranslations('chair.pages');
   const secretary = useTranslations('chair.secretary');
@@ -28,7 +28,7 @@ export function MeetingPages({ meeting }: { meeting: Meeting }) {
         {t('title')}
       </h2>
       <ul className="aside-links stack-tight">
-        {!isOver(phase) && (
+        {!hasTabs && (
           <li>
             <ButtonLink to={`/app/admin/meetings/${id}/door`}>{t('door')}</ButtonLink>
           </li>
