@@ -1,6 +1,6 @@
-/** The button for an act of an organiser, with its confirmation. */
+/** The buttons for an organiser's acts, and the confirmation that they share. */
 import { useQueryClient } from '@tanstack/react-query';
-import { type ComponentProps, type ReactNode, useState } from 'react';
+import { type ComponentProps, createContext, type MouseEvent, type ReactNode, useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { useLocation } from 'wouter';
@@ -8,22 +8,21 @@ import { Button } from '../../ui/Button';
 import { toast } from '../../ui/toasts';
 import { type Act, ConfirmAct } from './ConfirmAct';
 
-interface ActButtonProps extends Pick<ComponentProps<typeof Button>, 'variant' | 'className'> {
-  act: Act;
-  election: Election;
-  /** The live turnout, where the act's dialog shows it. */
-  voted?: number;
-}
+const AskContext = createContext<(act: Act) => void>(() => undefined);
 
-export function ActButton({ act, election, voted = election.voted, ...look }: ActButtonProps): ReactNode {
+/**
+ * Holds the dialog of the `ActButton`s inside it. A button goes when the phase changes, but its dialog must stay: it may have an error
+ * to show, or a reason that is being typed.
+ */
+export function Acts({ election, voted, children }: { election: Election; voted: number; children: ReactNode }): ReactNode {
   const t = useTranslations('admin.overview');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
-  const [isAsking, setIsAsking] = useState(false);
+  const [asked, setAsked] = useState<Act | null>(null);
   const { id } = election;
   const refresh = (): void => void queries.invalidateQueries();
-  const done = (_: Act, answer: Election): void => {
-    setIsAsking(false);
+  const done = (act: Act, answer: Election): void => {
+    setAsked(null);
     toast(t(act === 'certify' ? 'done.publish' : `done.${act}`));
     if (act === 'delete') {
       navigate(election.meeting ? '/app/admin/meetings' : '/app/admin/elections');
@@ -35,11 +34,26 @@ export function ActButton({ act, election, voted = election.voted, ...look }: Ac
     refresh();
   };
   return (
-    <>
-      <Button {...look} onClick={() => setIsAsking(true)}>
-        {t(act)}
-      </Button>
-      {isAsking && <ConfirmAct act={act} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={() => setIsAsking(false)} />}
-    </>
+    <AskContext value={setAsked}>
+      {children}
+      {asked && <ConfirmAct act={asked} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={() => setAsked(null)} />}
+    </AskContext>
+  );
+}
+
+export function ActButton({ act, ...look }: { act: Act } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
+  const t = useTranslations('admin.overview');
+  const ask = useContext(AskContext);
+  const press = ({ currentTarget }: MouseEvent): void => {
+    // The dialog gives the focus back to what had it, which must not be inside a closed menu.
+    const menu = currentTarget.closest<HTMLDetailsElement>('details.menu');
+    menu?.removeAttribute('open');
+    menu?.querySelector('summary')?.focus();
+    ask(act);
+  };
+  return (
+    <Button {...look} onClick={press}>
+      {t(act)}
+    </Button>
   );
 }

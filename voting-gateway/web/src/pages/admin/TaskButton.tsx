@@ -28,11 +28,10 @@ interface TaskButtonProps {
   action: TaskAction;
   task: Task;
   election: Election;
-  voted: number;
   isMain?: boolean;
 }
 
-export function TaskButton({ action, task, election, voted, isMain = false }: TaskButtonProps): ReactNode {
+export function TaskButton({ action, task, election, isMain = false }: TaskButtonProps): ReactNode {
   const t = useTranslations('admin');
   const base = `/app/admin/${election.id}`;
   const variant = isMain ? 'primary' : 'secondary';
@@ -44,7 +43,7 @@ export function TaskButton({ action, task, election, voted, isMain = false }: Ta
     case 'close':
     case 'certify':
     case 'publish':
-      return <ActButton act={action} election={election} voted={voted} variant={variant} />;
+      return <ActButton act={action} variant={variant} />;
     case 'lettersOut':
     case 'lettersBack':
       return <LettersButton id={election.id} out={action === 'lettersOut'} />;

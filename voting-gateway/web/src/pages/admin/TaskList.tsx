@@ -88,7 +88,7 @@ function Item({ task, isNext, hasMain, election, voted, roll, onChanged }: ItemP
         {others.length > 0 && (
           <div className="row">
             {others.map((action) => (
-              <TaskButton key={action} action={action} task={task} election={election} voted={voted} />
+              <TaskButton key={action} action={action} task={task} election={election} />
             ))}
           </div>
         )}

@@ -107,7 +107,7 @@ export function PlaceForm({ place, waits = true, onSaved }: PlaceFormProps): Rea
       ) : (
         problem && <ProblemNotice error={problem} urgent />
       )}
-      <div>
+      <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
           {t(saving.isPending ? 'testing' : 'save')}
         </Button>

@@ -1,4 +1,4 @@
-/** What an administrator needs for requests under data protection law: one member's data, and the retention period. */
+/** What an administrator needs for requests under data protection law about one member's data. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -10,20 +10,14 @@ import { saveFile } from '../../ui/saveFile';
 import { ActionDialog } from '../admin/ActionDialog';
 import { AdminProblem } from '../admin/AdminProblem';
 import { Remains } from './Remains';
-import { Retention } from './Retention';
 import { eraseMember, exportMember, type MemberErased } from './service';
 
 export default function DataProtection(): ReactElement {
   const t = useTranslations('erasure');
   return (
-    <div>
-      <Details title={t('member.title')}>
-        <OneMember />
-      </Details>
-      <Details title={t('retention.title')}>
-        <Retention />
-      </Details>
-    </div>
+    <Details title={t('member.title')}>
+      <OneMember />
+    </Details>
   );
 }
 

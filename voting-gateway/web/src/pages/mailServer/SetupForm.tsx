@@ -82,7 +82,7 @@ export function SetupForm({ state, onSaved }: { state: SetupState; onSaved: (sta
       <NumberField label={t('perDay')} hint={t('perDayHint')} name="perDay" {...part} />
       <MoreSettings languages={languages} {...part} />
       {saving.error && <ProblemNotice error={saving.error} urgent />}
-      <div className="row">
+      <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
           {t(draft.usesOAuth && (!settings || state.needs_consent) ? 'saveAndConnect' : 'save')}
         </Button>

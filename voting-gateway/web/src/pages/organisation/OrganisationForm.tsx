@@ -101,7 +101,7 @@ function Form({ stored, suggestedName = '', onSaved }: FormProps & { stored: Pro
         <Field {...input('imprint_url')} type="url" />
       </div>
       {saving.error && !invalid && <ProblemNotice error={saving.error} urgent />}
-      <div>
+      <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
           {t('save')}
         </Button>

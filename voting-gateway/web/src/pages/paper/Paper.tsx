@@ -31,7 +31,7 @@ function Office({ id }: { id: string }) {
       {(election) => (
         <div className="stack page-narrow">
           <VoterPages election={election} page="paper" />
-          <h2 className="h3">{t('title')}</h2>
+          <h2 className={election.meeting ? 'h3' : 'visually-hidden'}>{t('title')}</h2>
           <Loaded query={query}>{(status) => <Desk election={election} status={status} />}</Loaded>
         </div>
       )}
@@ -63,15 +63,15 @@ function Desk({ election, status }: DeskProps) {
           </p>
         )}
         <p className="muted">{t(`precedence.${precedence}`)}</p>
-        {(stage === 'not-open' || stage === 'marking') && (
-          <div>
-            <ButtonLink to={`${home}/paper/ballots`}>{t('print.link')}</ButtonLink>
-          </div>
-        )}
       </div>
       {isMarking && <Scanner id={id} />}
       {isMarking && <Search id={id} status={status} />}
       {bothWays > 0 && precedence !== 'paper-wins' && <SetAside id={id} status={status} />}
+      {(stage === 'not-open' || stage === 'marking') && (
+        <div>
+          <ButtonLink to={`${home}/paper/ballots`}>{t('print.link')}</ButtonLink>
+        </div>
+      )}
       {stage === 'settling' && <Settle election={election} status={status} />}
       {stage !== 'cancelled' && status.contests.length > 0 && <Count election={election} status={status} />}
     </div>

@@ -1,7 +1,7 @@
-/** Steps through the wizard and the ballot that many tests take. */
+/** Steps through the wizard, the organiser's frame and the ballot that many tests take. */
 import { signIn, visit } from './app';
 import type { Person } from './gateway';
-import { arrivesAt, find, heading, press, sees, shownText } from './page';
+import { arrivesAt, find, follow, heading, press, sees, settled, shownText, toggle, user } from './page';
 
 export async function toStep(name: string): Promise<void> {
   await press(new RegExp(name), await find('navigation', 'Setup steps'));
@@ -18,6 +18,22 @@ export async function draftId(): Promise<string> {
   await arrivesAt(/^\/app\/admin\/[0-9a-f]+\/edit/);
   return location.pathname.split('/')[3] as string;
 }
+
+/** Opens a tab of an election or a meeting. */
+export async function openTab(name: string): Promise<void> {
+  await follow(name, await find('navigation', /^Pages of /));
+  await sees(name, '.tabs [aria-current]');
+  await settled();
+}
+
+/** Chooses an item of the More menu. */
+export async function chooseMore(name: string): Promise<void> {
+  await user.click(await sees('More', '.more-button'));
+  await user.click(await sees(name, '.more-panel'));
+}
+
+/** Unfolds the steps of an election that are done. */
+export const showDoneSteps = (): Promise<void> => toggle(/steps done/);
 
 export async function openBallot(person: Person, id: string): Promise<void> {
   await signIn(person);

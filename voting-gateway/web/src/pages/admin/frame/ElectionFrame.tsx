@@ -15,7 +15,8 @@ import { Forbidden } from '../../Forbidden';
 import { PhaseChip } from '../../elections/PhaseChip';
 import { useErasedAt } from '../../erasure/service';
 import { pollInterval } from '../../sealed/sealing';
-import { ActButton } from '../ActButton';
+import { ActButton, Acts } from '../ActButton';
+import { useTurnout } from '../useTasks';
 import { Frame } from './Frame';
 import { MainAction } from './MainAction';
 import type { MeetingPartProps } from './MeetingPart';
@@ -72,29 +73,32 @@ interface FramedProps {
 function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNode {
   const t = useTranslations();
   useRefetchOnChange(election);
+  const { voted } = useTurnout(election);
   const { id, phase } = election;
   const names = Object.keys(TABS) as ElectionTab[];
   return (
-    <Frame
-      title={election.title}
-      list={{ to: '/app/admin/elections', label: t('nav.elections') }}
-      state={<PhaseChip phase={phase} />}
-      tabs={names.map((name) => ({ to: `/app/admin/${id}${TABS[name]}`, label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
-      actions={
-        <>
-          {!hasOwnAction && <MainAction election={election} />}
-          <More election={election} />
-        </>
-      }
-    >
-      {isCancelled(phase) && (
-        <Notice tone="danger" title={t('election.reasons.cancelled.title')}>
-          <p>{t('admin.overview.cancelled')}</p>
-          {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
-        </Notice>
-      )}
-      {children}
-    </Frame>
+    <Acts election={election} voted={voted}>
+      <Frame
+        title={election.title}
+        list={{ to: '/app/admin/elections', label: t('nav.elections') }}
+        state={<PhaseChip phase={phase} />}
+        tabs={names.map((name) => ({ to: `/app/admin/${id}${TABS[name]}`, label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
+        actions={
+          <>
+            {!hasOwnAction && <MainAction election={election} />}
+            <More election={election} />
+          </>
+        }
+      >
+        {isCancelled(phase) && (
+          <Notice tone="danger" title={t('election.reasons.cancelled.title')}>
+            <p>{t('admin.overview.cancelled')}</p>
+            {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
+          </Notice>
+        )}
+        {children}
+      </Frame>
+    </Acts>
   );
 }
 
@@ -107,9 +111,9 @@ function More({ election }: { election: Election }): ReactNode {
   return (
     <MoreMenu>
       <ButtonLink to={`/app/admin/new?from=${id}`}>{t('admin.list.template')}</ButtonLink>
-      {isRunning && hasFixedDates(election) && <ActButton act="prolong" election={election} />}
-      {isDraft(phase) && <ActButton act="delete" election={election} className="danger-text" />}
-      {(isRunning || phase === 'closed') && <ActButton act="cancel" election={election} className="danger-text" />}
+      {isRunning && hasFixedDates(election) && <ActButton act="prolong" />}
+      {isDraft(phase) && <ActButton act="delete" className="danger-text" />}
+      {(isRunning || phase === 'closed') && <ActButton act="cancel" className="danger-text" />}
       {isOver(phase) && !isErased && <ButtonLink to={`/app/admin/${id}/result#erasure`}>{t('desk.erase')}</ButtonLink>}
     </MoreMenu>
   );

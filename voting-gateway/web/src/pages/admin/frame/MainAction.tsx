@@ -19,7 +19,7 @@ export function MainAction({ election }: { election: Election }): ReactNode {
 function NextTask({ election }: { election: Election }): ReactNode {
   const t = useTranslations('desk');
   const [location] = useLocation();
-  const { tasks, voted } = useTasks(election);
+  const { tasks } = useTasks(election);
   if (tasks === undefined) return null;
   const main = mainActionOf(tasks);
   if (main === undefined) return <SeeResult election={election} />;
@@ -34,8 +34,7 @@ function NextTask({ election }: { election: Election }): ReactNode {
       )
     );
   }
-  // The key keeps an open dialog from turning into that of the following task.
-  return <TaskButton key={main.action} {...main} election={election} voted={voted} isMain />;
+  return <TaskButton {...main} election={election} isMain />;
 }
 
 function SeeResult({ election: { id, phase } }: { election: Election }): ReactNode {

@@ -14,7 +14,7 @@ import { useErasedAt } from '../../erasure/service';
 import type { Meeting } from '../../meeting/api';
 import { useMeeting } from '../../meeting/useMeeting';
 import { pollInterval } from '../../sealed/sealing';
-import { ActButton } from '../ActButton';
+import { ActButton, Acts } from '../ActButton';
 import { MeetingAction } from '../meetings/Advance';
 import { CancelMeeting } from '../meetings/Cancel';
 import { MeetingChip } from '../meetings/MeetingChip';
@@ -71,30 +71,32 @@ export function MeetingFrame({ meeting, election, isLost, tab, hasOwnAction = fa
   const t = useTranslations();
   const { id, starts_at: start } = meeting;
   return (
-    <Frame
-      title={meeting.title}
-      list={{ to: '/app/admin/meetings', label: t('nav.meetings') }}
-      state={
-        <>
-          <MeetingChip meeting={meeting} />
-          {start && meeting.phase !== 'open' && <TimeText iso={start} />}
-        </>
-      }
-      tabs={TABS.map((name) => ({ to: pathOf(name, id), label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
-      actions={
-        <>
-          {!hasOwnAction && <MeetingAction meeting={meeting} election={election} />}
-          <More meeting={meeting} election={election} />
-        </>
-      }
-    >
-      {isLost && (
-        <Notice tone="warning" urgent>
-          {t('chair.lost')}
-        </Notice>
-      )}
-      {children}
-    </Frame>
+    <Acts election={election} voted={0}>
+      <Frame
+        title={meeting.title}
+        list={{ to: '/app/admin/meetings', label: t('nav.meetings') }}
+        state={
+          <>
+            <MeetingChip meeting={meeting} />
+            {start && meeting.phase !== 'open' && <TimeText iso={start} />}
+          </>
+        }
+        tabs={TABS.map((name) => ({ to: pathOf(name, id), label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
+        actions={
+          <>
+            {!hasOwnAction && <MeetingAction meeting={meeting} election={election} />}
+            <More meeting={meeting} election={election} />
+          </>
+        }
+      >
+        {isLost && (
+          <Notice tone="warning" urgent>
+            {t('chair.lost')}
+          </Notice>
+        )}
+        {children}
+      </Frame>
+    </Acts>
   );
 }
 
@@ -107,7 +109,7 @@ function More({ meeting, election }: Omit<LoadedMeeting, 'isLost'>): ReactNode {
   return (
     <MoreMenu>
       <ButtonLink to={`${home}/copy`}>{t('chair.copy.begin')}</ButtonLink>
-      {isDraft(phase) && <ActButton act="delete" election={election} className="danger-text" />}
+      {isDraft(phase) && <ActButton act="delete" className="danger-text" />}
       {phase === 'scheduled' && <CancelMeeting meeting={meeting} />}
       {isOver(phase) && !isErased && <ButtonLink to={`${home}/minutes#erasure`}>{t('desk.erase')}</ButtonLink>}
     </MoreMenu>
