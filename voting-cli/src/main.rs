@@ -40,6 +40,7 @@ mod new_question;
 mod office;
 mod output;
 mod pinned;
+mod practice;
 mod problem;
 mod proceedings;
 mod program_token;

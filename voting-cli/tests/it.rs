@@ -44,6 +44,7 @@ mod order;
 mod organisation;
 mod paper;
 mod people;
+mod practice;
 mod private;
 mod proxies;
 mod questions;

@@ -84,6 +84,7 @@ pub mod mail;
 mod meter;
 mod middleware;
 mod pages;
+mod practice;
 mod released_problem;
 mod router;
 pub mod scheduler;

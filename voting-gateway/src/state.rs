@@ -39,6 +39,7 @@ use crate::minutes_text::MinutesTexts;
 use crate::network::Monitor;
 use crate::organisation::Organisation;
 use crate::paper::Paper;
+use crate::practice::{Practice, Practices};
 use crate::proposals::Proposals;
 use crate::released_problem::Problem;
 use crate::roll::Rolls;
@@ -72,6 +73,8 @@ pub struct Inner {
     pub(crate) copy_control: OnceLock<Arc<dyn CopyControl>>,
     /// Set at the start of a server with a data folder.
     pub(crate) welcome: OnceLock<Welcome>,
+    /// Set if this is the gateway of a practice.
+    pub(crate) practice: Option<Arc<Practice>>,
 
     pub(crate) access: Access,
     pub(crate) audit: Arc<AuditLog>,
@@ -92,6 +95,7 @@ pub struct Inner {
     pub(crate) organisation: Arc<Organisation>,
     pub(crate) paper: Paper,
     pub(crate) people: Arc<People>,
+    pub(crate) practices: Practices,
     pub(crate) repetitions: Repetitions,
     pub(crate) rolls: Arc<Rolls>,
     pub(crate) troubles: Arc<Troubles>,
@@ -127,6 +131,11 @@ impl GatewayState {
     /// Like [`Self::with_post`], with providers or a required second factor.
     #[must_use]
     pub fn with_sign_in(backend: Backend, config: Config, post: Post, sign_in: SignIn) -> Self {
+        Self::compose(backend, config, post, sign_in, None)
+    }
+
+    /// Creates a real gateway, or that of a practice.
+    pub(crate) fn compose(backend: Backend, config: Config, post: Post, sign_in: SignIn, practice: Option<Arc<Practice>>) -> Self {
         let metrics = metrics_handle();
         metrics::counter!("backup_failures_total").increment(0); // start at 0, so that the first failure shows as an increase
         let Backend {
@@ -206,7 +215,9 @@ impl GatewayState {
             repetitions: Repetitions::new(store(), secret),
             monitor: Arc::new(Monitor::new(config.name.clone(), clock(), ledgers.clone())),
             paper: Paper::new(secret, ledgers.clone(), rolls.clone()),
-            live: Live::new(limits.sockets, limits.sockets_per_address),
+            live: Live::new(limits.sockets, limits.sockets_per_address, practice.is_none()),
+            practices: Practices::default(),
+            practice,
             clock: clock(),
             audit,
             copy_control: OnceLock::new(),

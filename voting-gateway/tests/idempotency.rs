@@ -113,9 +113,11 @@ async fn every_post_route_honours_a_key_or_says_why_not() {
         "/elections/{id}/links/hand-out",
         "/elections/{id}/links/resend",
         "/elections/{id}/paper/ballot-file",
+        "/elections/{id}/practice",
         "/elections/{id}/trustees",
         "/elections/{id}/trustees/invitation",
         "/members/export",
+        "/practice/sign-in",
     ];
     assert_eq!(ignoring, expected);
     gateway.stop().await;

@@ -56,6 +56,7 @@ mod organisers;
 mod own_secrets;
 mod paper;
 mod people;
+mod practice;
 mod proceedings;
 mod programs;
 mod providers;

@@ -423,6 +423,15 @@ codes! {
     EarlyBallots = "early_ballots", 409, "members have voted early on this item, and their ballots would not count";
     NoItem = "no_item", 404, "the meeting has no such item, amendment or decision";
 
+    // Practices
+    NoPractice = "no_practice", 404, "there is no such practice: it has ended, or another gateway of the network holds it";
+    NotInAPractice = "not_in_a_practice", 403, "a practice only runs its own copy, and cannot do this";
+    PracticeFull = "practice_full", 409, "the practice holds as much as it may",
+        detail: "this practice is full: end it, and start a new one";
+    TooManyPractices = "too_many_practices", 409, "the gateway holds as many practices as it may",
+        detail: "too many practices are running: end one, or try again in half an hour";
+    PracticesUnavailable = "practices_unavailable", 409, "the gateway is stopping, or is embedded in a way that starts no practices";
+
     // Mixing
     MixRoll = "mix_roll", 422, "the roll has too many voters for secret rankings";
     MixWeight = "mix_weight", 422, "secret rankings need every voter to have a weight of 1";

@@ -22,7 +22,7 @@ pub use self::request::{Request, json_body};
 pub use self::response::{Download, Response};
 use crate::error::{Error, Result};
 use crate::notice::Notice;
-use crate::transport::{HttpTransport, Transport};
+use crate::transport::{Below, HttpTransport, Transport};
 use crate::wallet::{MemoryWallet, ServerWallet, Wallet};
 
 /// The address of a gateway whose transport has none.
@@ -70,6 +70,11 @@ impl Client {
             confirmer: None,
             listener: None,
         }
+    }
+
+    /// Creates a client for the gateway at `path` below this one. It has a wallet in memory, and none of this one's credentials.
+    pub(crate) fn below(&self, path: String) -> Self {
+        Self::with_transport(Arc::new(Below::new(Arc::clone(&self.transport), self.url().clone(), path)))
     }
 
     /// Keeps the genesis, the session, keys and ballots in `wallet`.

@@ -19,7 +19,7 @@ use crate::notice::Notice;
 use crate::wallet::Session;
 
 /// Asks for the refresh token in the response's body instead of a cookie.
-const WITHOUT_COOKIES: &str = "cli";
+pub(crate) const WITHOUT_COOKIES: &str = "cli";
 /// Long enough for a gateway to restart, or for a laptop to change networks.
 const MAX_OUTAGE: Duration = Duration::from_secs(120);
 /// The longest pause between polls, whatever the server asks for.
@@ -107,7 +107,7 @@ impl Client {
         self.sign_out_at("/auth/logout-everywhere").await
     }
 
-    async fn start_session(&self, path: &str, body: &impl serde::Serialize) -> Result<User> {
+    pub(crate) async fn start_session(&self, path: &str, body: &impl serde::Serialize) -> Result<User> {
         let response = self.anonymous(Method::POST, path).json(body).send().await?;
         self.keep_session(response.json()?, &response).await
     }

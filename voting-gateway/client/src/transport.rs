@@ -1,5 +1,6 @@
 //! How requests reach a gateway.
 
+mod below;
 mod network;
 
 use async_trait::async_trait;
@@ -8,6 +9,7 @@ use futures_util::stream::BoxStream;
 use tokio::io::{AsyncRead, AsyncWrite};
 use url::Url;
 
+pub(crate) use self::below::Below;
 pub use self::network::{HttpTransport, parse_url, root_cause, with_tls};
 
 /// The body of a response, piece by piece.

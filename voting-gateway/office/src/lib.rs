@@ -22,6 +22,7 @@ pub mod minutes_text;
 pub mod organisation;
 pub mod panics;
 pub mod paper;
+pub mod practice_copy;
 pub mod proposals;
 pub mod roll;
 pub mod teams;

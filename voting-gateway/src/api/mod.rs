@@ -36,6 +36,7 @@ mod network;
 mod organisation;
 mod paper;
 mod people;
+mod practice;
 mod proceedings;
 mod providers;
 mod questions;
@@ -77,7 +78,7 @@ pub(crate) type Api = (
     (results::ResultsApi, minutes::MinutesApi),
     (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
-    (links::LinksApi, files::FilesApi, calendar::CalendarApi),
+    (links::LinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
@@ -119,7 +120,12 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             first_run::FirstRunApi(state.clone()),
         ),
         (trustees::TrusteesApi(state.clone()), secrecy::SecrecyApi(state.clone()), visibility::VisibilityApi(state.clone())),
-        (links::LinksApi(state.clone()), files::FilesApi(state.clone()), calendar::CalendarApi(state.clone())),
+        (
+            links::LinksApi(state.clone()),
+            files::FilesApi(state.clone()),
+            practice::PracticeApi(state.clone()),
+            calendar::CalendarApi(state.clone()),
+        ),
         (
             helpers::HelpersApi(state.clone()),
             meetings::MeetingsApi(state.clone()),

@@ -109,13 +109,17 @@ pub(super) async fn sign_out(
 /// Returns the cookie's name, which includes the path prefix so that gateways on one host do not share a cookie.
 ///
 /// The `Path` attribute cannot do this: `__Host-` requires `/`, and requests that bypass the proxy would lose the cookie.
+/// A practice does use it, so that the browser sends its cookie nowhere else.
 pub(super) fn cookie_name(state: &GatewayState) -> String {
+    if state.practice.is_some() {
+        return "practice".to_owned();
+    }
     let name = if state.config.secure_cookies { "__Host-refresh" } else { "refresh" };
     format!("{name}{}", state.path.replace('/', "+"))
 }
 
 /// Deletes the refresh cookie. Browsers do so only if all attributes but the lifetime are the same.
-fn clear_cookie(state: &GatewayState, cookies: &CookieJar) {
+pub(super) fn clear_cookie(state: &GatewayState, cookies: &CookieJar) {
     cookies.add(refresh_cookie(state, String::new(), Duration::ZERO));
 }
 
@@ -124,7 +128,11 @@ fn refresh_cookie(state: &GatewayState, token: String, lifetime: Duration) -> Co
     cookie.set_http_only(true);
     cookie.set_same_site(SameSite::Strict);
     cookie.set_secure(state.config.secure_cookies);
-    cookie.set_path("/");
+    let (path, lifetime) = match &state.practice {
+        Some(practice) => (state.path.as_str(), lifetime.min(practice.time_left())),
+        None => ("/", lifetime),
+    };
+    cookie.set_path(path);
     cookie.set_max_age(lifetime);
     cookie
 }

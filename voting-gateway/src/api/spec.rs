@@ -53,6 +53,7 @@ configure it with `voting_gateway::Limits`.
 - Each gateway allows 20 wrong passwords a minute per address. After five for one account, each address has one attempt a minute
   at it. A device that has signed in before answers only for its own failures. Further attempts get 429.
 - After five wrong one-time codes, delays double from 30 seconds to a day. Passkeys and recovery codes still work.
+- A gateway holds four practices, for four hours each. A practice takes bodies of 256 KiB, and 32 MiB of them in all.
 - When the queue of entries is full, requests get 503 `queue_full`.";
 
 /// Operations that ignore the session.
@@ -66,6 +67,7 @@ const WITHOUT_SESSION: &[&str] = &[
     "acceptProviderLogout",
     "login",
     "enterByLink",
+    "enterPractice",
     "setPassword",
     "forgotPassword",
     "addFirstAdministrator",

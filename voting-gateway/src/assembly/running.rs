@@ -1,5 +1,7 @@
 //! A running server, and the order in which it stops.
 
+mod practices;
+
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
@@ -102,6 +104,9 @@ impl Server {
             in_process: OnceLock::new(),
         };
         server.spawn(|stop| duties.run(state.clone(), locks, stop));
+        if state.practice.is_none() {
+            server.spawn(|stop| practices::host(state.clone(), state.practices.take_orders(), stop));
+        }
         server.spawn(|stop| async move {
             if doors.is_empty() {
                 return serve_without_listener(state, stop).await;

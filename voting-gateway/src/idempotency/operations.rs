@@ -30,6 +30,7 @@ const IGNORED: &[(&str, &[&str])] = &[
             "finishProviderSignIn",
             "acceptProviderLogout",
             "enterByLink",
+            "enterPractice",
             "requestApproval",
             "pollApproval",
             "refresh",
@@ -48,6 +49,7 @@ const IGNORED: &[(&str, &[&str])] = &[
         &["certifyKey", "takeAttendanceStep", "postTrusteeStep"],
     ),
     ("it changes no link, and every call must be logged", &["handOutLink"]),
+    ("a repetition replaces the first practice, of which nothing is stored", &["startPractice"]),
     ("a repetition finishes the same erasure", &["eraseElection"]),
     (
         "it changes nothing",

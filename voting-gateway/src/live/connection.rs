@@ -484,7 +484,9 @@ impl Connection {
             Ok(Ok(())) => Ok(()),
             Ok(Err(_)) => Err(End::Gone),
             Err(_) => {
-                metrics::counter!("live_clients_too_slow_total").increment(1);
+                if self.state.live.is_metered {
+                    metrics::counter!("live_clients_too_slow_total").increment(1);
+                }
                 Err(End::Close(code::TOO_SLOW, format!("a frame was not taken within {FRAME_SEND_TIMEOUT:?}")))
             }
         }

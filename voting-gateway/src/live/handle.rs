@@ -13,14 +13,17 @@ pub(crate) struct Live {
     pub(super) hub: Mutex<Option<mpsc::Sender<Command>>>,
     pub(super) stop: watch::Sender<bool>,
     pub(super) sockets: Arc<SlotPool>,
+    /// Whether its sockets count in the metrics of the process.
+    pub(super) is_metered: bool,
 }
 
 impl Live {
-    pub(crate) fn new(max: usize, max_per_address: usize) -> Self {
+    pub(crate) fn new(max: usize, max_per_address: usize, is_metered: bool) -> Self {
         Self {
             hub: Mutex::default(),
             stop: watch::Sender::new(false),
-            sockets: SlotPool::new("live_sockets", max, max_per_address),
+            sockets: SlotPool::with_gauge(is_metered.then_some("live_sockets"), max, max_per_address),
+            is_metered,
         }
     }
 

@@ -82,6 +82,8 @@ pub(super) struct Hub {
     /// The sequence number of frames that have no ledger position.
     unplaced: u32,
     demand: Demand,
+    /// Whether slow clients count in the metrics of the process.
+    pub(super) is_metered: bool,
     /// The main chain's newest block.
     newest: Option<Arc<Committed>>,
 }
@@ -105,6 +107,7 @@ impl Hub {
             head: GENESIS_POSITION,
             unplaced: 0,
             demand,
+            is_metered: true,
             newest: None,
         };
         (hub, receivers)
@@ -573,7 +576,9 @@ impl Hub {
             Ok(()) => {}
             Err(mpsc::error::TrySendError::Full(_)) => {
                 let _ = client.outbox.disconnect_reason.set(DisconnectReason::Slow); // the first reason wins
-                metrics::counter!("live_clients_too_slow_total").increment(1);
+                if self.is_metered {
+                    metrics::counter!("live_clients_too_slow_total").increment(1);
+                }
                 self.leave(id);
             }
             Err(mpsc::error::TrySendError::Closed(_)) => self.leave(id),

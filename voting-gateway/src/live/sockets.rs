@@ -71,7 +71,8 @@ fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
     }
     let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
     let backend = state.backend();
-    let (new, receivers) = Hub::new(Arc::clone(state.rolls.keyring().known()), state.access.settings().clone());
+    let (mut new, receivers) = Hub::new(Arc::clone(state.rolls.keyring().known()), state.access.settings().clone());
+    new.is_metered = state.live.is_metered;
     let feed = Feed::new(
         Source { replica: Arc::clone(&backend.replica), ledger: Arc::clone(&backend.ledger) },
         state.ledgers.chains().added(),

@@ -20,6 +20,7 @@ use voting_api::uploads::{MAX_LIST_BYTES, upload_time};
 use voting_cluster::archive::unless_damaged;
 
 use super::jobs::Candidate;
+use super::practice::{self, Addressee};
 use super::prefix::Prefix;
 use super::schemas::Schemas;
 use super::{body, catch_up, headers, idempotency, members_only};
@@ -85,12 +86,19 @@ impl Pipeline {
     async fn respond(self: &Arc<Self>, mut request: Box<Request>) -> Response {
         let (config, started) = (&self.state.config, Instant::now());
         self.prefix.strip(&mut request);
+        let has_ended = match practice::addressee(&self.state.practices, &mut request) {
+            Addressee::Practice(endpoint) => return Box::pin(practice::forward(endpoint, request)).await,
+            Addressee::EndedPractice => true,
+            Addressee::ThisGateway => false,
+        };
         let (method, uri) = (request.method().clone(), request.uri().clone());
         let origin = headers::allowed_origin(request.headers(), config);
         let is_preflight = method == Method::OPTIONS && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD);
         let id = random_bytes::<8>().map(|bytes| HEXLOWER.encode(&bytes)).unwrap_or_default();
         let mut response = if origin.is_some() && is_preflight {
             StatusCode::NO_CONTENT.into_response()
+        } else if has_ended {
+            REQUEST_ID.sync_scope(id.clone(), || practice::ended(&self.state.path, &method, uri.path()))
         } else {
             REQUEST_ID.scope(id.clone(), pin!(self.handle(request, &id))).await
         };
@@ -98,7 +106,9 @@ impl Pipeline {
         if response.status() == StatusCode::METHOD_NOT_ALLOWED {
             response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(uri.path()));
         }
-        self.meter.record(&method, response.status(), started.elapsed());
+        if self.state.practice.is_none() {
+            self.meter.record(&method, response.status(), started.elapsed());
+        }
         response
     }
 
@@ -107,7 +117,11 @@ impl Pipeline {
         let (mut limits, operation) =
             (self.state.config.limits, self.schemas.operation_id(request.method().as_str(), request.uri().path()));
         let is_long = request.method() == Method::POST && operation.is_some_and(|operation| LONG_OPERATIONS.contains(&operation));
-        if is_long && let Some(organiser) = Box::pin(self.organiser(request.headers())).await {
+        // A practice takes no long lists.
+        if is_long
+            && self.state.practice.is_none()
+            && let Some(organiser) = Box::pin(self.organiser(request.headers())).await
+        {
             limits = with_room_for_a_list(limits, request.headers());
             if let Some(job) = Candidate::of(&self.state, request.headers(), organiser) {
                 let (pipeline, activity) = (Arc::clone(self), Arc::clone(&job.activity));
@@ -156,6 +170,10 @@ impl Pipeline {
             Ok(body) => body,
             Err(problem) => return problem.into_response(),
         };
+        if let Some(Err(problem)) = self.state.practice.as_ref().map(|it| it.allowance.admit((method, path), operation, body.len()))
+        {
+            return problem.into_response();
+        }
         jobs::report(0, 0);
         let is_private = match self.catch_up_and_conceal(&mut request, (method, path), operation).await {
             Ok(is_private) => is_private,

@@ -5,6 +5,7 @@
 //! index page get that prefix; scripts and styles use relative URLs.
 
 mod asset;
+mod banner;
 mod index;
 mod manual;
 mod markdown;
@@ -43,7 +44,9 @@ pub(crate) struct Index(Arc<IndexPage>);
 impl Index {
     pub(crate) fn of(state: &GatewayState) -> Self {
         let built = Files::get(index::PATH).map(|found| found.data).unwrap_or_default();
-        Self(Arc::new(IndexPage::new(&String::from_utf8_lossy(&built), &state.path, Arc::clone(&state.organisation))))
+        let built = String::from_utf8_lossy(&built).into_owned();
+        let built = if state.practice.is_some() { banner::added_to(&built, &state.path) } else { built };
+        Self(Arc::new(IndexPage::new(&built, &state.path, Arc::clone(&state.organisation))))
     }
 }
 

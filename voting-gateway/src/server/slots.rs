@@ -16,7 +16,7 @@ pub(crate) struct SlotPool {
     max: usize,
     max_per_address: usize,
     /// The metric that reports the number of slots in use.
-    gauge: &'static str,
+    gauge: Option<&'static str>,
 }
 
 /// A slot in use. Dropping it releases it.
@@ -83,6 +83,10 @@ impl Seat {
 
 impl SlotPool {
     pub(crate) fn new(gauge: &'static str, max: usize, max_per_address: usize) -> Arc<Self> {
+        Self::with_gauge(Some(gauge), max, max_per_address)
+    }
+
+    pub(crate) fn with_gauge(gauge: Option<&'static str>, max: usize, max_per_address: usize) -> Arc<Self> {
         Arc::new(Self { taken: Mutex::default(), in_use: watch::Sender::new(0), max, max_per_address, gauge })
     }
 
@@ -117,7 +121,9 @@ impl SlotPool {
 
     fn change(&self, by: isize) {
         self.in_use.send_modify(|in_use| *in_use = in_use.saturating_add_signed(by));
-        metrics::gauge!(self.gauge).set(*self.in_use.borrow() as f64);
+        if let Some(gauge) = self.gauge {
+            metrics::gauge!(gauge).set(*self.in_use.borrow() as f64);
+        }
     }
 
     /// Watches the number of slots in use.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use voting_wording::Language;
 
-const PREFIXES: [&str; 5] = ["format-", "language-", "mail-", "minutes-", "result-"];
+const PREFIXES: [&str; 6] = ["format-", "language-", "mail-", "minutes-", "practice-", "result-"];
 /// A source that has one of these asks for messages.
 const CALLS: [&str; 6] = [".say(", ".text(", ".template(", "Draft::new(", "texts::draft(", "impl Words"];
 /// The code joins the id of a section with each ending of its kind: a mail, a trustee's turn, or a trouble.

@@ -3,6 +3,7 @@
 mod create;
 mod erase;
 mod files;
+mod practise;
 mod result;
 mod run_off;
 mod show;
@@ -43,6 +44,8 @@ enum Command {
     Show(ElectionArg),
     Files(files::Args),
     Create(Box<create::Args>),
+    #[command(alias = "practice")]
+    Practise(practise::Args),
     /// Announce an election: its text and its roll are fixed from then on (organisers)
     ///
     /// An election with trustees holds its key ceremony first. If they do not finish it at once, the command says whom it is
@@ -167,6 +170,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Visibility(args) => visibility::run(&client, context, &args).await,
         Command::Files(args) => files::run(&client, context, &args).await,
         Command::Create(args) => create::run(&client, context, *args).await,
+        Command::Practise(args) => practise::run(&client, context, &args).await,
         Command::Publish(PublishArgs { step, patience }) => steps::take(&client, context, &step, Step::Publish(patience)).await,
         Command::LeaveOut(args) => steps::leave_out(&client, context, &args).await,
         Command::Open(args) => steps::take(&client, context, &args, Step::Open).await,

@@ -14,6 +14,7 @@ mod mail;
 mod minutes;
 mod notice;
 mod outline;
+mod practise;
 mod proxy;
 mod show;
 mod shown_vote;
@@ -37,7 +38,7 @@ use crate::meeting::resolve_meeting;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 The commands, step by step:
-  prepare       create or copy, agenda, ask --later, groups
+  prepare       create or copy, agenda, ask --later, groups, practise
   invite        announce, mail, notice, proxy, holders
   at the door   open, check-in, check-out, code
   debate        agenda take-up, amendment
@@ -59,6 +60,8 @@ enum Command {
     Show(show::Args),
     Agenda(agenda::Args),
     Groups(groups::Args),
+    #[command(alias = "practice")]
+    Practise(practise::Args),
     /// Announce a meeting: its roll and its groups are fixed, and members can grant proxies and vote early (organisers)
     #[command(after_long_help = "Examples:\n  voting meetings announce \"Annual Meeting\"")]
     Announce(StepArgs),
@@ -151,6 +154,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Retract(args) => return decide::retract(&args, context).await,
         Command::Minutes(args) => return minutes::run(*args, context).await,
         Command::Groups(args) => return groups::run(args, context).await,
+        Command::Practise(args) => return practise::run(&args, context).await,
         Command::CheckIn(args) => return door::run(&args, door::Way::In, context).await,
         Command::CheckOut(args) => return door::run(&args, door::Way::Out, context).await,
         Command::Attendance(args) => return attendance::run(&args, context).await,

@@ -16,7 +16,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "getMemberCard" | "addMemberToRoll" => TokenScope::Rolls,
         "mailLink" => TokenScope::Mail,
         "listLinks" | "handOutLink" | "replaceLink" | "noteLetters" => TokenScope::Links,
-        "copyMeeting" => TokenScope::Drafts,
+        "copyMeeting" | "startPractice" | "findPractice" | "endPractice" => TokenScope::Drafts,
         "putForAgainst" => TokenScope::Run,
         "listMailings" | "getMailing" | "sendMailing" | "sendMailingAgain" | "stopMailing" | "setMailSettings" | "previewMail"
         | "getMailLanguage" | "setMailLanguage" | "testMail" | "getMailWords" | "noteBounce" | "getMailStatus" | "resumeMail" => {

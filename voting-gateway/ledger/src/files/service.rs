@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::StreamExt as _;
 use futures_util::stream::BoxStream;
+use futures_util::{StreamExt as _, TryStreamExt as _};
 use sha2::{Digest as _, Sha256};
 use tokio::sync::Semaphore;
 use voting_api::{FileKind, StoredFile};
@@ -98,6 +98,29 @@ impl Files {
         let record = storage::find(&*self.store, hash).await?.ok_or(Code::UnknownFile)?;
         let body = storage::read(Arc::clone(&self.store), hash, &record).boxed();
         Ok(Download { kind: record.kind, bytes: record.bytes, body, elections: record.elections })
+    }
+
+    /// Copies the files that these elections name from another gateway, the smallest first, up to `max_bytes` in all. Returns
+    /// whether it has copied every one.
+    pub async fn copy_from(&self, other: &Self, elections: &[Arc<ElectionState>], max_bytes: u64) -> Result<bool, Problem> {
+        let named: BTreeSet<Digest> = elections.iter().flat_map(|election| named_by(election)).map(|named| named.hash).collect();
+        let (wanted, mut stored, mut total) = (named.len(), Vec::new(), 0);
+        for hash in named {
+            if let Some(record) = storage::find(&*other.store, hash).await? {
+                stored.push((hash, record));
+            }
+        }
+        stored.sort_by_key(|(_, record)| record.bytes);
+        stored.retain(|(_, record)| {
+            total += u64::from(record.bytes);
+            total <= max_bytes
+        });
+        for (hash, record) in &stored {
+            let parts = storage::read(Arc::clone(&other.store), *hash, record).boxed();
+            let contents: Vec<u8> = parts.try_concat().await.map_err(Problem::internal)?;
+            storage::write(&*self.store, *hash, record.kind, &contents, self.clock.now()).await?;
+        }
+        Ok(stored.len() == wanted)
     }
 
     /// Checks that a draft names only stored files of the right kind, and keeps them for it.

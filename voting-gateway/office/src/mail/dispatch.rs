@@ -84,7 +84,9 @@ impl Mail {
         if let Err(error) = noted {
             warn!(%error, "a note about a mail cannot be stored");
         }
-        metrics::counter!("mails_total", "outcome" => outcome).increment(1);
+        if self.configured.is_metered {
+            metrics::counter!("mails_total", "outcome" => outcome).increment(1);
+        }
         sent.map(drop).map_err(Unsent::Failed)
     }
 }

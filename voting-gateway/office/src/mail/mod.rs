@@ -111,6 +111,8 @@ pub struct Post {
     time_zone: Option<Tz>,
     language: Option<Language>,
     outbox: Option<Outbox>,
+    /// Whether its mails count in the metrics of the process.
+    is_metered: bool,
 }
 
 impl Default for Post {
@@ -137,6 +139,7 @@ impl Post {
             time_zone: None,
             language: None,
             outbox: None,
+            is_metered: true,
         }
     }
 
@@ -146,6 +149,20 @@ impl Post {
         let outbox = Outbox::new(store, clock);
         let postman = Arc::new(outbox.clone());
         Self { outbox: Some(outbox), ..Self::new(Some(public_url), Some(postman), OUTBOX_PER_MINUTE) }
+    }
+
+    /// Returns the configuration of a practice: an outbox, with this one's time zone and language.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_practice(&self, public_url: String, store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
+        Self { time_zone: self.time_zone, language: self.language, is_metered: false, ..Self::to_outbox(public_url, store, clock) }
+    }
+
+    /// Reports whether sending is paused.
+    fn measure_closed(&self, is_closed: bool) {
+        if self.is_metered {
+            metrics::gauge!("mail_server_closed").set(f64::from(u8::from(is_closed)));
+        }
     }
 
     /// Sets the time zone for dates, such as `Europe/Vienna`. The default is UTC. Returns `None` for an unknown zone.

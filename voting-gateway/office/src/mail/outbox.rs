@@ -1,4 +1,4 @@
-//! The outbox of a demonstration: mails stay here, for its administrator to read.
+//! The outbox of a demonstration or a practice: mails stay here, for its administrator to read.
 
 use std::fmt;
 use std::sync::Arc;

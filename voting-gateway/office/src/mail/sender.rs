@@ -201,13 +201,13 @@ impl Sender {
     async fn run_pass(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let post = self.mail.current().await?;
         if post.postman.is_none() {
-            metrics::gauge!("mail_server_closed").set(0.0);
+            post.measure_closed(false);
             return Ok(false);
         }
         self.pace.each = Pace::new(post.per_minute).each;
         self.pause = self.mail.last_pause().await?;
         let is_trouble = |pause: &Pause| pause.trouble != MailTrouble::DailyLimit && pause.is_shown_at(self.mail.clock.now());
-        metrics::gauge!("mail_server_closed").set(f64::from(u8::from(self.pause.as_ref().is_some_and(is_trouble))));
+        post.measure_closed(self.pause.as_ref().is_some_and(is_trouble));
         if self.holds_notices() {
             return Ok(false);
         }

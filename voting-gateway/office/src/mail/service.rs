@@ -50,7 +50,7 @@ impl Mail {
         organisation: Arc<Organisation>,
         office: String,
     ) -> Self {
-        metrics::gauge!("mail_server_closed").set(0.0); // until a delivery fails
+        post.measure_closed(false); // until a delivery fails
         let configured = Arc::new(post);
         let loaded = Mutex::new((None, Arc::clone(&configured)));
         let (notice_texts, results) = (Recent::new(), Recent::new());

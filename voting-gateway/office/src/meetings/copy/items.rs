@@ -67,7 +67,7 @@ impl Meetings {
         Ok(notes)
     }
 
-    async fn with_stored_files(
+    pub(super) async fn with_stored_files(
         &self,
         contest: &Contest,
         earlier: &Question,

@@ -10,6 +10,7 @@
 mod announced;
 mod items;
 mod notes;
+mod practice;
 
 use voting_api::{CopiedMeeting, CopyNote, CopyNoteKind, MeetingCopy, NO_END, NO_START};
 use voting_core::election::{Charter, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, Terms, Trustee, Trustees};
@@ -86,7 +87,8 @@ impl Meetings {
         let mut copied = CopiedMeeting::default();
         if self.current(id)?.phase() == Phase::Draft {
             let announced = Announced::of(earlier, self.ledgers.votes_of(earlier));
-            self.copy_place_and_rules(earlier, id, place.map_or(announced.place.as_str(), str::trim)).await?;
+            let place = place.map_or(announced.place.as_str(), str::trim);
+            self.copy_place_and_rules(earlier.proceedings().procedure(), id, place).await?;
             let on_items = self.copy_items(&announced.items, id).await?;
             copied.notes = self.copy_roll(earlier, id, member_list).await?;
             let copy = self.current(id)?;
@@ -99,8 +101,7 @@ impl Meetings {
         Ok(copied)
     }
 
-    async fn copy_place_and_rules(&self, earlier: &ElectionState, id: ElectionId, place: &str) -> Result<(), Problem> {
-        let procedure = earlier.proceedings().procedure();
+    async fn copy_place_and_rules(&self, procedure: Procedure, id: ElectionId, place: &str) -> Result<(), Problem> {
         if procedure != Procedure::default() {
             self.state_once(id, Proceeding::Procedure(procedure)).await?;
         }

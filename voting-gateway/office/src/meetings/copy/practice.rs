@@ -1,0 +1,36 @@
+//! The parts of a copy whose original is on another ledger, as that of a practice is.
+
+use std::sync::Arc;
+
+use voting_core::election::Charter;
+use voting_core::entry::Procedure;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::announced::Announced;
+use crate::meetings::service::Meetings;
+use crate::problem::Problem;
+
+impl Meetings {
+    /// Gives the draft `id` these rules, and the place and the agenda of a meeting that has these votes.
+    pub(crate) async fn copy_agenda(
+        &self,
+        original: &ElectionState,
+        votes: Vec<Arc<ElectionState>>,
+        id: ElectionId,
+        procedure: Procedure,
+    ) -> Result<(), Problem> {
+        let announced = Announced::of(original, votes);
+        self.copy_place_and_rules(procedure, id, &announced.place).await?;
+        self.copy_items(&announced.items, id).await.map(drop)
+    }
+
+    /// Removes the files that this gateway does not have from a charter.
+    pub(crate) async fn without_missing_files(&self, Charter { definition, terms }: Charter) -> Result<Charter, Problem> {
+        let (audiences, mut questions, mut notes) = (terms.audiences().to_vec(), Vec::new(), Vec::new());
+        for (at, contest) in definition.contests.iter().enumerate() {
+            questions.push(self.with_stored_files(contest, terms.question(at), &mut notes).await?);
+        }
+        Ok(Charter { definition, terms: terms.with_questions(audiences, questions) })
+    }
+}

@@ -1,0 +1,89 @@
+//! Marks a charter as a practice, and fits its fixed numbers to the invented roll.
+
+use voting_core::election::{Charter, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
+use voting_core::entry::Procedure;
+
+use crate::mail::template::Language;
+
+/// Marks the title and its translations. Minutes, letters, mails and the bundle all take it from there.
+pub(super) fn marked(Charter { mut definition, terms }: Charter, language: Language) -> Charter {
+    definition.title = marked_title(&definition.title, language);
+    let mut languages = terms.languages().cloned();
+    let translations = languages.iter_mut().flat_map(|languages| &mut languages.translations);
+    for translation in translations.filter(|translation| !translation.title.is_empty()) {
+        translation.title = marked_title(&translation.title, Language::of(&translation.language).unwrap_or_default());
+    }
+    Charter { definition, terms: terms.with_languages(languages) }
+}
+
+fn marked_title(title: &str, language: Language) -> String {
+    let mut marked = language.say("practice-title", &[("title", title)]);
+    if marked.len() > MAX_TITLE_BYTES {
+        // The cut must not leave a space or a joiner at the end.
+        while marked.len() > MAX_TITLE_BYTES || marked.ends_with(|last: char| !last.is_alphanumeric()) {
+            marked.pop();
+        }
+    }
+    marked
+}
+
+/// The sizes of the real roll and of the invented one.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Sizes {
+    pub(super) real: u64,
+    pub(super) invented: u32,
+}
+
+impl Sizes {
+    pub(super) fn terms(self, terms: Terms) -> Terms {
+        let (proxies, quorum) = (terms.proxies().map(|rules| self.proxies(rules)), terms.quorum());
+        match quorum {
+            Some(quorum) => terms.with_proxies(proxies).with_meeting(self.quorum(quorum)),
+            None => terms.with_proxies(proxies),
+        }
+    }
+
+    pub(super) fn procedure(self, mut procedure: Procedure) -> Procedure {
+        procedure.second_call = procedure.second_call.map(|quorum| self.quorum(quorum));
+        procedure
+    }
+
+    /// A fixed number keeps its share of a roll that shrinks, and the simulated voters alone can reach it.
+    fn quorum(self, quorum: Quorum) -> Quorum {
+        let invented = u64::from(self.invented);
+        let members = (u64::from(quorum.members) * invented).div_ceil(self.real.max(invented));
+        Quorum { members: members.min(invented - 1) as u32, ..quorum }
+    }
+
+    /// On a roll that shrinks, each voter has a larger share, so the cap grows with it.
+    fn proxies(self, rules: ProxyRules) -> ProxyRules {
+        let invented = u64::from(self.invented);
+        let grown = |percent: u8| u64::from(percent).saturating_mul(self.real.max(invented)).div_ceil(invented).min(100) as u8;
+        ProxyRules { most_percent: rules.most_percent.map(grown), ..rules }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::text::check_line;
+
+    use super::*;
+
+    #[test]
+    fn the_longest_title_is_still_one_when_it_is_marked() {
+        assert_eq!(marked_title("Board 2040?", Language::ENGLISH), "PRACTICE: Board 2040?");
+        for title in ["ä ".repeat(99) + "ä", "a ".repeat(149) + "a", "🗳".repeat(75)] {
+            let marked = marked_title(&title, Language::GERMAN);
+            assert!(marked.starts_with("PROBELAUF") && check_line(&marked, MAX_TITLE_BYTES).is_ok(), "{marked}");
+        }
+    }
+
+    #[test]
+    fn fixed_numbers_stay_within_reach() {
+        let needed = |real, members| Sizes { real, invented: 24 }.quorum(Quorum { members, ..Quorum::default() }).members;
+        assert_eq!([needed(2_400, 600), needed(2_400, 1), needed(2_400, 0), needed(7, 5), needed(0, 500)], [6, 1, 0, 5, 23]);
+        let rules = ProxyRules { most_held: 3, most_percent: Some(2), is_either: false };
+        let cap = |real| Sizes { real, invented: 24 }.proxies(rules).most_percent;
+        assert_eq!([cap(10), cap(240), cap(100_000)], [Some(2), Some(20), Some(100)]);
+    }
+}

@@ -1,0 +1,5 @@
+practice-title = SIMULACRO: { $title }
+
+practice-name = Simulacro
+practice-banner = Aquí nada cuenta y ningún miembro recibe correos.
+practice-page = Página del simulacro
