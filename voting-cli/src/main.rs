@@ -35,6 +35,7 @@ mod local_time;
 mod log;
 mod majority;
 mod meeting;
+mod mistakes;
 mod naming;
 mod new_question;
 mod office;

@@ -23,13 +23,14 @@ pub(crate) struct Listed {
     id: ElectionId,
     title: String,
     phase: String,
-    /// Whether it is a vote that has given way to another, which may have its title.
+    /// Whether it is a vote or an election that has given way to another, which may have its title.
     is_superseded: bool,
 }
 
 impl Listed {
     fn of_election(election: &ParsedListItem) -> Self {
-        Self { id: election.id, title: election.full.title.clone(), phase: election.phase.to_string(), is_superseded: false }
+        let is_superseded = election.full.replaced_by.is_some();
+        Self { id: election.id, title: election.full.title.clone(), phase: election.phase.to_string(), is_superseded }
     }
 
     pub(crate) fn of_meeting(meeting: &Meeting) -> Option<Self> {
@@ -107,7 +108,7 @@ fn pick(elections: &[Listed], typed: &str) -> Result<ElectionId> {
 /// Finds the one that the user means. `kind` says what they are, and `next` where to see them.
 pub(crate) fn pick_a(kind: &str, listed: &[Listed], typed: &str, next: &str) -> Result<ElectionId> {
     let mut found = matching(listed, typed);
-    // The title of an amended motion means the vote on its final wording.
+    // The title of an amended motion means the vote on its final wording, and that of a replaced election its replacement.
     let titles: Vec<_> = found.iter().filter(|one| !one.is_superseded).map(|one| one.title.clone()).collect();
     found.retain(|one| !(one.is_superseded && titles.contains(&one.title)));
     match found.as_slice() {

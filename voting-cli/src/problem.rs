@@ -33,6 +33,7 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("damaged_file", "open the file to check it, save it again, and run the command again"),
     ("device_denied", "if that was a mistake, run the command again and approve the new code"),
+    ("draft_deleted", "ask whoever sent you the link for the right one"),
     (
         "early_ballots",
         "count them, with `voting meetings open-vote MEETING VOTE`; or run this command again with --set-aside-early-ballots",

@@ -11,7 +11,7 @@ use crate::exit::Result;
 use crate::output::{sanitize, table};
 use crate::proceedings::{describe_decision, describe_ties_of};
 use crate::question::indented;
-use crate::{restores, units};
+use crate::{mistakes, restores, units};
 
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
@@ -19,7 +19,8 @@ pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<
     let reasons = revealed(election);
     let text = result_text(&result, &result.accounts, &reasons, &Outlook::of(client, election).await)
         + units::doubt(result.units)
-        + &restores::describe(&election.full.restores);
+        + &restores::describe(&election.full.restores)
+        + &mistakes::describe(&election.full);
     Ok((result, text))
 }
 

@@ -38,6 +38,7 @@ mod meetings;
 mod members;
 mod members_only;
 mod methods;
+mod mistakes;
 mod moving;
 mod one_owner;
 mod order;

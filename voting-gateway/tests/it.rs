@@ -49,6 +49,7 @@ mod member_card;
 mod members;
 mod members_only;
 mod minutes;
+mod mistakes;
 mod names;
 mod openapi;
 mod organisation;

@@ -196,6 +196,8 @@ codes! {
 
     // Elections
     UnknownElection = "unknown_election", 404, "the election does not exist, or the caller may not see it";
+    DraftDeleted = "draft_deleted", 404, "the access code belongs to a draft that was deleted",
+        detail: "this link belongs to an election that was deleted before it was announced: ask whoever sent it";
     InvalidDefinition = "invalid_definition", 422, "the election's definition is invalid; `field` says where, and `limit` what is allowed";
     IdempotencyKeyReused = "idempotency_key_reused", 422, "the `Idempotency-Key` was already used for a different request",
         detail: "you have already used this Idempotency-Key for a different request: repeat that request, or use a new key";

@@ -28,6 +28,7 @@ mod meeting_copy;
 mod meeting_vote;
 mod member;
 mod members;
+mod mistakes;
 mod paper;
 mod practice;
 mod proceedings;

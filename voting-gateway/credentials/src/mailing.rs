@@ -194,6 +194,8 @@ impl<'a> Mailing<'a> {
             is_meeting: shown.election.full.quorum_rule.is_some(),
             shared,
             languages: shown.election.full.languages.clone().map(Into::into),
+            corrections: shown.election.full.corrections.clone(),
+            replaces: shown.election.full.replaces.clone(),
             ..Occasion::default()
         };
         let invitation = Invitation {

@@ -20,6 +20,8 @@ pub struct Particulars {
     pub majorities_include_absent: bool,
     /// What a meeting did besides voting, and what its secretary has written.
     pub proceedings: Proceedings,
+    /// Paragraphs that must be read before the results, such as corrections of the wording. They are printed as they are.
+    pub remarks: Vec<String>,
 }
 
 impl Default for Particulars {
@@ -31,6 +33,7 @@ impl Default for Particulars {
             is_single_server: false,
             majorities_include_absent: false,
             proceedings: Proceedings::default(),
+            remarks: Vec::new(),
         }
     }
 }

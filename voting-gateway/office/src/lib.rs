@@ -24,8 +24,10 @@ pub mod panics;
 pub mod paper;
 pub mod practice_copy;
 pub mod proposals;
+mod remarks;
 pub mod roll;
 pub mod teams;
+mod text_changes;
 pub mod today;
 pub mod weights;
 

@@ -41,6 +41,18 @@ pub struct Team {
     /// The first request with the idempotency key that leads to this record.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub creation: Option<Creation>,
+    /// Present if the election was set up to replace another.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replacement: Option<ReplacementOrder>,
+}
+
+/// What an organiser has asked for when setting up a replacement.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplacementOrder {
+    /// The public reason with which the earlier election is cancelled.
+    pub reason: String,
+    /// Whether the earlier election's links stay out.
+    pub has_new_links: bool,
 }
 
 /// A request to create an election, as far as its repetitions need to know it.

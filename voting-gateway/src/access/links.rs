@@ -47,6 +47,16 @@ impl Access {
             .map_err(|problem| if problem.status() == 401 { self.auth.refuse_link(device, problem) } else { problem })
     }
 
+    /// Tells the holder of a link that its draft was deleted. To anybody else, that draft does not exist.
+    pub(crate) async fn check_not_deleted(&self, id: Option<&str>, code: AccessCode) -> Result<(), Problem> {
+        let draft = id.and_then(|id| self.ledgers.chains().election(id.parse().ok()?));
+        let Some(draft) = draft.filter(|draft| draft.phase() == Phase::Cancelled && !draft.was_announced()) else { return Ok(()) };
+        match self.rolls.owner_of(draft.id(), code).await? {
+            CodeOwner::Voter(_) | CodeOwner::Representative(_) => Err(Code::DraftDeleted.into()),
+            _ => Ok(()),
+        }
+    }
+
     /// Turns the refusal of a code or a key for a members-only election into that for an unknown election. A replaced code was a
     /// member's, who should learn why it fails.
     pub(crate) async fn conceal_refusal(
@@ -82,7 +92,7 @@ impl Access {
         elections.sort_unstable_by(|one, other| other.cmp(one));
         let (mut is_replaced, is_named) = (false, election.is_some());
         for (_, _, election) in elections.into_iter().take(max_searched) {
-            match self.rolls.owner_of(election, code).await? {
+            match self.rolls.entrant(election, code).await? {
                 CodeOwner::Voter(voter) => return Ok(self.linked(election, &voter.label, &voter.name, voter.mail_address())),
                 // No roll has this label, so every route that needs a voter refuses them.
                 CodeOwner::Representative(it) => return Ok(self.linked(election, &it.label(), &it.name, it.email.as_deref())),
@@ -90,6 +100,9 @@ impl Access {
                 CodeOwner::Unknowable if is_named => return Err(Code::ElectionSecretMissing.into()),
                 CodeOwner::Unknowable | CodeOwner::Nobody => {}
             }
+        }
+        if election.is_some_and(|id| self.ledgers.erased_at(id).is_some()) {
+            return Err(Problem::new(Code::UnknownAccessCode, "the election is over and its voters were erased, so no link works"));
         }
         Err(if is_replaced { Code::AccessCodeReplaced.into() } else { Code::UnknownAccessCode.into() })
     }

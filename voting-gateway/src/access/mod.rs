@@ -7,6 +7,7 @@
 mod authenticate;
 mod idempotency;
 mod identify;
+mod lineage;
 pub(crate) mod links;
 mod permissions;
 mod service;

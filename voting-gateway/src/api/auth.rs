@@ -43,7 +43,8 @@ impl AuthApi {
     /// Sign in with a voting link
     ///
     /// Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
-    /// replaced. Voters whose keys were generated offline send a key proof instead.
+    /// replaced. Voters whose keys were generated offline send a key proof instead. An election that replaces another also takes
+    /// that one's codes.
     #[oai(path = "/auth/link", method = "post", operation_id = "enterByLink")]
     async fn link(&self, device: Sender, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         if let Some(proof) = KeyProof::parse(&body.code) {
@@ -58,6 +59,7 @@ impl AuthApi {
             }));
         }
         let code = body.code.parse::<AccessCode>().map_err(|error| Problem::new(Code::InvalidAccessCode, error.to_string()))?;
+        self.0.access.check_not_deleted(body.election_id.as_deref(), code).await?;
         let election = body.election_id.as_deref().map(|id| self.0.ledgers.election(id, false)).transpose()?;
         let election = election.map(|election| election.id());
         let entered = self.0.access.enter_code(election, code, &device).await;

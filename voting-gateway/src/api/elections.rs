@@ -1,5 +1,6 @@
 //! Routes that list, set up and run elections.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use base64::Engine as _;
@@ -31,6 +32,7 @@ use crate::accounts::Role;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::demo;
+use crate::elections::corrections::corrections;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::phases::Publish;
 use crate::elections::translations;
@@ -183,7 +185,7 @@ impl ElectionsApi {
     /// ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
     /// publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
     /// `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll` or
-    /// `invalid_definition`.
+    /// `invalid_definition`. Publishing a replacement cancels the election that it replaces.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -455,8 +457,13 @@ impl ElectionsApi {
                 item.timing = Some(word(definition.timing));
                 item.titles = election.terms().languages().map(translations::titles);
                 item.standing = Some(status.standing);
+                item.replaced_by = self.0.rolls.lineage().successors(election).last().map(|newest| newest.id().to_string());
                 items.push(item);
             }
+        }
+        let listed: HashSet<String> = items.iter().map(|item| item.id.clone()).collect();
+        for item in &mut items {
+            item.replaced_by = item.replaced_by.take().filter(|id| listed.contains(id));
         }
         Ok(Json(items))
     }
@@ -498,7 +505,25 @@ impl ElectionsApi {
         shown.standing = (!election.is_meeting()).then_some(status.standing);
         shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
         shown.units = self.0.rolls.units(election).await;
+        shown.corrections = corrections(&state, id);
+        Box::pin(self.add_lineage(&mut shown, election, caller)).await?;
         Ok(Json(shown))
+    }
+
+    /// Says what an election replaces, and what replaces it.
+    async fn add_lineage(&self, shown: &mut Election, election: &ElectionState, caller: Option<&Caller>) -> Result<(), Problem> {
+        shown.replaces = self.0.access.replaced_election(caller, election).await?;
+        shown.replaced_by = self.0.access.successor(caller, election).await?.map(|newest| newest.id().to_string());
+        let Some(organiser) = caller.filter(|_| shown.managed) else { return Ok(()) };
+        if let Some(earlier) = &mut shown.replaces {
+            earlier.notes = self.0.elections.replacement_notes(election).await?;
+        }
+        if let Some(draft) = self.0.rolls.lineage().replacement(election).filter(|later| !later.was_announced())
+            && self.0.access.runs(organiser, draft.id()).await?
+        {
+            shown.replacement_draft = Some(draft.id().to_string());
+        }
+        Ok(())
     }
 
     async fn weights_may_reveal(&self, election: &ElectionState) -> bool {

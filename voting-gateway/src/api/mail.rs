@@ -13,9 +13,9 @@ use voting_core::state::ElectionState;
 
 use super::models::full::{MailingModel, MailingPage, Mailings, OutboxMail};
 use super::models::{
-    Bounce, BounceNoted, MailAttachment, MailCounts, MailDraft, MailKind, MailLanguage, MailLanguages, MailPreview,
-    MailSettingsModel, MailTested, MailWords, MailedVoter, MeetingNews, NewMailLanguage, NewMailing, OutboxItem, OutboxList,
-    SendAgain, Unreached, UsualWords,
+    Bounce, BounceNoted, ElectionNews, MailAttachment, MailCounts, MailDraft, MailKind, MailLanguage, MailLanguages, MailPreview,
+    MailSettingsModel, MailTested, MailWords, MailedVoter, MeetingNews, NewMailLanguage, NewMailing, NewsMailing, OutboxItem,
+    OutboxList, SendAgain, Unreached, UsualWords,
 };
 use crate::accounts::{Role, is_placeholder, normalize_email};
 use crate::auth::caller::Caller;
@@ -89,26 +89,23 @@ impl MailApi {
             return Err(Problem::with_second_status(Code::InvalidRequest, detail));
         }
         let settings = self.0.mail.mail_settings(election.id()).await?;
-        let mailing = Mailing {
-            number: 0,
-            kind,
-            change: None,
-            language: language.map_or(settings.language, Language::from),
-            words: check_templates(words, kind)?,
-            by: caller.account.name.clone(),
-            reply_to: address_of(&caller),
-            created_at: self.0.clock.now(),
-            hours_before_end,
-            state: MailingState::Going,
-            pass: 0,
-            retries_refused: false,
-            cursor: None,
-            turn: None,
-            counts: Totals::default(),
-            trouble: None,
-        };
+        let (language, by) = (language.map_or(settings.language, Language::from), caller.account.name.clone());
+        let usual = Mailing::new(kind, language, by, address_of(&caller), self.0.clock.now());
+        let mailing = Mailing { words: check_templates(words, kind)?, hours_before_end, ..usual };
         let created = self.0.mail.start_mailing(election.id(), mailing).await?;
         Ok(MailingResponse::Queued(Json(self.model(election.id(), created.ok_or(Code::TooManyMailings)?).await?)))
+    }
+
+    /// Tell the voters of a correction or a cancellation
+    ///
+    /// For those who run the election or meeting. Mails everybody who has an address, with the standard text and without a voting
+    /// link. It lists all corrections so far, or gives the reason for the cancellation. Once a replacement is announced, send its
+    /// invitation instead.
+    #[oai(path = "/elections/:id/mailings/news", method = "post", operation_id = "tellVoters")]
+    async fn tell(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewsMailing>) -> Result<MailingResponse, Problem> {
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
+        let mailing = self.0.mail.tell_voters(&election, body.tells, caller.account.name.clone(), address_of(&caller)).await?;
+        Ok(MailingResponse::Queued(Json(self.model(election.id(), mailing).await?)))
     }
 
     /// Configure an election's automatic mails
@@ -164,7 +161,8 @@ impl MailApi {
     /// Get the default mail templates
     ///
     /// For everyone who is signed in. Returns each template with its placeholders. Those who run an election can name it as
-    /// `election`: after a restore that may have lost ballots, its reminder says so.
+    /// `election`: after a restore that may have lost ballots, its reminder says so, and the invitation of a replacement asks voters
+    /// to vote again.
     #[oai(path = "/mail-words", method = "get", operation_id = "getMailWords")]
     async fn words(&self, headers: &HeaderMap, election: Query<Option<String>>) -> Result<Json<Vec<UsualWords>>, Problem> {
         let election = match election.as_deref() {
@@ -173,7 +171,7 @@ impl MailApi {
         };
         let kinds = [MailKind::Invitation, MailKind::Reminder, MailKind::Correction, MailKind::Result];
         let usual = |kind: MailKind| {
-            let worded = election.as_ref().map_or(kind.into(), |election| wording(kind.into(), election));
+            let worded = election.as_ref().map_or(kind.into(), |election| wording(&self.0.mail, kind.into(), election));
             let words = |language: Language| {
                 let Template { subject, text } = worded.default_template(language);
                 MailWords { language: language.into(), subject, text }
@@ -409,6 +407,11 @@ fn show(mailing: Mailing, voters: u64, pause: Option<&Pause>) -> MailingModel {
     };
     let mut model = MailingModel::new(mailing.number, mailing.kind.into(), counts);
     model.news = mailing.change.map(|change| if change.is_adjournment { MeetingNews::Adjourned } else { MeetingNews::Moved });
+    model.tells = match mailing.kind {
+        Kind::Corrected => Some(ElectionNews::Corrected),
+        Kind::Cancelled => Some(ElectionNews::Cancelled),
+        _ => None,
+    };
     model.state = state.to_owned();
     model.by = mailing.by;
     model.created_at = mailing.created_at.to_string();
@@ -427,6 +430,7 @@ fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Resu
     let (fits, when) = match kind {
         // The mail of a meeting leaves out the figures that are held.
         Kind::Result => (phase == Phase::Published || (phase == Phase::Closed && is_concluded), "once the result is published"),
+        Kind::Cancelled => (phase == Phase::Cancelled, "once it is cancelled"),
         _ => (matches!(phase, Phase::Scheduled | Phase::Open), "from the election's announcement to its end"),
     };
     if fits {

@@ -227,6 +227,7 @@ impl MinutesApi {
             home,
             units,
             is_single_server: self.0.backend().network.is_one_process(),
+            replaces: self.0.access.replaced_election(None, election).await?,
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await
     }

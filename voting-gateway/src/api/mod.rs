@@ -31,6 +31,7 @@ mod meetings;
 mod member;
 mod members;
 mod minutes;
+mod mistakes;
 pub(crate) mod models;
 mod network;
 mod organisation;
@@ -84,7 +85,7 @@ pub(crate) type Api = (
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
     (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
-    (withdrawals::WithdrawalsApi, paper::PaperApi),
+    (withdrawals::WithdrawalsApi, mistakes::MistakesApi, paper::PaperApi),
 );
 
 /// Returns the handlers of all resources.
@@ -147,6 +148,6 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             member::MemberApi(state.clone()),
             jobs::JobsApi(state.clone()),
         ),
-        (withdrawals::WithdrawalsApi(state.clone()), paper::PaperApi(state.clone())),
+        (withdrawals::WithdrawalsApi(state.clone()), mistakes::MistakesApi(state.clone()), paper::PaperApi(state.clone())),
     )
 }

@@ -6,6 +6,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_api::full::Election;
 use voting_core::election::MAX_TITLE_BYTES;
+use voting_core::entry::Wording;
 
 use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{NewRunOff, RunOffChoice, RunOffOffer, RunOffOffers};
@@ -56,7 +57,7 @@ impl RunOffApi {
         let NewRunOff { contest, keep, title } = body.0;
         let run_off = self.0.elections.choose_run_off(&earlier, contest, keep)?;
         let (definition, language) = (earlier.definition(), self.0.mail.current().await?.language());
-        let question = definition.contests.get(usize::from(contest)).map_or("", |contest| contest.title.as_str());
+        let question = earlier.wording(&Wording::Question { question: contest }).unwrap_or_default();
         let title = title.unwrap_or_else(|| next_title(&definition.title, question, language));
         if self.0.ledgers.chains().election(run_off.id).is_none() {
             self.0.access.copy_team(earlier.id(), run_off.id).await?;

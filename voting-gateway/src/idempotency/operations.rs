@@ -13,7 +13,7 @@ pub(crate) enum Handling {
     Ignored(&'static str),
 }
 
-const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "mailLink", "createToken", "askToLeaveOut"];
+const AT_MOST_ONCE: &[&str] = &["closeCeremonyPhase", "sendMailing", "tellVoters", "mailLink", "createToken", "askToLeaveOut"];
 const NAMES_ID: &[&str] = &["createElection", "createMeeting", "copyMeeting", "createVote"];
 
 /// The operations that ignore a key, by reason.

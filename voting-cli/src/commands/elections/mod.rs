@@ -1,9 +1,11 @@
 //! `voting elections`: lists, shows, creates and runs elections.
 
+mod correct;
 mod create;
 mod erase;
 mod files;
 mod practise;
+mod replace;
 mod result;
 mod run_off;
 mod show;
@@ -96,6 +98,8 @@ Examples:
   voting elections withdraw \"Board 2026\"                 shows what others ask for
   voting elections withdraw \"Board 2026\" --agree 1")]
     Withdraw(withdraw::WithdrawArgs),
+    Correct(correct::Args),
+    Replace(replace::Args),
     /// Delete an election that was never announced (organisers)
     #[command(after_long_help = "Examples:\n  voting elections delete 3f9a")]
     Delete(StepArgs),
@@ -160,6 +164,9 @@ struct CancelArgs {
     /// The reason, which is public
     #[arg(long)]
     reason: String,
+    /// Also tell the voters by email
+    #[arg(long)]
+    mail: bool,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -180,8 +187,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::PublishResult(args) => steps::take(&client, context, &args, Step::PublishResult).await,
         Command::Prolong(ProlongArgs { step, until }) => steps::take(&client, context, &step, Step::Prolong { until }).await,
         Command::Withdraw(args) => withdraw::run(&client, context, &args).await,
+        Command::Correct(args) => correct::run(&client, context, &args).await,
+        Command::Replace(args) => replace::run(&client, context, args).await,
         Command::Delete(args) => steps::delete(&client, context, &args).await,
-        Command::Cancel(CancelArgs { step, reason }) => steps::take(&client, context, &step, Step::Cancel { reason }).await,
+        Command::Cancel(CancelArgs { step, reason, mail }) => {
+            steps::take(&client, context, &step, Step::Cancel { reason, mail }).await
+        }
         Command::Results(which) => result::run(context, &which).await,
         Command::Erase(args) => erase::erase(&client, context, &args).await,
         Command::Hold(args) => erase::hold(&client, context, args).await,

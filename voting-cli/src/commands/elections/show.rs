@@ -11,6 +11,7 @@ use crate::context::Context;
 use crate::decision::describe_audience;
 use crate::election::{describe_secrecy, vote_options};
 use crate::exit::{CliError, Result};
+use crate::mistakes;
 use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
@@ -117,6 +118,7 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     if let Some(reason) = &election.full.cancel_reason {
         text.push_str(&format!("cancelled: {reason}\n"));
     }
+    text.push_str(&mistakes::describe(&election.full));
     if !election.full.description.is_empty() {
         text.push_str(&format!("\n{}\n", election.full.description));
     }

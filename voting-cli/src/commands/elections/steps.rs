@@ -7,7 +7,7 @@ use voting_client::ShownElection;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_gateway::api::{AwaitedPaper, NO_END, ParsedElection};
+use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, ParsedElection};
 
 use super::ElectionArg;
 use crate::client::Client;
@@ -45,7 +45,7 @@ pub(super) enum Step {
     Close { hold_result: bool, hold_revealing: bool, patience: Patience },
     PublishResult,
     Prolong { until: Timestamp },
-    Cancel { reason: String },
+    Cancel { reason: String, mail: bool },
 }
 
 /// The confirmation prompt for a step.
@@ -80,7 +80,13 @@ impl Step {
             // If it is too early to open or to publish, the gateway refuses with a code that scripts rely on.
             Self::Open => return Ok((election.open_now().await?.election, None)),
             Self::Prolong { until } => return Ok((election.prolong(until).await?.election, None)),
-            Self::Cancel { reason } => return Ok((election.cancel(reason).await?.election, None)),
+            Self::Cancel { reason, mail } => {
+                let cancelled = election.cancel(reason).await?.election;
+                if mail && let Err(error) = election.tell_voters(ElectionNews::Cancelled).await {
+                    context.out.warn(format!("the election is cancelled, but its voters were not mailed: {error}"));
+                }
+                return Ok((cancelled, None));
+            }
             Self::PublishResult => return Ok((election.publish_result().await?.election, None)),
             Self::Publish(patience) => match patient(patience).publish_from(current.await?).await? {
                 stalled if stalled.waits_for.is_some() && was_ready => return Ok((election.publish_now().await?.election, None)),
@@ -144,6 +150,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Publish(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
+        for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
+            context.out.warn(note.message());
+        }
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;

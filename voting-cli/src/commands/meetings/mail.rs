@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use voting_client::api::full::MailingModel;
-use voting_client::api::{MailKind, MeetingNews};
+use voting_client::api::{ElectionNews, MailKind, MeetingNews};
 use voting_client::office::Meeting;
 use voting_core::election::Phase;
 
@@ -92,6 +92,8 @@ fn describe(mailings: &[MailingModel]) -> String {
     }
     let rows = mailings.iter().map(|mailing| {
         let about = match (mailing.kind, mailing.news) {
+            _ if mailing.tells == Some(ElectionNews::Cancelled) => "cancellation",
+            _ if mailing.tells.is_some() => "correction",
             (_, Some(MeetingNews::Adjourned)) => "adjournment",
             (_, Some(_)) => "new time or place",
             (MailKind::Invitation, None) => "notice",

@@ -39,7 +39,8 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let id = resolve_meeting(&client, &args.which.meeting).await?;
     let (meeting, erasure) = (client.meeting_full(id).await?, crate::erasure::note(&client.office().election(id)).await);
     let (notes, units) = (meeting.votes.iter().map(describe_disclosure).collect::<String>(), meeting.units);
-    let restores = restores::describe_for_chair(&client.election(id).await?.election.full.restores, &meeting);
+    let election = client.election(id).await?.election.full;
+    let restores = restores::describe_for_chair(&election.restores, &meeting) + &crate::mistakes::describe(&election);
     let text = || format!("{}\n{}{notes}{restores}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
     context.out.result(&meeting, text)
 }

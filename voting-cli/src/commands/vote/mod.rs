@@ -21,13 +21,13 @@ use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
 use crate::election::describe_secrecy;
-use crate::exit::{CliError, Result};
+use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
 use crate::question::{self, conditions, has_files, indented, wording};
 use crate::selection::read_back;
-use crate::{standing, state};
+use crate::{mistakes, standing, state};
 
 /// The message when the voter does not confirm.
 const NOTHING_CAST: &str = "no ballot was cast";
@@ -203,7 +203,19 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
         Ok(_) if args.vote.is_some() => return Err(CliError::usage("only a meeting has votes to choose from", "leave --vote out")),
         booth => booth?,
     };
+    check_not_replaced(booth.election())?;
     Ok((voter, booth))
+}
+
+/// A replacement may number its options differently, so choices that were made for the earlier election are not cast there.
+fn check_not_replaced(election: &ParsedElection) -> Result<()> {
+    let Some(new) = &election.full.replaced_by else { return Ok(()) };
+    let what = format!("`{}` has been replaced, and no ballot counts in it", election.full.title);
+    let next = format!(
+        "read the new ballot, and vote again in the election {new}. If you have a link, put that id in place of {}",
+        election.id
+    );
+    Err(CliError::new(Exit::Refused, what, next).with_code("cancelled"))
 }
 
 /// Casts one ballot. Returns `None` if it is only signed.
@@ -211,6 +223,9 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
     let (election, order_seed) = (booth.election().clone(), booth.order_seed()?);
     let weights_may_reveal = booth.election().full.weights_may_reveal == Some(true);
     let votes = own_votes(&booth);
+    for line in mistakes::describe(&election.full).lines() {
+        out.warn(line);
+    }
     let (terms, is_on_paper) = (booth.terms().clone(), booth.is_on_paper());
     // Settling an earlier ballot needs no questions, so it goes on even if the gateway no longer tells them.
     let questions = booth.questions().map_err(CliError::from);

@@ -17,7 +17,8 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "mailLink" => TokenScope::Mail,
         "listLinks" | "handOutLink" | "replaceLink" | "noteLetters" => TokenScope::Links,
         "copyMeeting" | "startPractice" | "findPractice" | "endPractice" => TokenScope::Drafts,
-        "putForAgainst" => TokenScope::Run,
+        "putForAgainst" | "correctWording" | "createReplacement" => TokenScope::Run,
+        "tellVoters" => TokenScope::Mail,
         "listMailings" | "getMailing" | "sendMailing" | "sendMailingAgain" | "stopMailing" | "setMailSettings" | "previewMail"
         | "getMailLanguage" | "setMailLanguage" | "testMail" | "getMailWords" | "noteBounce" | "getMailStatus" | "resumeMail" => {
             TokenScope::Mail

@@ -22,6 +22,7 @@ pub const LONG_OPERATIONS: &[&str] = &[
     "previewVoters",
     "askToAddVoters",
     "createRunOff",
+    "createReplacement",
     "copyMeeting",
     "fillRoll",
     "previewFill",

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Once, Weak};
 use std::time::Duration;
 
-use voting_core::ids::{ElectionId, PartitionId};
+use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use zeroize::Zeroizing;
 
@@ -42,6 +42,14 @@ impl Keyring {
     /// Returns a random id for an election or a meeting that will have its own secret.
     pub fn new_id(&self, chain: PartitionId) -> Result<ElectionId, Problem> {
         Ok(marked(&self.known.lasting, chain, random_bytes().map_err(Problem::internal)?))
+    }
+
+    /// Like [`Self::new_id`], for an election that follows `earlier` on its chain. The same `purpose` and `attempt` always give the
+    /// same id, which only the gateways can compute.
+    pub fn derived_id(&self, purpose: &'static str, earlier: ElectionId, attempt: u16) -> ElectionId {
+        let (lasting, chain) = (&self.known.lasting, PartitionId::of_election(earlier));
+        let digest = Digest::of_parts(purpose, &[lasting.as_slice(), earlier.0.as_slice(), attempt.to_be_bytes().as_slice()]);
+        marked(lasting, chain, ElectionId::derived(chain, digest).0)
     }
 
     /// Whether an election has a secret of its own, or had one.

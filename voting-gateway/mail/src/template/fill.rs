@@ -30,6 +30,8 @@ pub struct Draft {
     pub figures: Vec<Figures>,
     /// A meeting's notice. It needs no placeholder, so that an organiser's own text cannot leave it out.
     pub notice: Option<Arc<NoticeText>>,
+    /// Paragraphs about corrections and replacements. They need no placeholder either, and come before the link.
+    pub remarks: Vec<String>,
     /// Whom the subject names, because others get mail at the same address.
     pub addressee: Option<String>,
     /// Whether a reply reaches the office.
@@ -53,6 +55,7 @@ impl Draft {
             values,
             figures: Vec::new(),
             notice: None,
+            remarks: Vec::new(),
             addressee: None,
             takes_replies: true,
         }
@@ -107,7 +110,11 @@ impl Draft {
         let is_spelled_out = !(has_code && self.template.text.contains("{access_code}")) && self.figures.is_empty();
         let (mut blocks, mut has_button) = (Vec::new(), false);
         let (mut notice, mut is_past_link) = (self.notice.as_deref(), false);
+        let mut remarks = self.remarks.iter().map(|remark| Block::Paragraph(vec![Span::Text(one_line(remark))]));
         for paragraph in self.template.text.split("\n\n").filter(applies) {
+            if ["{period}", "{link}", "{result}", "{contact}"].into_iter().any(|placeholder| paragraph.contains(placeholder)) {
+                blocks.extend(remarks.by_ref());
+            }
             // The notice may be long, so the link comes first.
             if let Some(notice) = notice.take_if(|_| is_past_link && paragraph.trim() == "{contact}") {
                 self.add_notice(&mut blocks, notice);
@@ -130,6 +137,7 @@ impl Draft {
                 }
             }
         }
+        blocks.extend(remarks);
         if let Some(notice) = notice {
             self.add_notice(&mut blocks, notice);
         }
@@ -233,7 +241,7 @@ mod tests {
     #[test]
     fn the_access_code_has_a_line_of_its_own_if_there_is_one() {
         let of_meetings = ["mail-meeting", "mail-moved", "mail-adjourned"];
-        let others = ["mail-invitation", "mail-reminder", "mail-restored", "mail-proxies", "mail-correction"];
+        let others = ["mail-invitation", "mail-reminder", "mail-restored", "mail-proxies", "mail-correction", "mail-replacement"];
         for section in others.into_iter().chain(of_meetings) {
             for language in Language::all() {
                 let mut draft = draft(section, language, "Ann", "Board");

@@ -60,6 +60,12 @@ pub enum Kind {
     Adjourned,
     /// Your link has changed.
     Correction,
+    /// The invitation's default text if the election replaces another: vote again. No mailing is stored with this kind.
+    Replacement,
+    /// A typo has been corrected.
+    Corrected,
+    /// The election has been cancelled.
+    Cancelled,
     /// Your vote is recorded.
     Recorded,
     /// The result is published.
@@ -87,7 +93,7 @@ impl From<Kind> for MailKind {
     fn from(kind: Kind) -> Self {
         match kind {
             Kind::Reminder => Self::Reminder,
-            Kind::Correction => Self::Correction,
+            Kind::Correction | Kind::Corrected | Kind::Cancelled => Self::Correction,
             Kind::Result => Self::Result,
             // The other kinds never occur in a mailing.
             _ => Self::Invitation,
@@ -132,9 +138,12 @@ impl Kind {
             | Self::Meeting
             | Self::Moved
             | Self::Adjourned
+            | Self::Replacement
             | Self::Correction => {
                 &["name", "title", "link", "access_code", "code_page", "period", "opens", "closes", "contact", "organiser"]
             }
+            Self::Corrected => &["name", "title", "link", "contact", "organiser"],
+            Self::Cancelled => &["name", "title", "contact", "organiser"],
             Self::Recorded => &["name", "title", "link", "code", "contact", "organiser"],
             Self::Result => &["name", "title", "link", "result", "contact", "organiser"],
             Self::AccountInvitation | Self::AccountReset => &["name", "link", "address"],
@@ -144,7 +153,7 @@ impl Kind {
 
     /// Whether the mail is of no use without the link.
     const fn needs_link(self) -> bool {
-        !matches!(self, Self::Recorded | Self::Result)
+        !matches!(self, Self::Recorded | Self::Result | Self::Corrected | Self::Cancelled)
     }
 
     /// Returns how much of its notice this kind of mail has, if it is about a meeting. Such a mail also has the calendar entry.
@@ -173,6 +182,9 @@ impl Kind {
             Self::Moved => "mail-moved",
             Self::Adjourned => "mail-adjourned",
             Self::Correction => "mail-correction",
+            Self::Replacement => "mail-replacement",
+            Self::Corrected => "mail-corrected",
+            Self::Cancelled => "mail-cancelled",
             Self::Recorded => "mail-recorded",
             Self::Result => "mail-result",
             Self::AccountInvitation => "mail-account-invitation",
@@ -217,7 +229,7 @@ impl Template {
 mod tests {
     use super::*;
 
-    const KINDS: [Kind; 13] = [
+    const KINDS: [Kind; 16] = [
         Kind::Invitation,
         Kind::Reminder,
         Kind::Restored,
@@ -226,6 +238,9 @@ mod tests {
         Kind::Moved,
         Kind::Adjourned,
         Kind::Correction,
+        Kind::Replacement,
+        Kind::Corrected,
+        Kind::Cancelled,
         Kind::Recorded,
         Kind::Result,
         Kind::AccountInvitation,

@@ -21,8 +21,15 @@ use crate::units::Units;
 type Fact = (String, String);
 
 pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Language) -> Document {
-    let Particulars { ref held, units, has_weak_threshold, is_single_server, majorities_include_absent, ref proceedings } =
-        *particulars;
+    let Particulars {
+        ref held,
+        units,
+        has_weak_threshold,
+        is_single_server,
+        majorities_include_absent,
+        ref proceedings,
+        ref remarks,
+    } = *particulars;
     let words =
         Words { texts, units, has_weak_threshold, majorities_include_absent, is_on_amendment: false, awaits_casting_vote: false };
     let title = texts.say("minutes-title", &[("title", &minutes.title)]);
@@ -41,6 +48,7 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
             (words.body(meeting, proceedings, held), Vec::new(), "minutes-sign-chair")
         }
     };
+    opening.extend(remarks.iter().map(|remark| Block::Text(Role::Body, remark.clone())));
     opening.extend(words.units_warning());
     opening.extend(secretary::opening(texts, proceedings));
     // The signatures share a section with the hashes, so that they never stand alone on a page.

@@ -7,10 +7,10 @@ use voting_core::ids::ItemId;
 use voting_core::state::{ElectionState, LedgerState};
 
 use super::business::Business;
-use super::changes::changes;
 use super::declared::Declared;
 use super::item::{Item, Moved, wording_of};
 use super::outline::Outline;
+use crate::text_changes::changes;
 
 /// Returns a meeting's agenda, in its order.
 pub fn items(state: &LedgerState, meeting: &ElectionState) -> Vec<AgendaItem> {

@@ -10,7 +10,6 @@
 //! that are public, so that a held result shows nowhere.
 
 mod business;
-mod changes;
 mod counts;
 mod declared;
 mod item;

@@ -37,7 +37,13 @@ impl Elections {
     /// `audiences` describes those that the charter names. The charter's term for the key is ignored.
     pub async fn create(&self, charter: Charter, audiences: &[Audience]) -> Result<(), Problem> {
         self.rolls.draft_audiences(charter.definition.id, audiences, None).await?;
-        let is_short = charter.definition.is_mixed() || charter.terms.quorum().is_some();
+        let is_meeting = charter.terms.quorum().is_some();
+        self.create_with_ceremony(charter, is_meeting).await
+    }
+
+    /// Like [`Self::create`], for a draft whose audiences are stored. Secret rankings always have the short ceremony.
+    pub(super) async fn create_with_ceremony(&self, charter: Charter, is_short: bool) -> Result<(), Problem> {
+        let is_short = is_short || charter.definition.is_mixed();
         self.define_new(self.with_ceremony(charter, is_short, None).await?).await
     }
 
@@ -58,8 +64,7 @@ impl Elections {
             let server = trustees.trustees.iter_mut().filter(|trustee| trustee.name == SERVER_TRUSTEE);
             server.for_each(|trustee| trustee.key = self.invitations(id).placeholder(SERVER_TRUSTEE));
         }
-        let is_short = charter.definition.is_mixed() || earlier.terms().has_short_ceremony();
-        self.define_new(self.with_ceremony(charter, is_short, None).await?).await
+        self.create_with_ceremony(charter, earlier.terms().has_short_ceremony()).await
     }
 
     async fn define_new(&self, charter: Charter) -> Result<(), Problem> {

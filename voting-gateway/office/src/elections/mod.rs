@@ -3,6 +3,8 @@
 mod ballots;
 pub mod ceremony;
 mod charters;
+mod copies;
+pub mod corrections;
 pub mod custody;
 pub mod disclosure;
 pub mod forget;
@@ -10,6 +12,7 @@ mod opened;
 pub mod phases;
 pub mod preconditions;
 mod proceedings;
+pub mod replacement;
 mod representatives;
 pub mod run_off;
 mod server_trustee;
@@ -21,6 +24,7 @@ pub mod withdrawals;
 
 pub use ballots::Cast;
 pub use charters::KeySource;
+pub(crate) use copies::current_charter;
 pub use proceedings::ProceedingPlan;
 pub use service::Elections;
 pub(crate) use voter_keys::vacant_key;

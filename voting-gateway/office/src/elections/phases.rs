@@ -89,10 +89,12 @@ impl Elections {
             ),
         };
         let can_be_held = |election: &ElectionState, roll| {
+            self.check_may_replace(election.id())?;
             self.check_trustees(election)?;
             preconditions::check(election, roll, self.clock.now())
         };
-        self.rolls.publish_election(election.id(), expected.unwrap_or_else(|| election.context()), changed, can_be_held).await
+        let (id, context) = (election.id(), expected.unwrap_or_else(|| election.context()));
+        self.rolls.publish_election(id, context, changed, can_be_held, Box::pin(self.make_way_for(id))).await
     }
 
     /// Opens an election, unless its end has passed, or the server has lost its key.

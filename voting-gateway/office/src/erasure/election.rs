@@ -88,6 +88,12 @@ impl Erasures {
             let detail = "personal data can be erased only after the result is published, or the election is cancelled";
             return Err(Problem::new(Code::WrongPhase, detail));
         }
+        if let Some(heir) = self.rolls.lineage().heir(election) {
+            let title = &heir.definition().title;
+            let detail =
+                format!("its replacement `{title}` still needs this roll: wait until that has closed, or delete its draft");
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
         let all = self.ledgers.chains().snapshot();
         let drafts: Vec<_> = all.elections().filter(|other| matches!(other.phase(), Phase::Draft | Phase::Ready)).collect();
         for draft in drafts {

@@ -74,6 +74,7 @@ impl Erasures {
                 Some(Stage::Erasing(_)) => "resumed",
                 _ if self.ledgers.erased_at(id).is_some() => "restored",
                 Some(Stage::Held(_)) => continue,
+                _ if self.rolls.lineage().heir(election).is_some() => continue,
                 _ if period.and_then(|period| period.due_at(election)).is_some_and(|due| due <= now) => "retention period",
                 _ => continue,
             };

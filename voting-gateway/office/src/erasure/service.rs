@@ -75,6 +75,8 @@ impl Erasures {
             Stage::Erased(report) => status.report = Some(report),
             _ if status.erased_at.is_some() => {}
             Stage::Held(hold) => status.hold = Some(hold),
+            // The retention period waits for the replacement.
+            Stage::Kept if self.rolls.lineage().heir(election).is_some() => {}
             Stage::Kept | Stage::Erasing(_) => {
                 status.due_at = self.period().await?.and_then(|period| period.due_at(&owner)).map(|at| at.to_string());
             }

@@ -8,10 +8,10 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
-use super::queue::{Change, DeliveryStatus, Mailing, MailingState, Totals};
+use super::meeting;
+use super::queue::{Change, DeliveryStatus, Mailing, MailingState};
 use super::service::Mail;
 use super::template::Kind;
-use super::{Templates, meeting};
 use crate::agenda;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -29,24 +29,9 @@ impl Mail {
         self.tell_representatives(&current, revision).await?;
         let earlier = self.mailings(meeting).await?;
         let Some(invitation) = earlier.iter().rfind(|mailing| has_invited(mailing)) else { return Ok(()) };
-        let mailing = Mailing {
-            number: 0,
-            kind: Kind::Correction,
-            change: Some(Change { revision, is_adjournment }),
-            language: invitation.language,
-            words: Templates::new(),
-            by: current.definition().created_by.clone(),
-            reply_to: invitation.reply_to.clone(),
-            created_at: self.clock.now(),
-            hours_before_end: None,
-            state: MailingState::Going,
-            pass: 0,
-            retries_refused: false,
-            cursor: None,
-            turn: None,
-            counts: Totals::default(),
-            trouble: None,
-        };
+        let (by, reply_to) = (current.definition().created_by.clone(), invitation.reply_to.clone());
+        let usual = Mailing::new(Kind::Correction, invitation.language, by, reply_to, self.clock.now());
+        let mailing = Mailing { change: Some(Change { revision, is_adjournment }), ..usual };
         self.start_mailing(meeting, mailing).await?.ok_or(Code::TooManyMailings)?;
         // Every mail states the time and place of the moment, so the rest of an older mailing would only repeat the new one.
         let is_outdated =
@@ -68,12 +53,13 @@ impl Mail {
         if self.rolls.pseudonym(meeting.id(), label).is_ok_and(|pseudonym| meeting.voter(&pseudonym).is_some()) {
             return Ok(true);
         }
-        Ok(self.deliveries_to(meeting.id(), label).await?.iter().any(|(_, delivery)| delivery.became == DeliveryStatus::Sent))
+        let deliveries = self.deliveries_to(meeting.id(), label).await?;
+        Ok(deliveries.iter().any(|(kind, delivery)| *kind != Kind::Corrected && delivery.became == DeliveryStatus::Sent))
     }
 }
 
 /// Whether a mailing has sent anybody their link. One that is under way may be sending its first mail.
 fn has_invited(mailing: &Mailing) -> bool {
     let has_begun = mailing.counts.sent > 0 || (mailing.state == MailingState::Going && mailing.turn.is_some());
-    has_begun && mailing.change.is_none()
+    has_begun && mailing.change.is_none() && mailing.kind != Kind::Corrected
 }

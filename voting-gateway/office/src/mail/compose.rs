@@ -34,10 +34,11 @@ pub(super) fn code_of(mail: &Mail, election: &ElectionState, label: &str) -> Opt
 }
 
 /// Returns the kind whose default template a mail has. Once ballots may be lost, a reminder must say so: its reader may have voted.
-pub fn wording(kind: Kind, election: &ElectionState) -> Kind {
+pub fn wording(mail: &Mail, kind: Kind, election: &ElectionState) -> Kind {
     match kind {
         Kind::Invitation | Kind::Reminder if election.is_meeting() => Kind::Meeting,
         Kind::Reminder if restores::may_have_lost_ballots(election) => Kind::Restored,
+        Kind::Invitation if mail.asks_again(election) => Kind::Replacement,
         _ => kind,
     }
 }
@@ -55,10 +56,15 @@ pub(super) async fn letter(
         // A published result needs no personal link, and the mail may be forwarded.
         Kind::Result => page(mail, &mail.ledgers.privacy().viewing_path(election, &result_path(election))),
         Kind::Recorded => page(mail, "/app/check"),
+        Kind::Corrected | Kind::Cancelled => page(mail, &mail.ledgers.privacy().viewing_path(election, &public_path(election))),
         _ => mail.rolls.link_of(secret, voter).unwrap_or_default(),
     };
     let access_code = voter.key.is_none().then(|| voter.code(secret).to_string());
     with_link(mail, election, voter, kind, words, language, (link, access_code)).await
+}
+
+fn public_path(election: &ElectionState) -> String {
+    format!("/app/{}/{}", if election.is_meeting() { "meetings" } else { "elections" }, election.id())
 }
 
 /// The results of a meeting are in its minutes.
@@ -111,7 +117,8 @@ async fn with_link(
         period.values(mail.post().zone(), language)
     });
     values.extend(access_code.map(|code| ("access_code", code)));
-    let mut draft = draft(wording(kind, election), words, language, values);
+    let mut draft = draft(wording(mail, kind, election), words, language, values);
+    draft.remarks = mail.remarks(election, kind, language);
     if let Some(extent) = kind.notice() {
         let has_chair = mail.rolls.chair(election).await?.is_some();
         draft.notice = mail.notice_text(election.id(), extent, language, has_chair);

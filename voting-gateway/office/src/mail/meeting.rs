@@ -37,7 +37,8 @@ impl Mail {
 
     /// Returns the calendar entry that goes with this kind of mail, if there is one.
     pub async fn calendar_for(&self, election: ElectionId, kind: Kind) -> Result<Option<CalendarEntry>, StoreError> {
-        match self.ledgers.chains().election(election).filter(|election| election.is_meeting() && kind.notice().is_some()) {
+        let has_entry = kind.notice().is_some() || kind == Kind::Cancelled;
+        match self.ledgers.chains().election(election).filter(|election| election.is_meeting() && has_entry) {
             Some(meeting) => self.calendar_entry(&meeting).await,
             None => Ok(None),
         }

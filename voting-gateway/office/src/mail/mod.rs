@@ -12,6 +12,7 @@ mod erase;
 mod history;
 mod link_mail;
 mod meeting;
+mod news;
 mod notices;
 mod outbox;
 mod outstanding;

@@ -82,6 +82,30 @@ pub struct Mailing {
     pub trouble: Option<String>,
 }
 
+impl Mailing {
+    /// Returns a mailing that is due at once, with the default text. It gets its number when it is queued.
+    pub fn new(kind: Kind, language: Language, by: String, reply_to: Option<String>, created_at: Timestamp) -> Self {
+        Self {
+            number: 0,
+            kind,
+            change: None,
+            language,
+            words: BTreeMap::new(),
+            by,
+            reply_to,
+            created_at,
+            hours_before_end: None,
+            state: MailingState::Going,
+            pass: 0,
+            retries_refused: false,
+            cursor: None,
+            turn: None,
+            counts: Totals::default(),
+            trouble: None,
+        }
+    }
+}
+
 /// A new time or place of a meeting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change {

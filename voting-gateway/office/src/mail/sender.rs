@@ -463,7 +463,7 @@ impl Sender {
     /// Finds the next mail and claims it.
     async fn next(&mut self, round: &mut Round) -> Result<NextMail, StoreError> {
         let Some(election) = self.mail.ledgers.chains().election(round.id.0) else { return Ok(NextMail::Nobody) };
-        if let Some(reason) = obsolete(&round.mailing, &election) {
+        if let Some(reason) = obsolete(&round.mailing, &election).or_else(|| self.mail.why_no_news(round.mailing.kind, &election)) {
             let end = |mailing: &mut Mailing| (mailing.state, mailing.trouble) = (MailingState::Stopped, Some(reason.clone()));
             return Ok(if self.commit(round, &mut Vec::new(), None, &end).await? { NextMail::Nobody } else { NextMail::Lost });
         }

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use voting_api::{MeetingNotice, NO_END, NO_START, OrganisationProfile};
+use voting_api::{CorrectionModel, MeetingNotice, NO_END, NO_START, OrganisationProfile, ReplacedElection};
 use voting_core::election::Languages;
 use voting_core::time::Timestamp;
 
 use super::template::{Extent, Kind, Language, NoticeStyle, NoticeText, Period, Sitting, Template, Values};
 use super::{Letter, Post, Templates, compose};
 use crate::problem::LineError;
+use crate::remarks;
 use crate::roll::{self, ParseOptions};
 use crate::secrets::sha256_hex;
 
@@ -103,6 +104,8 @@ pub struct Occasion {
     /// The addresses that several recipients have.
     pub shared: BTreeSet<String>,
     pub notice: Option<WordedNotice>,
+    pub corrections: Vec<CorrectionModel>,
+    pub replaces: Option<ReplacedElection>,
 }
 
 /// A meeting's notice in every language.
@@ -151,6 +154,7 @@ impl Invitation {
         let kind = match (occasion.is_meeting, self.reminds) {
             (true, _) => Kind::Meeting,
             (false, true) => Kind::Reminder,
+            (false, false) if occasion.replaces.as_ref().is_some_and(|earlier| earlier.was_open) => Kind::Replacement,
             (false, false) => Kind::Invitation,
         };
         self.write(kind, recipient, link, post, occasion)
@@ -199,6 +203,7 @@ impl Invitation {
         });
         let mut draft = compose::draft(kind, self.words.as_ref().map(|CustomTemplate(words)| words), language, values);
         draft.notice = occasion.notice.as_ref().and_then(|notice| notice.texts.get(&language)).cloned();
+        draft.remarks = remarks::paragraphs(occasion.replaces.as_ref(), &occasion.corrections, language, post.zone());
         let known_as = if recipient.name.is_empty() { &recipient.label } else { &recipient.name };
         draft.addressee = occasion.shared.contains(address).then(|| known_as.clone());
         // A reply quotes the key, so it must not go to the office.

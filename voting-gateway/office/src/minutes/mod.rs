@@ -8,11 +8,12 @@ mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
-use voting_api::{MinutesText, ResultAccount, RollUnits, Scale};
+use voting_api::{MinutesText, ReplacedElection, ResultAccount, RollUnits, Scale};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::{ElectionState, QuorumCount};
 use voting_core::time::Timestamp;
+use voting_gateway_mail::template;
 use voting_minutes::{
     Count, Election, Headcount, Incident, Language, Logo, Minutes, Particulars, Quorum, Secrecy, Subject, Time, Units, Verification,
 };
@@ -20,10 +21,12 @@ use voting_minutes::{
 use self::course::Course;
 use self::meeting::{RollCalls, in_order_of_call};
 use crate::codes::Code;
+use crate::elections::corrections::corrections;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::counted_voters;
 use crate::organisation::{Colour, Organisation};
 use crate::problem::Problem;
+use crate::remarks;
 
 /// The colour of headings if the organisation has chosen none.
 const DEFAULT_COLOUR: Colour = Colour([0x1f, 0x3a, 0x5f]);
@@ -60,6 +63,8 @@ pub struct Issuer<'a> {
     /// What the weights of the roll stand for.
     pub units: RollUnits,
     pub is_single_server: bool,
+    /// What the election replaces, as far as every reader may know it.
+    pub replaces: Option<ReplacedElection>,
 }
 
 impl Issuer<'_> {
@@ -96,6 +101,8 @@ impl Issuer<'_> {
         let mut particulars = Particulars::default();
         // The meeting and its votes must be of the same moment, or a vote could lack its item.
         let state = self.ledgers.chains().of(election.id()).replica.state();
+        let (corrected, words) = (corrections(&state, election.id()), template::Language::of(reader.language.tag()));
+        particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words.unwrap_or_default(), reader.zone);
         if !election.is_meeting() {
             if let Some(meeting) = election.meeting_id().and_then(|id| state.election(id)) {
                 let course = Course { reader, state: &state, meeting, called: Vec::new(), text: &personal.text };

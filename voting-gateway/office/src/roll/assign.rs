@@ -171,7 +171,11 @@ impl Rolls {
 
     /// Returns an election's audiences with the sizes that they have, or would have if it were published now.
     pub async fn counted_audiences(&self, election: &ElectionState) -> Result<Vec<CountedAudience>, Problem> {
-        let audiences = self.audiences(election).await?;
+        let stored = self.stored_audiences(election).await?;
+        if self.keyring.is_erased(election.id()) {
+            return Ok(after_erasure(election, stored));
+        }
+        let audiences = all_known(election, stored)?;
         let survey = if follows_members(election) && !audiences.is_empty() {
             self.survey(election, &audiences).await?
         } else {
@@ -307,8 +311,7 @@ impl Rolls {
         for (index, audience) in audiences.iter().enumerate() {
             let labels = match audience.earlier {
                 _ if audience.is_unchosen() => {
-                    let detail = format!("choose who is in the group `{}`", audience.name);
-                    membership.problems.push((index, Problem::new(Code::UnknownGroup, detail)));
+                    membership.problems.push((index, to_be_chosen(audience)));
                     Vec::new()
                 }
                 Some((earlier, index)) => labels_in(self.store.as_ref(), earlier, index).await?,
@@ -359,6 +362,20 @@ fn all_known(election: &ElectionState, stored: Vec<Option<Audience>>) -> Result<
         )
     };
     stored.into_iter().zip(election.terms().audiences()).map(|(audience, name)| audience.ok_or_else(|| lost(name))).collect()
+}
+
+/// An erasure removes the audiences that named people. Only their names are left for whoever uses the election as a template.
+fn after_erasure(election: &ElectionState, stored: Vec<Option<Audience>>) -> Vec<CountedAudience> {
+    let counted = |(index, (stored, name)): (usize, (Option<Audience>, &String))| {
+        let audience = stored.unwrap_or_else(|| Audience::unchosen(name.clone(), election.id()));
+        let problem = audience.is_unchosen().then(|| to_be_chosen(&audience));
+        CountedAudience { audience, size: election.audience_sizes().get(index).copied().unwrap_or_default(), problem }
+    };
+    stored.into_iter().zip(election.terms().audiences()).enumerate().map(counted).collect()
+}
+
+fn to_be_chosen(audience: &Audience) -> Problem {
+    Problem::new(Code::UnknownGroup, format!("choose who is in the group `{}`", audience.name))
 }
 
 fn check_sizes(election: &ElectionState, sizes: &[Headcount]) -> Result<(), Problem> {

@@ -29,6 +29,7 @@
 
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use voting_core::count::Roll;
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
@@ -165,17 +166,18 @@ impl Rolls {
     /// Publishes an election, or starts the ceremony of a sealed one.
     ///
     /// Fails with `changed` if the election's context is no longer `expected_context`. `check` checks that the election can be held with
-    /// its roll.
+    /// its roll. `last_step` runs once nothing but the announcement is left.
     pub(crate) async fn publish_election(
         &self,
         id: ElectionId,
         expected_context: Digest,
         changed: impl Fn(&ElectionState) -> Problem,
         check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
+        last_step: BoxFuture<'_, Result<(), Problem>>,
     ) -> Result<(), Problem> {
         let _one_at_a_time = self.lock.lock().await;
         let store = self.store.as_ref();
-        let mut began = None;
+        let (mut began, mut last_step) = (None, Some(last_step));
         for _ in 0..MAX_ATTEMPTS {
             let election = self.current_election(id)?;
             if election.context() != expected_context {
@@ -205,6 +207,9 @@ impl Rolls {
             let is_weighed = is_frozen || stated == size.roll();
             if is_weighed && !self.assignment_step(&election, free, Strictness::Publication).await? {
                 continue;
+            }
+            if let Some(step) = last_step.take_if(|_| is_weighed && to == Phase::Scheduled) {
+                step.await?;
             }
             let act = if is_weighed { Act::Advance { to } } else { size_act(size.roll()) };
             match self.decide(id, &self.ledgers.next_act(&election, act)).await? {

@@ -34,20 +34,24 @@ impl Rolls {
     /// Returns the voters of a roll as a list, and the number of those who are left out. A pre-registered key is not copied,
     /// because it would link its voter's ballots in both elections.
     pub async fn as_list(&self, id: ElectionId) -> Result<(List, u64), Problem> {
+        let (mut list, mut skipped) = (List::default(), 0);
+        self.read_whole(id, &mut |voter: Voter| if voter.key.is_some() { skipped += 1 } else { voter.copy_into(&mut list) })
+            .await?;
+        Ok((list, skipped))
+    }
+
+    /// Visits every voter of a roll that is to be copied.
+    pub(super) async fn read_whole(&self, id: ElectionId, visit: &mut (dyn FnMut(Voter) + Send)) -> Result<(), Problem> {
         // Half of a pending change must not be copied.
         let _one_at_a_time = self.lock.lock().await;
         self.end_pending(id).await?;
-        let (mut list, mut skipped, mut after) = (List::default(), 0, None::<String>);
+        let mut after = None::<String>;
         loop {
             let voters = self.page(id, after.as_deref(), READ_BATCH_LEN).await?;
-            let Some((last, _)) = voters.last() else { return Ok((list, skipped)) };
+            let Some((last, _)) = voters.last() else { return Ok(()) };
             after = Some(last.clone());
             for (_, voter) in voters {
-                if voter.key.is_some() {
-                    skipped += 1;
-                } else {
-                    voter.copy_into(&mut list);
-                }
+                visit(voter);
             }
             jobs::pulse();
         }

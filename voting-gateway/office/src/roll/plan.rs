@@ -13,7 +13,7 @@ use super::directory::Directory;
 use super::issue::refused_list;
 use super::progress::Progress;
 use super::service::Rolls;
-use super::{Change, Difference, List, READ_BATCH_LEN, Voter, compare, find, find_version, len, typed_label, unknown_voter};
+use super::{Change, Difference, List, READ_BATCH_LEN, Voter, compare, find_version, len, typed_label, unknown_voter};
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -27,6 +27,8 @@ pub(super) enum Edit<'a> {
     Correct(&'a str, &'a Correction),
     /// Removes the voters with these labels.
     Remove(&'a [&'a str]),
+    /// Adds the voters of an election that this draft replaces.
+    Copy(&'a [Voter]),
     /// Adds voters after publication.
     Extend {
         voters: &'a [Voter],
@@ -45,18 +47,13 @@ pub enum Unlisted {
 impl Rolls {
     /// Returns the writes that an edit needs.
     pub(super) async fn plan(&self, election: &ElectionState, edit: &Edit<'_>, progress: &Progress) -> Result<Difference, Problem> {
-        let (store, id) = (self.store.as_ref(), election.id());
+        let id = election.id();
         let difference = match edit {
             Edit::Enrol(list) => self.preview_import(id, list, progress).await?,
             Edit::Fill(list, unlisted) => self.plan_fill(election, list, *unlisted, progress).await?,
             Edit::Correct(label, correction) => self.plan_correction(election, label, correction).await?,
             Edit::Remove(labels) => self.plan_removal(election, labels, progress).await?,
-            Edit::Extend { voters, .. } => {
-                let stored = try_join_all(voters.iter().map(|voter| find(store, id, &voter.label))).await?;
-                let new = voters.iter().zip(stored).filter(|(_, stored)| stored.is_none());
-                let change = |voter: &Voter| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
-                Difference { changes: new.map(|(voter, _)| change(voter)).collect(), ..Difference::default() }
-            }
+            Edit::Copy(voters) | Edit::Extend { voters, .. } => self.plan_additions(id, voters).await?,
         };
         if difference.issues.is_empty() { Ok(difference) } else { Err(refused_list(&difference.issues)) }
     }

@@ -9,6 +9,7 @@ use voting_core::state::ElectionState;
 use super::addresses::Addresses;
 use super::audience::MemberGroups;
 use super::directory::{Directories, Directory, Page};
+use super::lineage::Lineage;
 use super::namesakes::Namesakes;
 use super::progress::Imports;
 use super::scales::FixedScales;
@@ -39,6 +40,7 @@ pub struct Rolls {
     pub(super) namesakes: Namesakes,
     pub(super) weights: RollWeights,
     pub(super) scales: FixedScales,
+    lineage: Lineage,
 }
 
 impl Rolls {
@@ -52,6 +54,7 @@ impl Rolls {
         groups: Arc<dyn MemberGroups>,
     ) -> Self {
         Self {
+            lineage: Lineage::new(Arc::clone(&keyring), Arc::clone(&ledgers)),
             imports: Imports::new(Arc::clone(&store)),
             store,
             clock,
@@ -71,6 +74,10 @@ impl Rolls {
 
     pub const fn keyring(&self) -> &Arc<Keyring> {
         &self.keyring
+    }
+
+    pub const fn lineage(&self) -> &Lineage {
+        &self.lineage
     }
 
     /// Returns the secret from which the pseudonyms and access codes of an election or a meeting derive.

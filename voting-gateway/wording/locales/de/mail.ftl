@@ -91,6 +91,53 @@ mail-restored-text =
 
     { $organiser }
 
+mail-replacement-subject = { $title }: Bitte stimmen Sie noch einmal ab
+mail-replacement-heading = { $title }
+mail-replacement-button = Zum Stimmzettel
+mail-replacement-text =
+    Guten Tag { $name },
+
+    „{ $title }“ musste abgebrochen und neu angesetzt werden. Falls Sie schon abgestimmt haben, zählt Ihre frühere Stimme nicht, und Sie müssen noch einmal abstimmen. Bitte entschuldigen Sie die Umstände.
+
+    { $period }
+
+    { $link }
+
+    Falls der Link nicht funktioniert, öffnen Sie { $code_page } und geben Sie diesen Zugangscode ein:
+    { $access_code }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link oder den Code kennt, kann an Ihrer Stelle abstimmen.
+
+    { $contact }
+
+    { $organiser }
+
+mail-corrected-subject = { $title }: eine Berichtigung
+mail-corrected-heading = { $title }
+mail-corrected-button = Berichtigten Wortlaut ansehen
+mail-corrected-text =
+    Guten Tag { $name },
+
+    wir haben einen Fehler im Wortlaut von „{ $title }“ berichtigt. Ihr Link bleibt derselbe. Falls Sie schon abgestimmt haben, zählt Ihre Stimme weiterhin.
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-cancelled-subject = { $title }: abgesagt
+mail-cancelled-heading = { $title }
+mail-cancelled-void = Es wird kein Ergebnis geben. Falls Sie schon abgestimmt haben, zählt Ihre Stimme nicht.
+mail-cancelled-text =
+    Guten Tag { $name },
+
+    „{ $title }“ wurde abgesagt.
+
+    { $contact }
+
+    { $organiser }
+
 mail-meeting-subject = { $title }: Ihr Link zur Versammlung
 mail-meeting-heading = { $title }
 mail-meeting-button = Zur Versammlung

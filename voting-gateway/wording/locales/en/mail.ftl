@@ -94,6 +94,53 @@ mail-restored-text =
 
     { $organiser }
 
+mail-replacement-subject = { $title }: please vote again
+mail-replacement-heading = { $title }
+mail-replacement-button = Go to your ballot
+mail-replacement-text =
+    Hello { $name },
+
+    “{ $title }” had to be stopped and set up again. If you have already voted, your earlier ballot does not count, and you must vote again. We are sorry for the trouble.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-corrected-subject = { $title }: a correction
+mail-corrected-heading = { $title }
+mail-corrected-button = See the corrected wording
+mail-corrected-text =
+    Hello { $name },
+
+    We have corrected a mistake in the wording of “{ $title }”. Your link stays the same. If you have already voted, your vote still counts.
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-cancelled-subject = { $title }: cancelled
+mail-cancelled-heading = { $title }
+mail-cancelled-void = It will have no result. If you have already voted, your ballot does not count.
+mail-cancelled-text =
+    Hello { $name },
+
+    “{ $title }” has been cancelled.
+
+    { $contact }
+
+    { $organiser }
+
 mail-meeting-subject = { $title }: your link for the meeting
 mail-meeting-heading = { $title }
 mail-meeting-button = Go to the meeting

@@ -91,6 +91,53 @@ mail-restored-text =
 
     { $organiser }
 
+mail-replacement-subject = { $title }: vuelva a votar, por favor
+mail-replacement-heading = { $title }
+mail-replacement-button = Ir a mi papeleta
+mail-replacement-text =
+    Hola, { $name }:
+
+    Ha habido que interrumpir «{ $title }» y convocar la votación de nuevo. Si ya había votado, su voto anterior no cuenta y debe volver a votar. Disculpe las molestias.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
+mail-corrected-subject = { $title }: una corrección
+mail-corrected-heading = { $title }
+mail-corrected-button = Ver el texto corregido
+mail-corrected-text =
+    Hola, { $name }:
+
+    Hemos corregido un error en el texto de «{ $title }». Su enlace sigue siendo el mismo. Si ya ha votado, su voto sigue contando.
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-cancelled-subject = { $title }: cancelación
+mail-cancelled-heading = { $title }
+mail-cancelled-void = No habrá resultado. Si ya había votado, su voto no cuenta.
+mail-cancelled-text =
+    Hola, { $name }:
+
+    Se ha cancelado «{ $title }».
+
+    { $contact }
+
+    { $organiser }
+
 mail-meeting-subject = { $title }: su enlace para la asamblea
 mail-meeting-heading = { $title }
 mail-meeting-button = Ir a la asamblea

@@ -91,6 +91,53 @@ mail-restored-text =
 
     { $organiser }
 
+mail-replacement-subject = { $title } : merci de voter à nouveau
+mail-replacement-heading = { $title }
+mail-replacement-button = Accéder à mon bulletin
+mail-replacement-text =
+    Bonjour { $name },
+
+    Le scrutin « { $title } » a dû être interrompu et recommencé. Si vous avez déjà voté, votre bulletin précédent ne compte pas et vous devez voter à nouveau. Veuillez nous excuser pour ce désagrément.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
+mail-corrected-subject = { $title } : un rectificatif
+mail-corrected-heading = { $title }
+mail-corrected-button = Voir le texte rectifié
+mail-corrected-text =
+    Bonjour { $name },
+
+    Nous avons corrigé une erreur dans le texte de « { $title } ». Votre lien reste le même. Si vous avez déjà voté, votre vote compte toujours.
+
+    { $link }
+
+    { $contact }
+
+    { $organiser }
+
+mail-cancelled-subject = { $title } : annulation
+mail-cancelled-heading = { $title }
+mail-cancelled-void = Il n’y aura pas de résultat. Si vous avez déjà voté, votre bulletin ne compte pas.
+mail-cancelled-text =
+    Bonjour { $name },
+
+    Nous vous informons de l’annulation de « { $title } ».
+
+    { $contact }
+
+    { $organiser }
+
 mail-meeting-subject = { $title } : votre lien pour l’assemblée
 mail-meeting-heading = { $title }
 mail-meeting-button = Accéder à l’assemblée

@@ -10,8 +10,8 @@ use voting_core::{Digest, Timestamp};
 use super::ContestModel;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
-    AwaitedPaper, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, RestoreModel, RollExtensionModel, RollUnits,
-    SealingModel, VoterStanding, WithdrawalModel,
+    AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection, RestoreModel,
+    RollExtensionModel, RollUnits, SealingModel, VoterStanding, WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -167,6 +167,20 @@ pub struct Election {
     /// The salted hash of the record of the nominations that led to the options, in hex. Ballots are bound to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nominations_hash: Option<String>,
+    /// The corrections of typos, the oldest first. A meeting also lists those of its votes. Show them wherever you show the wording.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub corrections: Vec<CorrectionModel>,
+    /// Present if this election replaces another, or will once it is announced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<ReplacedElection>,
+    /// The id of the newest election that has been announced in this one's place, if the caller may see it. `POST /auth/link` takes
+    /// this election's access codes for that one too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced_by: Option<String>,
+    /// The id of the draft that is to replace this election. Only for those who run both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replacement_draft: Option<String>,
     /// What the weights stand for. In JSON, its fields stand beside the others.
     #[cfg_attr(feature = "openapi", oai(flatten))]
     #[serde(flatten)]
@@ -269,6 +283,10 @@ pub struct ElectionListItem {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub titles: Option<BTreeMap<String, String>>,
+    /// The id of the newest election that has been announced in this one's place, if that is in the list too.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced_by: Option<String>,
     /// Where the caller stands. Omitted by older gateways.
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::models::{MailAttachment, MailCounts, MailKind, MailSettingsModel, MailedVoter, MeetingNews, Unreached};
+use crate::models::{ElectionNews, MailAttachment, MailCounts, MailKind, MailSettingsModel, MailedVoter, MeetingNews, Unreached};
 
 /// A mailing.
 #[derive(Debug, Clone, Deserialize)]
@@ -15,6 +15,8 @@ pub struct MailingModel {
     pub kind: MailKind,
     /// Present in a correction that the server has sent by itself, because a meeting's time or place has changed.
     pub news: Option<MeetingNews>,
+    /// Present in a correction that tells of a typo or of the cancellation. It has no voting link.
+    pub tells: Option<ElectionNews>,
     /// `planned`, `going`, `stopped` or `done`.
     pub state: String,
     /// The person who started the mailing. If it has `news`, this is the meeting's organiser.
@@ -34,7 +36,7 @@ impl MailingModel {
     #[must_use]
     pub fn new(number: u32, kind: MailKind, counts: MailCounts) -> Self {
         let (state, by, created_at) = (String::new(), String::new(), String::new());
-        Self { number, kind, news: None, state, by, created_at, hours_before_end: None, counts, trouble: None }
+        Self { number, kind, news: None, tells: None, state, by, created_at, hours_before_end: None, counts, trouble: None }
     }
 }
 

@@ -20,6 +20,7 @@ use voting_core::time::Timestamp;
 
 pub use self::offer::Offer;
 pub(crate) use self::offer::narrowed;
+use super::copies::corrected_charter;
 use super::service::Elections;
 use super::translations;
 use crate::codes::Code;
@@ -28,7 +29,7 @@ use crate::problem::Problem;
 use crate::roll::Unlisted;
 
 /// The shortest period that a run-off with fixed times gets, so that it does not end while its organiser checks the draft.
-const MIN_PERIOD: Duration = Duration::from_secs(3_600);
+pub(super) const MIN_PERIOD: Duration = Duration::from_secs(3_600);
 
 /// A run-off that has been chosen. It may exist already.
 pub struct RunOff {
@@ -60,7 +61,8 @@ impl Elections {
         let options = offer.options(keep).ok_or_else(no_choice)?;
         if let Some(existing) = self.run_off_of(earlier.id(), contest) {
             let standing = existing.definition().contests.iter().flat_map(|contest| &contest.options).map(|option| &*option.name);
-            if !standing.eq(options.iter().filter_map(|option| earlier.definition().option_name(contest, *option))) {
+            let asked = source_of(earlier).definition;
+            if !standing.eq(options.iter().filter_map(|option| asked.option_name(contest, *option))) {
                 let detail = "this question already has a run-off with other candidates: delete or cancel that one first";
                 return Err(Problem::new(Code::NoRunOff, detail));
             }
@@ -74,11 +76,14 @@ impl Elections {
         self.ledgers.chains().election(self.current_run_off_id(earlier, contest)?)
     }
 
-    /// Returns the election with proxies whose run-off this is.
+    /// Returns the election with proxies whose run-off or replacement this is.
     pub(crate) fn earlier_round_with_proxies(&self, run_off: &ElectionState) -> Option<Arc<ElectionState>> {
         let has_proxies = |election: &ElectionState| election.terms().proxies().is_some() && !election.is_meeting();
         if !has_proxies(run_off) {
             return None;
+        }
+        if let Some(replaced) = self.rolls.lineage().predecessor(run_off.id()) {
+            return has_proxies(&replaced).then_some(replaced);
         }
         let precedes = |earlier: &ElectionState| {
             offers(earlier).any(|(contest, _)| self.current_run_off_id(earlier.id(), contest) == Some(run_off.id()))
@@ -94,7 +99,12 @@ impl Elections {
 
     fn current_run_off_id(&self, earlier: ElectionId, contest: u16) -> Option<ElectionId> {
         let is_usable = |id: &ElectionId| self.ledgers.chains().election(*id).is_none_or(|found| found.phase() != Phase::Cancelled);
-        (0..=u16::MAX).map(|attempt| self.run_off_id(earlier, contest, attempt)).find(is_usable)
+        // A run-off that was replaced goes on under another id.
+        let newest = |id: ElectionId| {
+            let successor = self.ledgers.chains().election(id).and_then(|found| self.rolls.lineage().successors(&found).pop());
+            successor.map_or(id, |successor| successor.id())
+        };
+        (0..=u16::MAX).map(|attempt| newest(self.run_off_id(earlier, contest, attempt))).find(is_usable)
     }
 
     /// Sets up a run-off as a draft, as far as an earlier attempt has not.
@@ -124,14 +134,13 @@ impl Elections {
         title: String,
         audiences: Vec<String>,
     ) -> Result<Charter, Problem> {
-        let before = ElectionDefinition::clone(earlier.definition());
+        let Charter { definition: before, terms: asked } = source_of(earlier);
         let whole = before.contests.get(run_off.contest).ok_or(Code::NoRunOff)?;
-        let (contest, question) = narrowed(whole, earlier.terms().question(run_off.contest), run_off.seats, &run_off.options);
+        let (contest, question) = narrowed(whole, asked.question(run_off.contest), run_off.seats, &run_off.options);
         let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (run_off.contest, whole), &contest));
-        let opened = earlier.acts().iter().find(|act| act.phase == Phase::Open).map_or(before.opens_at, |act| act.timestamp);
         let (opens_at, closes_at) = match before.timing {
             Timing::Officer => (NO_START, NO_END),
-            Timing::Fixed => period(self.clock.now(), before.closes_at.since(opened)),
+            Timing::Fixed => period_like(earlier, self.clock.now()),
         };
         let (id, registrar) = (run_off.id, self.ledgers.registrar());
         let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
@@ -148,6 +157,18 @@ impl Elections {
         let older = ElectionId::on_chain(chain, seed);
         if self.ledgers.chains().election(older).is_some() { older } else { marked(&self.secret, chain, seed) }
     }
+}
+
+/// Returns the charter that a run-off is made from. The ledger lets a meeting repeat only the very words of its vote, typos too.
+fn source_of(earlier: &ElectionState) -> Charter {
+    if earlier.meeting_id().is_some() { earlier.charter() } else { corrected_charter(earlier) }
+}
+
+/// Returns a period that starts now, and is as long as an earlier election was planned to be.
+pub(super) fn period_like(earlier: &ElectionState, now: Timestamp) -> (Timestamp, Timestamp) {
+    let planned = earlier.definition();
+    let opened = earlier.acts().iter().find(|act| act.phase == Phase::Open).map_or(planned.opens_at, |act| act.timestamp);
+    period(now, planned.closes_at.since(opened))
 }
 
 /// Returns the start and the end of a run-off with fixed times, in whole minutes. `length` is that of the earlier round.

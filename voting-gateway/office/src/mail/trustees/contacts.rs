@@ -98,6 +98,23 @@ impl Mail {
         Ok(turn::people(election).map(status).collect())
     }
 
+    /// Gives a draft's trustees the addresses that were entered for them in an earlier election, unless the draft has any.
+    pub async fn copy_trustee_contacts(&self, from: ElectionId, to: ElectionId) -> Result<(), Problem> {
+        let Some(draft) = self.ledgers.chains().election(to) else { return Ok(()) };
+        let (earlier, _) = record::find(self.store.as_ref(), from).await?;
+        let given = |(_, trustee): (u16, &Trustee)| {
+            let Contact { address: Address::Given(address), language } = earlier.contacts.get(&trustee.name)?.clone() else {
+                return None;
+            };
+            Some(ContactChange { name: trustee.name.clone(), address: Some(address), language, again: false })
+        };
+        let changes: Vec<_> = turn::people(&draft).filter_map(given).collect();
+        if changes.is_empty() || !record::find(self.store.as_ref(), to).await?.0.contacts.is_empty() {
+            return Ok(());
+        }
+        self.change_trustees(&draft, &changes, earlier.reply_to.clone()).await
+    }
+
     /// Makes all changes, or none. Trustees' replies go to `reply_to` from now on.
     pub async fn change_trustees(
         &self,

@@ -8,7 +8,7 @@ use voting_core::state::{ElectionState, LedgerState, VoteState};
 
 use super::announced::Item;
 use crate::agenda::{candidates, is_proposal};
-use crate::elections::run_off::narrowed;
+use crate::elections::current_charter;
 use crate::jobs;
 use crate::meetings::service::Meetings;
 use crate::problem::Problem;
@@ -49,7 +49,7 @@ impl Meetings {
     }
 
     async fn copy_vote(&self, earlier: &ElectionState, meeting: ElectionId, id: ItemId) -> Result<Vec<CopyNote>, Problem> {
-        let (Charter { definition, terms }, mut notes) = (without_withdrawn(earlier), Vec::new());
+        let (Charter { definition, terms }, mut notes) = (current_charter(earlier), Vec::new());
         if !earlier.vote().is_some_and(VoteState::is_prepared) {
             let message = format!("“{}” was edited during the earlier meeting. Check its wording.", definition.title);
             notes.push(CopyNote::new(CopyNoteKind::Reworded, message));
@@ -137,21 +137,4 @@ fn named_in_title(item: &Item) -> Option<CopyNote> {
 /// Returns the id that an item has in the copy. That of a vote must name the meeting's chain.
 fn id_in(copy: ElectionId, earlier: ItemId) -> ItemId {
     ItemId::derived(copy, Digest::of_parts("voting/copied-item/v1", &[&copy.0, &earlier.0]))
-}
-
-/// Returns a vote's charter without the candidates who withdrew, unless too few would be left for its seats.
-fn without_withdrawn(vote: &ElectionState) -> Charter {
-    let whole = vote.charter();
-    let (mut contests, mut questions) = (Vec::new(), Vec::new());
-    for (at, (contest, counted)) in whole.definition.contests.iter().zip(&vote.rules().contests).enumerate() {
-        let stands = |option: &u16| !counted.withdrawn.contains(option) || counted.is_answer(*option);
-        let standing: Vec<u16> = (0_u16..).take(contest.options.len()).filter(stands).collect();
-        let question = whole.terms.question(at);
-        let (fewer, asked) = narrowed(contest, question, contest.seats, &standing);
-        contests.push(Contest { min: contest.min.min(fewer.max), ..fewer });
-        questions.push(Question { audience: question.audience, ..asked });
-    }
-    let terms = whole.terms.clone().with_questions(whole.terms.audiences().to_vec(), questions);
-    let charter = Charter { definition: ElectionDefinition { contests, ..whole.definition.clone() }, terms };
-    if charter.check().is_ok() { charter.with_nominations_of(&whole) } else { whole }
 }

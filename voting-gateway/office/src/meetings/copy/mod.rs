@@ -13,7 +13,7 @@ mod notes;
 mod practice;
 
 use voting_api::{CopiedMeeting, CopyNote, CopyNoteKind, MeetingCopy, NO_END, NO_START};
-use voting_core::election::{Charter, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, Terms, Trustee, Trustees};
+use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Trustees};
 use voting_core::entry::{MAX_REASON_BYTES, Notice, Procedure, Proceeding};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState};
@@ -53,15 +53,7 @@ impl Meetings {
         let Charter { definition, terms } = earlier.charter();
         let (title, registrar, created_by) = (request.title.clone(), self.ledgers.registrar(), office.name.to_owned());
         let mut definition = ElectionDefinition { id, title, opens_at, closes_at: NO_END, registrar, created_by, ..definition };
-        if let Secrecy::Sealed(trustees) = &mut definition.secrecy {
-            // The others may have deleted their keys, as an erasure asks them to. So they are invited again.
-            let is_standing = |trustee: &Trustee| {
-                trustee.name != SERVER_TRUSTEE && office.trustees.is_some_and(|standing| standing.trustees.contains(trustee))
-            };
-            for trustee in trustees.trustees.iter_mut().filter(|trustee| !is_standing(trustee)) {
-                trustee.key = self.elections.invitations(id).placeholder(&trustee.name);
-            }
-        }
+        self.elections.invite_again(&mut definition, office.trustees);
         let terms = terms.with_key_terms_of(&Terms::default()).with_nominations(None);
         let charter = with_audiences(Charter { definition, terms }, &[]);
         charter.check()?;

@@ -1,4 +1,4 @@
-//! Marks how an amendment changes a wording, word by word, so that a hall can read it from a screen.
+//! Marks how an amendment or a correction changes a wording, word by word, so that a hall can read it from a screen.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -25,7 +25,7 @@ struct Edit {
 }
 
 /// Returns the pieces of both texts. The kept and the removed ones make up `old`, and the kept and the added ones `new`.
-pub(super) fn changes(old: &str, new: &str) -> Vec<TextRun> {
+pub(crate) fn changes(old: &str, new: &str) -> Vec<TextRun> {
     let key = Digest::of_parts("voting/text-changes/v1", &[&old.len().to_be_bytes(), old.as_bytes(), new.as_bytes()]);
     COMPARED.get(key, || runs(old, new))
 }

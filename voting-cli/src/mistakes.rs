@@ -1,0 +1,42 @@
+//! What to tell people about the corrections of an election, and about the one that it replaces or is replaced by.
+
+use voting_client::api::full::Election;
+use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
+
+/// Describes them in one line each.
+pub(crate) fn describe(election: &Election) -> String {
+    let successor =
+        election.replaced_by.as_ref().map(|id| format!("The election {id} has replaced this one. Ballots count only there.\n"));
+    let draft = election.replacement_draft.as_ref().map(|id| format!("The draft {id} is to replace this election.\n"));
+    let corrections = election.corrections.iter().map(correction);
+    election.replaces.iter().map(replacement).chain(successor).chain(draft).chain(corrections).collect()
+}
+
+/// Names a text of an election. `question` counts from 0.
+pub(crate) fn place(place: WordingPlace, question: Option<u16>) -> String {
+    let number = question.map_or(0, |at| u32::from(at) + 1);
+    match place {
+        WordingPlace::Title => "the title".to_owned(),
+        WordingPlace::Description => "the description".to_owned(),
+        WordingPlace::Question => format!("question {number}"),
+        WordingPlace::QuestionText => format!("the wording of question {number}"),
+        WordingPlace::Option | WordingPlace::OptionDescription => format!("a choice in question {number}"),
+        _ => "the wording".to_owned(),
+    }
+}
+
+fn replacement(earlier: &ReplacedElection) -> String {
+    let which = earlier.id.as_ref().map_or_else(|| "an earlier election".to_owned(), |id| format!("the election {id}"));
+    let void = if earlier.was_open { " Ballots cast there do not count." } else { "" };
+    let known = if earlier.result_may_be_known { " Somebody may have seen how that voting stood." } else { "" };
+    let reason = earlier.reason.as_ref().map(|reason| format!(" Reason: {reason}")).unwrap_or_default();
+    format!("This election replaces {which}.{void}{known}{reason}\n")
+}
+
+fn correction(made: &CorrectionModel) -> String {
+    let vote = made.vote.as_ref().map(|title| format!(" of `{title}`")).unwrap_or_default();
+    let during = if made.during_voting { " Voting had already begun." } else { "" };
+    let (place, (old, new)) = (place(made.place, made.question), made.excerpts());
+    let line = format!("Correction to {place}{vote} at {}: `{old}` should read `{new}`.{during} {}", made.at, made.note);
+    format!("{}\n", line.trim_end())
+}

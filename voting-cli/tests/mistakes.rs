@@ -1,0 +1,38 @@
+//! Corrects a typo, and then replaces the election.
+
+use crate::support::server::Server;
+
+#[test]
+fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    let create =
+        ["elections", "create", "--title", "Borad", "--open", "--candidate", "Ada", "--candidate", "Bbo", "--output", "json"];
+    let old = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
+    secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &old, "-"]).exits(0);
+    secretary.run(&["elections", "publish", &old]).exits(0);
+    secretary.run(&["elections", "open", &old]).exits(0);
+    let links = secretary.run(&["voters", "links", &old, "--output", "json"]).exits(0).json();
+    let link = links["links"][0]["link"].as_str().unwrap();
+
+    let correct = |rest: &[&str]| secretary.run(&[&["elections", "correct", old.as_str()][..], rest].concat());
+    let twice = correct(&["--from", "Borad", "--to", "Board"]).exits(2).stderr;
+    assert!(twice.contains("occurs 2 times, in the title and question 1"), "{twice}");
+    correct(&["--from", "Borad", "--to", "Board", "--all"]).exits(0);
+    correct(&["--from", "Bbo", "--to", "Bob"]).exits(0);
+    let shown = secretary.run(&["elections", "show", &old]).exits(0).stdout;
+    assert!(shown.contains("`Borad` should read `Board`") && shown.contains("Correction to a choice in question 1"), "{shown}");
+    let voted = secretary.run(&["vote", link, "--choice", "Ada"]).exits(0).stderr;
+    assert!(voted.contains("`Bbo` should read `Bob`. Voting had already begun."), "{voted}");
+
+    let replace = ["elections", "replace", old.as_str(), "--reason", "Cyd was missing.", "--output", "json"];
+    let draft = secretary.run(&replace).exits(0);
+    assert!(draft.stderr.contains("goes on until you announce"), "{}", draft.stderr);
+    let new = draft.json()["id"].as_str().unwrap().to_owned();
+    secretary.run(&["elections", "publish", &new]).exits(0);
+    secretary.run(&["elections", "open", &new]).exits(0);
+    let refused = secretary.run(&["vote", link, "--choice", "Ada"]).exits(3).stderr;
+    assert!(refused.contains("has been replaced") && refused.contains(&new), "{refused}");
+    let again = secretary.run(&["vote", &link.replace(&old, &new), "--choice", "Bob"]).exits(0).stderr;
+    assert!(again.contains("Ballots cast there do not count") && again.contains("Cyd was missing."), "{again}");
+}

@@ -1,0 +1,108 @@
+//! Corrects typos in an announced election. The original words stay, so whatever shows them shows the corrections too.
+
+use voting_api::{CorrectionModel, TextChange, TextRun};
+use voting_core::election::Phase;
+use voting_core::entry::{Correction, Wording};
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, LedgerState};
+
+use super::service::Elections;
+use crate::codes::Code;
+use crate::ledger::Plan;
+use crate::ledger::visibility::is_visible;
+use crate::problem::Problem;
+use crate::text_changes::changes;
+
+/// Words that are quoted on each side of a change: enough to find it in a long text.
+const CONTEXT_WORDS: usize = 6;
+
+impl Elections {
+    /// Puts a correction on the ledger, unless an earlier one has given the text this wording.
+    pub async fn correct(&self, election: &ElectionState, place: Wording, corrected: &str, note: &str) -> Result<(), Problem> {
+        let typed = |text: &str| text.trim().replace("\r\n", "\n");
+        let (id, correction) = (election.id(), Correction::new(place, typed(corrected), typed(note)));
+        if !election.was_announced() && election.meeting_id().is_none() {
+            return Err(Problem::new(Code::WrongPhase, "the election is not announced yet: edit its text directly"));
+        }
+        if election.corrections().is_empty() {
+            self.check_format(id, Correction::FORMAT_VERSION).await?;
+        }
+        self.ledgers
+            .ensure(id, &mut |now| {
+                let newest = now.election()?.corrections().iter().rfind(|earlier| *earlier.correction.place() == place);
+                if newest.is_some_and(|earlier| earlier.correction.corrected() == correction.corrected()) {
+                    return Ok(Plan::Done);
+                }
+                let entry = now.act(correction.clone().into_act());
+                // The authorities would keep one that comes too early, and record it once the meeting is announced.
+                match now.refusal_of(&entry)? {
+                    Some(refusal) => Err(refusal.into()),
+                    None => Ok(Plan::submit(entry)),
+                }
+            })
+            .await
+    }
+}
+
+/// Returns an election's corrections, the oldest first. Those of a meeting are followed by those of its votes.
+pub fn corrections(state: &LedgerState, id: ElectionId) -> Vec<CorrectionModel> {
+    let Some(election) = state.election(id) else { return Vec::new() };
+    let mut all = described(election, None);
+    for vote in state.votes_of(election).filter(|vote| is_visible(vote, true)) {
+        all.extend(described(vote, Some(&vote.definition().title)));
+    }
+    all
+}
+
+fn described(election: &ElectionState, vote: Option<&str>) -> Vec<CorrectionModel> {
+    let (all, mut models) = (election.corrections(), Vec::new());
+    for (at, made) in all.iter().enumerate() {
+        let (place, corrected) = (*made.correction.place(), made.correction.corrected());
+        let earlier = all.iter().take(at).rfind(|earlier| *earlier.correction.place() == place);
+        let before = earlier.map(|earlier| earlier.correction.corrected()).or_else(|| election.original_wording(&place));
+        let mut model = CorrectionModel::new(place);
+        model.election_id = election.id().to_string();
+        model.vote = vote.map(str::to_owned);
+        model.at = made.timestamp.to_string();
+        model.corrected = corrected.to_owned();
+        model.changes = shortened(changes(before.unwrap_or_default(), corrected));
+        model.note = made.correction.note().to_owned();
+        model.during_voting =
+            !election.is_meeting() && election.acts().iter().any(|act| act.position == made.position && act.phase == Phase::Open);
+        models.push(model);
+    }
+    models
+}
+
+/// Leaves out the words that are far from any change.
+fn shortened(mut runs: Vec<TextRun>) -> Vec<TextRun> {
+    let last = runs.len().saturating_sub(1);
+    for (at, run) in runs.iter_mut().enumerate().filter(|(_, run)| run.change == TextChange::Kept) {
+        let words: Vec<&str> = run.text.split_inclusive(char::is_whitespace).collect();
+        if words.len() > 3 * CONTEXT_WORDS {
+            let head = if at == 0 { String::new() } else { words[..CONTEXT_WORDS].concat() };
+            let tail = if at == last { String::new() } else { format!(" {}", words[words.len() - CONTEXT_WORDS..].concat()) };
+            run.text = format!("{head}…{tail}");
+        }
+    }
+    runs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_text_is_quoted_only_around_its_typo() {
+        let excerpts = |old: &str, new: &str| {
+            let mut model = CorrectionModel::default();
+            model.changes = shortened(changes(old, new));
+            model.excerpts()
+        };
+        assert_eq!(excerpts("Elect the borad", "Elect the board"), ("Elect the borad".to_owned(), "Elect the board".to_owned()));
+        let long = |word: &str| format!("{0}{word} {0}", "and so on ".repeat(50));
+        let (old, new) = excerpts(&long("borad"), &long("board"));
+        assert!(old.starts_with("… ") && old.contains("so on borad and so") && old.ends_with('…') && old.len() < 80, "{old}");
+        assert_eq!(new, old.replace("borad", "board"));
+    }
+}

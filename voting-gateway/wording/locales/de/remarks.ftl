@@ -1,0 +1,13 @@
+result-correction = Berichtigung { $place } vom { $at }:
+result-correction-in-title = des Titels
+result-correction-in-description = der Beschreibung
+result-correction-in-question = zu Frage { $number }
+result-correction-in-vote = zu „{ $title }“
+result-correction-replaces = Statt „{ $old }“ muss es „{ $new }“ heißen.
+result-correction-adds = „{ $new }“ wurde ergänzt.
+result-correction-during-voting = Die Stimmabgabe hatte schon begonnen; manche Stimmen können also vorher abgegeben worden sein.
+
+result-replaces = Diese Wahl ersetzt eine frühere, die abgebrochen wurde.
+result-replaced-void = Stimmen aus der früheren Wahl zählen nicht.
+result-replaced-known = Möglicherweise kannte jemand deren Zwischenstand, bevor sie abgebrochen wurde.
+result-replaced-reason = Grund für den Abbruch: { $reason }

@@ -1,0 +1,13 @@
+result-correction = Corrección del { $at } en { $place }:
+result-correction-in-title = el título
+result-correction-in-description = la descripción
+result-correction-in-question = la pregunta { $number }
+result-correction-in-vote = «{ $title }»
+result-correction-replaces = donde dice «{ $old }», debe decir «{ $new }».
+result-correction-adds = se ha añadido «{ $new }».
+result-correction-during-voting = La votación ya había comenzado, por lo que puede haber votos anteriores a la corrección.
+
+result-replaces = Esta votación sustituye a otra anterior, que se canceló.
+result-replaced-void = Los votos de la votación anterior no cuentan.
+result-replaced-known = Es posible que alguien conociera cómo iba esa votación antes de que se interrumpiera.
+result-replaced-reason = Motivo de la cancelación: { $reason }

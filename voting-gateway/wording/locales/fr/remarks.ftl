@@ -1,0 +1,13 @@
+result-correction = Rectificatif du { $at } concernant { $place } :
+result-correction-in-title = le titre
+result-correction-in-description = la description
+result-correction-in-question = la question { $number }
+result-correction-in-vote = « { $title } »
+result-correction-replaces = au lieu de « { $old } », lire « { $new } ».
+result-correction-adds = « { $new } » a été ajouté.
+result-correction-during-voting = Le vote avait déjà commencé : des bulletins ont pu être déposés auparavant.
+
+result-replaces = Ce scrutin en remplace un autre, qui a été annulé.
+result-replaced-void = Les bulletins du scrutin précédent ne comptent pas.
+result-replaced-known = Quelqu’un a pu en connaître les résultats provisoires avant son interruption.
+result-replaced-reason = Motif de l’annulation : { $reason }
