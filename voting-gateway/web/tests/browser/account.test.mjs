@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openTab } from './desk.mjs';
 import { oneTimeCode, plugIn, withoutAutofill } from './factors.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { call, castVote, demoElection, freePort, openElection, openWindow, PEOPLE, runAs, signIn, startGateway, startServing, sticksOut, tokenOf, voted, VOTING } from './harness.mjs';
@@ -109,7 +110,7 @@ async function addFirstPasskey(page) {
 }
 
 async function signOut(page) {
-  await page.locator('.menu > summary').click();
+  await page.locator('.header .menu > summary').click();
   await press(page, 'Sign out');
   await heading(page, 'Sign in');
 }
@@ -305,10 +306,11 @@ test.describe('a second factor', () => {
     await call(url, 'POST', `/elections/${id}/publish`, {}, person);
     const [code] = await addFirstPasskey(page);
 
-    await page.goto(`/app/admin/${id}`);
+    await page.goto(`/app/admin/${id}/voters`);
     await page.getByRole('button', { name: /^Next/ }).click();
     await press(asking(page), 'Cancel');
     await press(page, 'First page');
+    await openTab(page, 'Overview');
     await press(page, 'Open voting');
     await press(dialog(page), 'Open voting');
     await button(asking(page), 'Use a passkey').waitFor();
@@ -331,7 +333,7 @@ test.describe('a second factor', () => {
     await page.getByRole('checkbox', { name: '201' }).waitFor();
 
     await call(url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
-    await page.goto(`/app/admin/${id}`);
+    await page.goto(`/app/admin/${id}/voters`);
     await press(page, 'Save the list of who voted');
     const [saved] = await Promise.all([page.waitForEvent('download'), press(asking(page), 'Use a passkey')]);
     assert.match(readFileSync(await saved.path(), 'utf8'), /member-200@example.org/);

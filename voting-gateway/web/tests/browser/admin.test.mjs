@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { call, castVote, openDetails, openElection, openWindow, PEOPLE, runVoting, signIn, startApp, tabTo, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -120,12 +121,14 @@ test.describe('setting up', () => {
     await castVote(alice.page);
     await alice.page.waitForURL('**/receipt');
     await page.getByText('1 of 2 have voted').waitFor();
+    await openTab(page, 'Voters');
     await page.getByRole('cell', { name: 'Yes' }).waitFor();
+    await openTab(page, 'Overview');
     await alice.page.goto(`/app/admin/${id}`);
     await heading(alice.page, 'You cannot open this page');
     await alice.page.goto('/app/admin');
     await heading(alice.page, 'You cannot open this page');
-    assert.equal(await alice.page.getByRole('link', { name: 'Administration' }).count(), 0);
+    assert.equal(await alice.page.getByRole('link', { name: 'Today' }).count(), 0);
     await alice.context.close();
 
     await button(page, 'Close voting').click();
@@ -135,6 +138,7 @@ test.describe('setting up', () => {
     await button(page, 'Publish the result').click();
     await inDialog(page, 'Publish the result').click();
     await page.locator('.chip', { hasText: 'Final result' }).waitFor();
+    await openTab(page, 'Result');
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download the bundle').click()]);
     assert.match(download.suggestedFilename(), /^election-[0-9a-f]{32}\.bundle$/);
     assert.deepEqual(faults, []);
@@ -189,7 +193,7 @@ test.describe('setting up', () => {
     const id = await draft('Corrected');
     await api('POST', `/elections/${id}/voters`, 'Member no,Name,Votes\n1,Ann Lee,1\n2,Ben Lee,0.5\n3,Cyd,1\n', 'text/csv');
     const { page } = office;
-    await page.goto(`/app/admin/${id}`);
+    await page.goto(`/app/admin/${id}/voters`);
     await page.getByLabel('Search the roll').fill('lee');
     await page.getByText('Voters 1 to 2 of 2').waitFor();
     await button(page, 'Change Ben Lee').press('Enter');
@@ -316,7 +320,7 @@ test.describe('running', () => {
     const voter = { email: 'alice@example.com', name: 'Alice' };
     await api('POST', `/elections/${id}/voters`, { voters: [voter] });
     const { page, faults } = office;
-    await page.goto(`/app/admin/${id}`);
+    await page.goto(`/app/admin/${id}/voters`);
     await page.getByText('alice@example.com').waitFor();
     assert.equal(await button(page, 'Freeze the roll').count(), 0, 'nobody would be left on it');
     await api('POST', `/elections/${id}/credentials`, { credentials: made.credentials ?? made });
@@ -326,8 +330,9 @@ test.describe('running', () => {
     await page.getByRole('dialog').getByText('1 voter has no key').waitFor();
     await audit(page, 'dialog to freeze a roll');
     await inDialog(page, 'Freeze the roll').click();
+    await button(page, 'Freeze the roll').first().waitFor({ state: 'detached' });
+    await openTab(page, 'Overview');
     await page.getByText('Nobody else can be added.').waitFor();
-    assert.equal(await button(page, 'Freeze the roll').count(), 0);
     const late = await fetch(`${app.url}/elections/${id}/voters`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
@@ -355,7 +360,7 @@ test.describe('pages of the administration', () => {
     const cancelled = await openElection(app.url, token, { title: 'Looked at when cancelled', candidates: ['Ada', 'Bob'] });
     await api('POST', `/elections/${cancelled}/cancel`, { reason: 'The list of candidates was wrong.' });
     const steps = ['basics', 'questions', 'dates', 'voters', 'rules', 'check'].map((name) => `/app/admin/${id}/edit?step=${name}`);
-    paths = ['/app/log', '/app/admin', '/app/admin/new', '/app/admin/new?step=check', ...steps, `/app/admin/${id}`, `/app/admin/${open}`];
+    paths = ['/app/log', '/app/admin', '/app/admin/elections', '/app/settings', '/app/admin/new', '/app/admin/new?step=check', ...steps, `/app/admin/${id}`, `/app/admin/${open}`];
   });
 
   test('are accessible', async () => {
@@ -366,7 +371,7 @@ test.describe('pages of the administration', () => {
       await settled(page);
       await audit(page, path);
     }
-    await button(page, 'Cancel the election').click();
+    await chooseMore(page, 'Cancel the election');
     await page.getByRole('dialog').waitFor();
     await audit(page, 'dialog');
     await page.goto(paths.find((path) => path.endsWith('voters')));

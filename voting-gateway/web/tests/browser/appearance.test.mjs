@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { call, castVote, openWindow, PEOPLE, startApp, startSession, sticksOut, tokenOf, voted } from './harness.mjs';
 import { button, PHONE, shows } from './meeting.mjs';
@@ -80,7 +81,7 @@ test('without a profile, the home page asks for a code and leaves the tools to o
 test('an administrator sets a long name, a wide logo and a glaring colour', async ({ browser }) => {
   const { context, page, faults } = await openWindow(browser, app.url);
   await startSession(page, PEOPLE.admin, '/app/admin');
-  await page.getByRole('link', { name: 'Name and logo' }).click();
+  await openSetting(page, 'Name and logo');
   await page.getByLabel('Name of your organisation').fill(NAME);
   const upload = (svg) =>
     page.locator('input[type=file]').setInputFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(svg) });

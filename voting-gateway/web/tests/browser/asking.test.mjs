@@ -17,7 +17,7 @@ test.beforeAll(async ({ browser, demo }) => {
   token = await tokenOf(app.url, PEOPLE.admin);
   id = await openElection(app.url, token, { title: 'Board', candidates: ['Ada', 'Bob'] }, VOTERS);
   ({ page } = await openWindow(browser, app.url, PHONE));
-  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}/voters`);
 });
 test.afterAll(closeWindows);
 

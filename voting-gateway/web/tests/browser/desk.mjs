@@ -1,4 +1,4 @@
-// The frame around an organiser's pages: the main navigation, the tabs, the More menu and the task list.
+// The frame around an organiser's pages: the main navigation, the tabs and the More menu.
 
 /** Opens Today, Elections, Meetings, Members or Settings. A narrow window has them in its menu. */
 export async function openSection(page, name) {
@@ -16,17 +16,10 @@ export async function openSetting(page, name) {
 /** Opens a tab of an election or a meeting. */
 export async function openTab(page, name) {
   await page.locator('.tabs').getByRole('link', { name, exact: true }).click();
-  await page.locator('.tabs [aria-current]', { hasText: name }).waitFor();
 }
 
 /** Chooses an item of the More menu. */
 export async function chooseMore(page, name) {
   await page.locator('.more-button').click();
   await page.locator('.more-panel > .button', { hasText: name }).click();
-}
-
-/** Unfolds the steps of an election that are done, unless they are in view. */
-export async function showDoneSteps(page) {
-  const summary = page.getByRole('region', { name: 'Progress and next steps' }).locator('> details > summary');
-  if (!(await summary.evaluate(({ parentElement }) => parentElement.open))) await summary.click();
 }

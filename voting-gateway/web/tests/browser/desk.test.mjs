@@ -103,7 +103,7 @@ test('an election’s pages, from the draft to the result', async () => {
     [`${at}/ballot`, 'Write to the voters', SEEN],
     [`${at}/voters`, 'Write to the voters', LIST],
     [`${at}/letters`, 'Print', LIST],
-    [`${at}/paper`, null],
+    [`${at}/paper`, 'Mark'],
     [`${at}/paper/ballots`, 'Print', LIST],
     [`${at}/mail`, /^Send/],
     [`${at}/result`, 'Write to the voters', SEEN],
@@ -157,9 +157,9 @@ test('the lists and the settings', async () => {
     ['/app/organisation', 'Save', SEEN],
     ['/app/people', 'Invite somebody', SEEN_LIST],
     ['/app/mail-server', null, SEEN],
-    ['/app/retention', 'Erase'],
+    ['/app/retention', 'Set the period'],
     ['/app/log', null, SEEN_LIST],
-    ['/app/network', null, SEEN],
+    ['/app/network', null, SEEN_LIST],
     ['/count', null, SEEN],
   ]);
 });

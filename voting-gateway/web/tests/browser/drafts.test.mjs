@@ -1,6 +1,7 @@
 // Drafts that could be lost: by leaving the wizard, or to another administrator.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
+import { openSection } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, startSession, tokenOf } from './harness.mjs';
 
@@ -35,7 +36,7 @@ test.describe('leaving the wizard', () => {
   async function typed(page) {
     await page.goto('/app/elections');
     await heading(page, 'Elections');
-    await page.getByRole('link', { name: 'Administration' }).first().click();
+    await openSection(page, 'Today');
     await page.getByRole('link', { name: 'New election' }).click();
     await heading(page, 'Basics');
     await page.getByLabel('Title').click();
@@ -59,7 +60,7 @@ test.describe('leaving the wizard', () => {
     assert.equal(await page.getByLabel('Title').inputValue(), 'Unsaved');
     await page.goBack();
     await inDialog(page, 'Leave without saving').click();
-    await heading(page, 'Administration');
+    await heading(page, 'Today');
     assert.equal(new URL(page.url()).pathname, '/app/admin');
     await page.goBack();
     await heading(page, 'Elections');
@@ -78,7 +79,7 @@ test.describe('leaving the wizard', () => {
     assert.equal(await page.getByLabel('Title').inputValue(), 'Unsaved');
     await page.goBack();
     await inDialog(page, 'Leave without saving').click();
-    await heading(page, 'Administration');
+    await heading(page, 'Today');
   });
 
   test('has the browser ask when the window closes, and nobody once all is saved', async () => {

@@ -1,6 +1,7 @@
 // Setting up what statutes ask for in the editor, and starting a run-off.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
+import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
@@ -190,7 +191,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
 
   await press('Announce the election');
   await press('Announce the election', page.getByRole('dialog'));
-  await page.getByRole('link', { name: 'Use as a template' }).click();
+  await chooseMore(page, 'Use as a template');
   await toStep('Voters');
   assert.notEqual(draftId(), id);
   assert.deepEqual(await rulesOf(draftId()), rules);

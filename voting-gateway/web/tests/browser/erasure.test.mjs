@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
+import { chooseMore, openSetting, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
@@ -54,16 +55,17 @@ test('an administrator exports and erases one member, and sets a retention perio
   await confirm('Erase for good');
   await page.getByText('Ann Lee').waitFor({ state: 'detached' });
 
-  await page.getByText('Erase elections automatically').click();
+  await shows('They stay a voter in “Committee”');
+  await openSetting(page, 'Retention');
   await page.getByLabel('Days to keep the data').fill('90');
   await press('Set the period');
   await confirm('Erase automatically');
-  await page.getByText('erased 90 days after').waitFor();
-  await shows('They stay a voter in “Committee”');
+  await shows('erased 90 days after');
 });
 
 test('an election is put on hold, released and erased, and its page says so', async () => {
   await page.goto(`/app/admin/${id}`);
+  await chooseMore(page, 'Erase personal data');
   await shows('They will be erased automatically on');
   await press('Keep it for a dispute');
   await page.getByLabel('Reason').fill('A <b>challenge</b>');
@@ -74,6 +76,8 @@ test('an election is put on hold, released and erased, and its page says so', as
   await press('Erase personal data');
   await confirm('Erase for good');
   await shows('The data of 2 voters was erased on');
+  await openTab(page, 'Voters');
+  await page.getByText('The names and addresses have been erased.').waitFor();
   assert.equal(await page.getByText('Ben Ott').count(), 0);
 
   await page.goto(`/app/elections/${id}`);

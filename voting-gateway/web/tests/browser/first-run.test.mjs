@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openSetting } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
 import { applicationAt, call, freePort, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -163,9 +164,9 @@ test(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitatio
 
 test('reminds the administrator of a step until it is done, and lets them skip it', JOURNEY, async () => {
   await page.goto('/app/admin');
-  await page.getByRole('link', { name: 'Backup' }).waitFor();
+  await page.getByRole('heading', { name: 'Under way' }).waitFor();
   assert.equal(await page.getByRole('link', { name: 'Finish setting up' }).count(), 0);
-  await follow('Backup');
+  await openSetting(page, 'Backup');
   await shows(page, `This server is being copied to ${share}`);
   await page.getByRole('checkbox', { name: 'Confirm a vote only once it is in the copy', checked: true }).waitFor();
   assert.equal((await call(server.url, 'GET', '/network/copy', undefined, SECRETARY)).waits, true);

@@ -59,9 +59,9 @@ await ask('PUT', `/elections/${announced}/voters/member-7@example.org`, { email:
 await ask('POST', `/elections/${announced}/publish`, {});
 await ask('POST', `/elections/${announced}/mailings`, { kind: 'invitation' });
 await office.page.goto(`/app/admin/${announced}`);
-await office.page.getByText('47 emails sent').waitFor();
+await office.page.getByText(/^5 of \d+ steps done/).waitFor();
 await office.page.waitForTimeout(700);
-await office.page.locator('.timeline').screenshot({ path: join(OUT, 'tasks.png') });
+await office.page.screenshot({ path: join(OUT, 'tasks.png') });
 const { links } = await ask('GET', `/elections/${board}/links`);
 const phone = await openWindow(browser, app.url, { theme: 'light', viewport: { width: 390, height: 760 } });
 await phone.page.goto(`/vote/${board}#${links[0].code}`);

@@ -145,7 +145,7 @@ export async function startSession(page, { email, password }, path) {
   if (path) await page.goto(path);
 }
 
-/** Signs in through the form. */
+/** Signs in through the form. Organisers must say where they are going, because they do not land on the voters' list. */
 export async function signIn(page, person, back = '/app/elections') {
   await page.goto(`/app/login?back=${encodeURIComponent(back)}`);
   await page.getByLabel('Email address').fill(person.email);

@@ -122,7 +122,7 @@ test.describe('text at 200 per cent, with words that are too long for a line', (
   test('fits in the administration', async ({ browser }) => {
     const { context, page } = await openWindow(browser, app.url);
     await startSession(page, PEOPLE.admin);
-    await visit(page, ['/app/admin', `/app/admin/${word}`, `/app/admin/${endless}`, `/app/admin/${word}/mail`, '/app/admin/new', '/app/people']);
+    await visit(page, ['/app/admin', '/app/admin/elections', '/app/settings', `/app/admin/${word}`, `/app/admin/${word}/ballot`, `/app/admin/${endless}`, `/app/admin/${word}/mail`, '/app/admin/new', '/app/people']);
     await context.close();
   });
 });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import { audit } from './audit.mjs';
+import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { addAdministrator, call, castVote, openElection, openWindow, PEOPLE, startSession, tokenOf, toLastPage, voted } from './harness.mjs';
 
@@ -21,7 +22,7 @@ const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth 
 test('a second person agrees to add who was forgotten, and everybody sees that it happened', async ({ browser }) => {
   const id = await openElection(app.url, token, { title: 'Board 2031', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
   const { page, faults } = await openWindow(browser, app.url);
-  await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
+  await startSession(page, PEOPLE.admin, `/app/admin/${id}/voters`);
   await page.getByRole('button', { name: 'Add a forgotten voter' }).click();
   await page.getByLabel('A list of voters').fill('E-Mail;Name\nbob@example.com;Bob <b>Brown</b>\n');
   const ask = page.getByRole('button', { name: 'Request approval' });
@@ -66,7 +67,8 @@ test('two people leave out who has died, voters are told on the ballot, and the 
 
   const { page } = await openWindow(browser, app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
-  await page.getByRole('button', { name: 'Somebody has withdrawn or died' }).click();
+  await openTab(page, 'Ballot');
+  await page.getByRole('button', { name: 'Withdraw a candidate' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('votes for this candidate are not counted').waitFor();
   await dialog.getByLabel('Who can no longer be elected?').selectOption('Ada');
@@ -172,7 +174,7 @@ test('voting goes on for longer, and a draft is thrown away', async ({ browser }
   const { page: voter } = await openWindow(browser, app.url);
   await voter.goto(`/app/elections/${id}`);
   await voter.getByText(/20\d\d/).first().waitFor();
-  await page.getByRole('button', { name: 'Extend voting' }).click();
+  await chooseMore(page, 'Extend voting');
   const dialog = page.getByRole('dialog');
   await dialog.getByText('Choose a time after the current closing time').waitFor();
   await dialog.getByLabel('Voting closes').fill('2098-05-04T18:00');
@@ -184,9 +186,9 @@ test('voting goes on for longer, and a draft is thrown away', async ({ browser }
 
   const { id: draft } = await call(app.url, 'POST', '/elections', { title: 'Thrown away', candidates: ['Ada'], secrecy: 'open', start_date: '2098-01-01T00:00:00Z', end_date: '2098-01-02T00:00:00Z' }, PEOPLE.admin);
   await page.goto(`/app/admin/${draft}`);
-  await page.getByRole('button', { name: 'Delete the draft' }).click();
+  await chooseMore(page, 'Delete the draft');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete the draft' }).click();
-  await page.waitForURL('**/app/admin');
+  await page.waitForURL('**/app/admin/elections');
   await page.getByRole('link', { name: 'A longer one', exact: true }).waitFor();
   assert.equal(await page.getByText('Thrown away').count(), 0);
   assert.deepEqual(faults, []);

@@ -1,5 +1,6 @@
 // Lazy loading: a page loads only its own code and texts.
 import assert from 'node:assert/strict';
+import { openSection, openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startSession, startApp, tokenOf, toLastPage } from './harness.mjs';
 import { inTurn } from './sweep.mjs';
@@ -64,14 +65,15 @@ test.describe('loading', () => {
   test('brings words of administration and network with their pages, and not before', async ({ browser }) => {
     const { context, page, faults } = await openWindow(browser, app.url);
     const scripts = scriptsOf(page);
-    await signIn(page, PEOPLE.admin);
+    await signIn(page, PEOPLE.admin, '/app/settings');
+    await page.goto('/app/elections');
     await page.getByText('Board election').first().waitFor();
     assert.ok(scripts.has('en') && !scripts.has('de'), [...scripts].join());
     assert.deepEqual([...scripts].filter((name) => /^(admin|network)\./.test(name)), []);
-    await page.getByRole('link', { name: 'Network', exact: true }).first().click();
+    await openSetting(page, 'Network');
     await page.getByRole('heading', { level: 1, name: 'Network' }).waitFor();
     assert.deepEqual([...scripts].filter((name) => /^(admin|network)\./.test(name)), ['network.en']);
-    await page.getByRole('link', { name: 'Administration' }).first().click();
+    await openSection(page, 'Today');
     await page.getByRole('link', { name: 'New election' }).click();
     await page.getByLabel('Title').fill('Kept');
     // Switching the language loads its texts and preserves the input.

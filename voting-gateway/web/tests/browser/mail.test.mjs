@@ -66,7 +66,7 @@ test.describe('mail', () => {
     await signIn(page, PEOPLE.admin, `/app/admin/${id}/mail`);
     await page.evaluate(() => localStorage.setItem('voting.locale', 'de'));
     await page.reload();
-    await page.getByRole('heading', { level: 1, name: 'E-Mail an die Wählenden' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Vorstand' }).waitFor();
     await page.getByLabel('Art der E-Mail').selectOption('reminder');
     await page.getByLabel('Wann').selectOption('24');
     await page.getByText('Wortlaut auf Deutsch').click();

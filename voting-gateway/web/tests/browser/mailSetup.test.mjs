@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { audit } from './audit.mjs';
+import { openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { applicationAt, freePort, openElection, openWindow, runAs, startServing, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -80,7 +81,7 @@ async function saveAndTest(outcome) {
 
 test.describe('the mail server', () => {
   test('is set up and tested with a password, which never comes back', async () => {
-    await page.getByRole('link', { name: 'Mail server' }).click();
+    await openSetting(page, 'Mail server');
     await page.getByText('Mail is not set up yet.').waitFor();
     await field('Sender').fill('Chess Club <votes@example.org>');
     await enterServer();

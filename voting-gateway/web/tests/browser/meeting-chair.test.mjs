@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { audit } from './audit.mjs';
+import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { addAdministrator, openWindow, PEOPLE, startSession, sticksOut } from './harness.mjs';
 import { button, confirm, PHONE, pictureOf, pointCameraAt, press, recordProxy, region, unfoldFloor } from './meeting.mjs';
@@ -49,7 +50,7 @@ async function cast(phone, choice) {
 const meetingId = () => new URL(chair.url()).pathname.split('/').at(-1);
 
 test('opens a meeting without announcing it, and cancels a motion from the floor', async () => {
-  await chair.getByRole('link', { name: 'Plan a meeting' }).click();
+  await chair.getByRole('link', { name: 'New meeting' }).click();
   await chair.getByLabel('Title', { exact: true }).fill('Committee');
   await press(chair, 'Create the meeting');
   await chair.getByLabel('A list of voters').fill(LIST);
@@ -78,9 +79,9 @@ test.describe('an annual meeting', () => {
   let id, links, door, phones;
 
   test('is prepared with a quorum, proxies and an agenda', async () => {
-    await chair.goto('/app/admin');
+    await chair.goto('/app/admin/meetings');
     await chair.getByRole('link', { name: 'Committee' }).waitFor();
-    await chair.getByRole('link', { name: 'Plan a meeting' }).click();
+    await chair.getByRole('link', { name: 'New meeting' }).click();
     await chair.getByLabel('Title', { exact: true }).fill('Annual meeting');
     await chair.getByText('Proxies', { exact: true }).click();
     await chair.getByLabel('Members may appoint another member').check();
@@ -122,7 +123,7 @@ test.describe('an annual meeting', () => {
     await chair.getByRole('link', { name: 'Print letters' }).click();
     await chair.getByLabel('A letter for everybody').check();
     await chair.getByRole('article', { name: 'Letter to Member 1' }).getByText('invite you to this meeting').waitFor();
-    await chair.getByRole('link', { name: 'Annual meeting' }).click();
+    await openTab(chair, 'Agenda');
     await press(chair, 'Open the meeting');
     await confirm(chair, 'Open the meeting');
     await chair.getByText('There is no quorum. 3 more members are needed.').waitFor();
@@ -204,7 +205,7 @@ test.describe('an annual meeting', () => {
     await region(chair, 'Raise the fee').waitFor();
     await chair.goto('about:blank');
 
-    await door.getByRole('link', { name: 'Annual meeting' }).click();
+    await openTab(door, 'Agenda');
     await cast(phones[0], 'For');
     await door.getByText('2 of 3 have voted').waitFor();
     assert.deepEqual(await sticksOut(door), []);
@@ -257,6 +258,7 @@ test.describe('an annual meeting', () => {
     await press(chair, 'Close the meeting');
     await confirm(chair, 'Close the meeting');
     await chair.getByText('The meeting is over, and its minutes are ready.').waitFor();
+    await openTab(chair, 'Minutes');
     const [download] = await Promise.all([chair.waitForEvent('download'), press(chair, 'Attendance list')]);
     assert.match(readFileSync(await download.path(), 'utf8'), /Member 5/);
   });
@@ -283,7 +285,7 @@ test('lets trustees make the key of a meeting', async () => {
   await press(chair, 'Announce the meeting');
   await confirm(chair, 'Announce the meeting');
 
-  await press(chair, 'Cancel the meeting: Special meeting');
+  await chooseMore(chair, 'Cancel the meeting');
   await chair.getByLabel('Reason').fill('Postponed');
   await confirm(chair, 'Cancel the meeting');
   await chair.getByText('The meeting was cancelled: Postponed').waitFor();
@@ -299,7 +301,7 @@ test('allows proxies in an ordinary election', async () => {
   await press(chair, 'Save and continue');
   await chair.getByText('Up to 2 proxies and up to 40% of the votes per holder').waitFor();
   await office.open(id);
-  await chair.goto(`/app/admin/${id}`);
+  await chair.goto(`/app/admin/${id}/voters`);
   await chair.getByText('Record a written proxy').click();
   await recordProxy(chair, member(2), member(1));
   await chair.getByText(`Member 1 (${address(1)}) holds the proxy of Member 2 (${address(2)}).`).waitFor();

@@ -7,6 +7,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { startCrowd } from './crowd.mjs';
+import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import {
   addAdministrator,
@@ -428,6 +429,7 @@ async function verifyInBrowser() {
 }
 
 test('all three verifiers accept the record, and agree with the register', async () => {
+  await openTab(chair, 'Minutes');
   const [download] = await Promise.all([chair.waitForEvent('download'), press(chair, 'Verification bundle')]);
   const bundle = join(folder, 'meeting.bundle');
   await download.saveAs(bundle);

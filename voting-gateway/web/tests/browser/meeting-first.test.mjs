@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { openTab } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
 import { applicationAt, freePort, openWindow, runAs, startServing } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -62,7 +63,7 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
   const { page, presses, faults } = await follow(JSON.parse(added).link);
   await page.getByLabel('New password', { exact: true }).fill('correct horse battery staple');
   await press(page, 'Set password and sign in');
-  await page.getByRole('link', { name: 'Plan a meeting' }).click();
+  await page.getByRole('link', { name: 'New meeting' }).click();
   await page.getByLabel('Title', { exact: true }).fill('Annual meeting');
   await press(page, 'Create the meeting');
   await page.getByLabel('A list of voters').fill(LIST);
@@ -72,7 +73,7 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
   await page.getByRole('link', { name: 'Invite by email' }).click();
   await press(page, 'Send 3 invitations');
   await confirm(page, 'Send 3 invitations');
-  await page.getByRole('link', { name: 'Annual meeting' }).click();
+  await openTab(page, 'Agenda');
 
   const invitations = (taken) => taken.filter(({ to }) => LIST.includes(to));
   await mail.until((taken) => invitations(taken).length === NAMES.length);
@@ -89,7 +90,7 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
   await shows(region(page, 'Buy a boat'), '3 of 3 have voted');
   assert.deepEqual(presses, [
     'Set password and sign in',
-    'Plan a meeting with live votes',
+    'New meeting',
     'Create the meeting',
     'Add 3 voters',
     'Open the meeting',
@@ -97,7 +98,7 @@ test('takes the secretary eleven presses, and a member three', JOURNEY, async ()
     'Invite by email',
     'Send 3 invitations',
     'Send 3 invitations',
-    'Annual meeting',
+    'Agenda',
     'Open the vote',
   ]);
   assert.deepEqual(members[0].presses, ['Check in', 'For', 'Cast my vote']);

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { chooseMore, openTab } from './desk.mjs';
 import { closeWindows, JOURNEY, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, runVoting, startSession } from './harness.mjs';
 import { linkIn } from './mailserver.mjs';
@@ -168,13 +169,13 @@ test('the mail, the letter and the page have the same notice', JOURNEY, async ()
   assertNotice(html.replace(/<[^>]+>/g, ' '));
   having(calendar.text, ['DTSTART:20400504T170000Z', `SUMMARY:${TITLE}`, 'LOCATION:The boathouse']);
 
-  await follow(TITLE);
+  await openTab(chair, 'Agenda');
   await follow('Print letters');
   await shows(chair, 'Dee · Page 2 of 2');
   const letter = await chair.pdf({ format: 'A4' });
   // A letter's dates follow the organisation's country, and the demonstration has none.
   assertNotice(execFileSync('pdftotext', ['-layout', '-', '-'], { input: letter, encoding: 'utf8' }), 'May 4, 2040');
-  await follow(TITLE);
+  await openTab(chair, 'Agenda');
 
   await openPhone('Ada');
   await shows(phones.Ada, 'Accounts');
@@ -285,6 +286,7 @@ test('the sole candidate is elected unopposed, and the meeting closes', JOURNEY,
 });
 
 test('the minutes have all of it, with the secretary’s text, and one press mails the results', JOURNEY, async () => {
+  await follow('Go to the minutes');
   await follow('Add names and the secretary’s text');
   await chair.getByLabel('Chair', { exact: true }).fill('Ola Nordmann');
   await chair.getByLabel('Secretary', { exact: true }).fill('Kim Lund');
@@ -292,7 +294,7 @@ test('the minutes have all of it, with the secretary’s text, and one press mai
   await chair.getByRole('group', { name: 'Fees' }).getByLabel('Text', { exact: true }).fill(NOTE);
   await chair.getByRole('group', { name: 'Amendment 1' }).getByLabel('Moved by').fill('Ada');
   await follow(TITLE);
-  await shows(chair, 'The meeting is over, and its minutes are ready.');
+  await chair.waitForURL('**/minutes');
 
   const decisions = [
     'Carried on a show of hands: 2 for, 1 against',
@@ -329,11 +331,13 @@ test('“Verify everything” passes, and keeps the chair’s word apart', JOURN
 
 test('next year’s meeting starts from this one', JOURNEY, async () => {
   await chair.goto(`/app/admin/meetings/${id}`);
-  await follow('Plan the next meeting from this one');
+  await chooseMore(chair, 'Plan the next meeting from this one');
   await chair.getByLabel('Date and time').fill('2041-05-03T19:00');
   await press(chair, 'Create the draft');
   await chair.getByRole('heading', { level: 1, name: 'Rowers’ meeting 2041' }).waitFor();
+  await openTab(chair, 'Members');
   await shows(chair, '4 members on the roll');
+  await openTab(chair, 'Agenda');
   await unfold(chair, 'Preview the notice');
   const notice = chair.getByRole('article', { name: 'Notice' });
   await shows(notice, 'Accounts');

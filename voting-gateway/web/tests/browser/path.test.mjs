@@ -56,7 +56,7 @@ async function signIn(page, home, { email, password }) {
   await page.getByLabel('Email address').fill(email);
   await page.getByLabel('Password').fill(password);
   await page.getByRole('button', { name: 'Sign in' }).click();
-  await page.waitForURL(`${home}/app/elections`);
+  await page.waitForURL(`${home}/app/${email === SECRETARY.email ? 'admin' : 'elections'}`);
 }
 
 test.describe('below a path of a host', () => {
@@ -109,7 +109,7 @@ test.describe('below a path of a host', () => {
       await office.page.getByRole('heading', { name: 'Elected: Vienna' }).waitFor();
       await office.page.goto(`${home}/docs`);
       await office.page.getByRole('link', { name: 'Start', exact: true }).click();
-      await office.page.waitForURL(`${home}/app/elections`);
+      await office.page.waitForURL(`${home}/app/admin`);
       await office.close();
     });
   }
@@ -133,12 +133,12 @@ test.describe('below a path of a host', () => {
     await beside.getByText('Alice', { exact: false }).first().waitFor();
     assert.equal(await nameOf(page), secretary, 'nobody else is signed in here');
     await page.reload();
-    await page.getByRole('link', { name: 'Administration' }).first().waitFor();
+    await page.getByRole('link', { name: 'Today' }).first().waitFor();
     await beside.locator('.menu > summary').click();
     await beside.getByRole('button', { name: 'Sign out', exact: true }).click();
     await beside.waitForURL(`${root}/app/login`);
     await page.reload();
-    await page.getByRole('link', { name: 'Administration' }).first().waitFor();
+    await page.getByRole('link', { name: 'Today' }).first().waitFor();
     await context.close();
   });
 });

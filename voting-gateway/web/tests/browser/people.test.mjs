@@ -1,6 +1,7 @@
 // Organisers' accounts: invitation, setup link, own elections and removal.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
+import { openSection, openSetting } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { call, openWindow, PEOPLE, startSession, startApp, tabTo } from './harness.mjs';
 
@@ -28,7 +29,7 @@ const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth 
 test('an organiser is invited, sets a password on a phone, and runs elections until they are removed', async ({ browser }) => {
   const { page: admin, faults } = await openWindow(browser, app.url);
   await startSession(admin, PEOPLE.admin, '/app/admin');
-  await admin.getByRole('link', { name: 'People' }).click();
+  await openSetting(admin, 'Who can sign in');
   await admin.getByRole('button', { name: 'Invite somebody' }).click();
   const dialog = admin.getByRole('dialog');
   await dialog.getByLabel('Email address').fill('olga@example.org');
@@ -58,7 +59,10 @@ test('an organiser is invited, sets a password on a phone, and runs elections un
   await olga.getByRole('button', { name: 'Set password and sign in' }).click();
   await olga.waitForURL('**/app/admin');
   await olga.getByRole('link', { name: 'New election' }).waitFor();
-  assert.equal(await olga.getByRole('link', { name: 'People' }).count(), 0, 'people are for administrators');
+  await openSection(olga, 'Settings');
+  await olga.getByRole('link', { name: 'Network' }).first().waitFor();
+  assert.equal(await olga.getByRole('link', { name: 'Who can sign in' }).count(), 0, 'people are for administrators');
+  await openSection(olga, 'Elections');
   await olga.getByText('No elections yet').waitFor();
   await olga.goto('/app/people');
   await olga.getByText('You cannot open this page').waitFor();
@@ -89,7 +93,7 @@ test('an election has helpers, by the keyboard alone and in German', async ({ br
   await page.getByLabel('E-Mail-Adresse').fill(PEOPLE.admin.email);
   await page.getByLabel('Passwort').fill(PEOPLE.admin.password);
   await page.getByRole('button', { name: 'Anmelden' }).click();
-  await page.waitForURL('**/app/elections');
+  await page.waitForURL('**/app/admin');
   // Simulate a server without mail, where the inviter passes the link on.
   await page.route('**/people', async (route) => {
     if (route.request().method() !== 'POST') return route.fallback();
@@ -106,7 +110,7 @@ test('an election has helpers, by the keyboard alone and in German', async ({ br
   await page.getByRole('button', { name: 'Schließen' }).click();
   assert(await fits(page));
 
-  await page.goto('/app/admin');
+  await page.goto('/app/admin/elections');
   await page.getByRole('link', { name: 'Board election', exact: true }).click();
   await page.getByLabel('Person hinzufügen').fill('alice@example.com');
   await page.keyboard.press('Enter');

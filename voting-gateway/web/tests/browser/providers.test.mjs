@@ -132,9 +132,9 @@ async function pageOf(user, back) {
   return page;
 }
 
-/** Waits for the list of elections, and returns the user that the cookie belongs to. */
+/** Waits for the user's first page, and returns the user that the cookie belongs to. */
 async function userOf(page) {
-  await arrival(page, '/app/elections');
+  await page.waitForURL(/\/app\/(elections|admin)$/);
   const { user, code } = await page.evaluate(async () => (await fetch('/auth/refresh', { method: 'POST' })).json());
   return user ?? assert.fail(code);
 }

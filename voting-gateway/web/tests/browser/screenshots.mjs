@@ -67,7 +67,7 @@ if (IS_BRANDED) await brand();
 /** Opens a new window. Its `visit` waits until a page has fully loaded. */
 async function windowOf(person) {
   const { page } = await openWindow(browser, app.url);
-  if (person) await signIn(page, person);
+  if (person) await signIn(page, person, '/app/results');
   const shot = shotOf(page);
   const visit = async (path, name) => {
     await page.goto(path);
@@ -262,10 +262,14 @@ async function officePages() {
   const running = await simple('A vote that runs');
   for (const [path, name] of [
     ['/app/admin', '70-admin'],
+    ['/app/admin/elections', '70-admin-elections'],
+    ['/app/admin/meetings', '70-admin-meetings'],
+    ['/app/settings', '70-settings'],
     ['/app/admin/new', '71-admin-new'],
     ...['questions', 'dates', 'voters', 'rules', 'check'].map((step) => [`/app/admin/${draft.id}/edit?step=${step}`, `72-admin-${step}`]),
     [`/app/admin/${draft.id}`, '73-admin-draft'],
     [`/app/admin/${running}`, '73-admin-running'],
+    ...['ballot', 'voters', 'result'].map((tab) => [`/app/admin/${running}/${tab}`, `73-admin-${tab}`]),
     [`/app/admin/${running}/mail`, '74-mail'],
     [`/app/admin/${running}/letters`, '75-letters'],
     ['/app/outbox', '76-outbox'],

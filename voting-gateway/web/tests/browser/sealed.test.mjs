@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { castVote, demoElection, goOn, openDetails, openWindow, PEOPLE, runVoting, startSession, startApp, sticksOut, tokenOf, voted } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -266,6 +267,7 @@ test.describe('results', () => {
     await inDialog(office.page, 'Publish the result').click();
     await office.page.locator('.chip', { hasText: 'Final result' }).waitFor();
     assert.equal(await office.page.getByText('Has decrypted').count(), 3);
+    await openTab(office.page, 'Voters');
     const saved = office.page.waitForEvent('download');
     await button(office.page, 'Save the list of who voted').click();
     const [head, ...voters] = readFileSync(await (await saved).path(), 'utf8').trim().split('\r\n');

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import {
   applicationAt,
@@ -151,7 +152,8 @@ test('takes a club from an empty server to a secret ranked result, with no step 
   await button(page.getByRole('dialog'), 'Close voting').click();
   await page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
   await isPlain(page, 'the finished overview');
-  await page.getByRole('link', { name: 'Result', exact: true }).click();
+  await openTab(page, 'Result');
+    await page.getByRole('link', { name: 'Result page' }).click();
   await page.getByText('Grace is elected.').waitFor();
   await page.getByText('whoever operates it could have decrypted ballots').waitFor();
   await isPlain(page, 'the result');

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit } from './audit.mjs';
+import { openTab } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, runAs, startSession, sticksOut, tokenOf } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
@@ -57,13 +58,16 @@ test.describe('an election', () => {
       await page.setViewportSize({ width: 1280, height: 720 });
       return next;
     };
-    /** Presses the task's primary button. */
-    const press = async (name) => (await comes(name)).locator('.button-primary').click();
+    /** Presses the main action, which is that of the next task. */
+    const press = async (name) => {
+      await comes(name);
+      await page.locator('main .button-primary').click();
+    };
     const send = async (name) => {
       await button(page, /^Send (the |[\d,]+ invitation)/).click();
       await inDialog(page, /^Send (the |[\d,]+ invitation)/).click();
       await page.getByRole('article', { name }).getByRole('heading', { name: / · Done$/ }).waitFor();
-      await page.getByRole('link', { name: 'The election' }).click();
+      await openTab(page, 'Overview');
     };
 
     await press('Who may vote');
@@ -72,32 +76,32 @@ test.describe('an election', () => {
     await page.getByText('Voters 1 to 2 of 2').waitFor();
     await page.goto(overview);
 
-    await press('Election announced');
+    await press('Announce the election');
     await button(page, 'Announce the election').click();
     await inDialog(page, 'Announce the election').click();
 
-    await press('Invitations sent');
+    await press('Email the invitations');
     await send('Invitation 1');
 
-    await press('Letters sent');
+    await press('Send the letters');
     await page.getByRole('article', { name: 'Letter to Bob' }).waitFor();
-    await page.getByRole('link', { name: 'The election' }).click();
-    await button(await comes('Letters sent'), 'Mark letters as sent').click();
+    await openTab(page, 'Overview');
+    await button(await comes('Send the letters'), 'Mark letters as sent').click();
 
-    await press('Voting open');
+    await press('Open voting');
     await inDialog(page, 'Open voting').click();
-    await (await comes('Voting open')).getByText('0 of 2 have voted').waitFor();
+    await (await comes('Voting is open')).getByText('0 of 2 have voted').waitFor();
     const { links } = await api('GET', `/elections/${id}/links`);
     await vote(id, links[0], 'Ada');
     await page.getByText('1 of 2 have voted').waitFor();
     await vote(id, links[1], 'Ada');
 
-    await press('Voting closed');
+    await press('Close voting');
     await page.getByLabel('Publish the result at once').uncheck();
     await inDialog(page, 'Close voting').click();
-    await press('Result published');
+    await press('Publish the result');
     await inDialog(page, 'Publish the result').click();
-    await press('Voters told the result');
+    await press('Tell the voters the result');
     await send('Result 2');
     await page.getByText('All done').waitFor();
     assert.equal(await page.locator('li[aria-current=step]').count(), 0);

@@ -16,9 +16,9 @@ function handsOn(page, read) {
   const press = (label) => pressable(main, read(label)).and(page.locator(':not([aria-disabled])')).first().click();
   return {
     press,
-    follow: (label, name = label) =>
+    follow: (label) =>
       page
-        .getByRole('link', { name: read(label) && name, exact: true })
+        .getByRole('link', { name: read(label), exact: true })
         .first()
         .click(),
     step: (label) =>
@@ -53,7 +53,6 @@ async function setUp(page, you, url, picture) {
   await you.enter('Password', PEOPLE.admin.password);
   await you.press('Sign in');
 
-  await you.follow('Administration');
   await you.follow('New election');
   await you.enter('Title', 'Board 2030');
   await you.press('Continue');
@@ -108,7 +107,7 @@ export async function followTutorial(browser, url, picture = async () => undefin
 
   await you.confirm('Announce the election');
   await page.getByRole('button', { name: 'Open voting' }).waitFor();
-  await picture('checklist', page, page.getByRole('heading', { name: 'Who may vote' }));
+  await picture('checklist', page);
   await you.confirm('Open voting');
   await you.follow('Write to the voters');
   await you.confirm('Send 3 invitations');
@@ -125,14 +124,13 @@ export async function followTutorial(browser, url, picture = async () => undefin
     await phone.context.close();
   }
 
-  await you.follow('Administration');
-  await you.follow('Manage', 'Manage Board 2030');
+  await you.follow('Elections');
+  await you.follow('Board 2030');
   await you.confirm('Close voting');
   await you.confirm('Publish the result');
   await you.follow('Result');
   await you.see('Ada is elected.');
   await picture('result', page);
-  await you.unfold('Technical details');
   await you.follow('Public ballot list');
   await page.getByRole('heading', { level: 1, name: 'Public ballot list' }).waitFor();
   await you.unfold('Technical details');

@@ -8,6 +8,7 @@ import {
   answer,
   api,
   arrivesAt,
+  chooseMore,
   closeElection,
   dialogCloses,
   draft,
@@ -28,6 +29,7 @@ import {
   stored,
   textOf,
   tick,
+  toggle,
   toggleMenu,
   visit,
   voting,
@@ -50,11 +52,11 @@ it('copies the link for voters once the election is published', async () => {
 it('offers to withdraw candidates, but no answers', async () => {
   const motion = { title: 'Buy a boat', motion: true };
   const chair = { title: 'Chair', method: 'plurality', options: [{ name: 'Ada' }, { name: 'Bob' }, { name: 'None of these' }] };
-  await visit(`/app/admin/${await openElection('Only a motion', { contests: [motion] })}`);
+  await visit(`/app/admin/${await openElection('Only a motion', { contests: [motion] })}/ballot`);
   await heading('Only a motion');
-  expect(allByRole('button', 'Somebody has withdrawn or died')).toHaveLength(0);
-  await visit(`/app/admin/${await openElection('Motion and chair', { contests: [motion, chair] })}`);
-  await press('Somebody has withdrawn or died');
+  expect(allByRole('button', 'Withdraw a candidate')).toHaveLength(0);
+  await visit(`/app/admin/${await openElection('Motion and chair', { contests: [motion, chair] })}/ballot`);
+  await press('Withdraw a candidate');
   await sees('Who can no longer be elected?');
   expect([...document.querySelectorAll('dialog option')].map(({ textContent }) => textContent)).toEqual([
     'Ada (Chair)',
@@ -66,15 +68,17 @@ it('cancels with a reason that everyone reads', async () => {
   const id = await openElection('To be cancelled');
   const reason = 'The list of candidates was wrong.';
   await visit(`/app/admin/${id}`);
-  await press('Cancel the election');
+  await chooseMore('Cancel the election');
   await answer('Cancel the election');
   await sees('Give a reason');
   await fill('Reason', reason);
   await answer('Cancel the election');
   await sees(`Reason: ${reason}`);
   expect(await api('GET', `/elections/${id}`, undefined, null)).toMatchObject({ cancel_reason: reason });
-  await visit('/app/admin');
-  await sees('To be cancelled', await find('region', /Finished/));
+  await visit('/app/admin/elections');
+  expect(shownText()).not.toContain('To be cancelled');
+  await toggle(/^Finished/);
+  await sees('To be cancelled');
 });
 
 it('closing again after a lost answer does not skip the warning', async () => {
@@ -101,7 +105,7 @@ it('closing again after a lost answer does not skip the warning', async () => {
 
 it('shows the audit log to officers alone, and notices what was changed in it', async () => {
   const opened = `POST /elections/${await openElection('Written down')}/open`;
-  await visit('/app/admin');
+  await visit('/app/settings');
   await follow('Audit log');
   await heading('Audit log');
   await sees(new RegExp(`${opened}.*done`, 'i'), 'tr');
@@ -133,7 +137,7 @@ it('asks who comes without a session to sign in, and leads back', async () => {
 });
 
 it.each(['main', 'contentinfo'])('links to counting a file: %s', async (place) => {
-  await visit('/app/admin');
+  await visit('/app/settings');
   await follow(/Count a file/, await find(place));
   await arrivesAt('/count');
 });
@@ -149,10 +153,11 @@ it('speaks German', async () => {
   await visit('/app/admin');
   await toggleMenu();
   await tick('Deutsch');
-  await heading('Verwaltung');
+  await heading('Heute');
   expect(localStorage.getItem('voting.locale'), 'the choice outlasts the page').toBe('de');
-  for (const path of ['log', 'admin', 'admin/new', 'admin/new?step=check', ...steps, `admin/${id}`, `admin/${open}`]) {
+  const tabs = ['ballot', 'voters', 'mail', 'result'].map((tab) => `admin/${open}/${tab}`);
+  for (const path of ['log', 'settings', 'admin', 'admin/elections', ...tabs, 'admin/new', 'admin/new?step=check', ...steps, `admin/${id}`, `admin/${open}`]) {
     await visit(`/app/${path}`);
-    expect(shownText(await find('main')), `${path} lacks words`).not.toMatch(/admin\.\w/);
+    expect(shownText(await find('main')), `${path} lacks words`).not.toMatch(/(admin|desk)\.\w/);
   }
 });

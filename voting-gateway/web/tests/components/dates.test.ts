@@ -12,6 +12,7 @@ import {
   signIn,
   textOf,
   tick,
+  toggle,
   visit,
   votingLink,
 } from './kit';
@@ -44,6 +45,8 @@ it.each([
   await signIn('admin');
   await visit('/app/admin');
   await expectNoDate(title);
+  await visit('/app/admin/elections');
+  await expectNoDate(title);
   await visit(`/app/admin/${id}`);
   await expectNoDate('Until you close it.');
   await visit(`/app/admin/${id}/letters`);
@@ -52,8 +55,9 @@ it.each([
 
   await closeElection(id);
   await finalResult(id);
-  for (const path of ['/app/admin', '/app/elections']) {
-    await visit(path);
-    await expectNoDate(title);
-  }
+  await visit('/app/admin/elections');
+  await toggle(/^Finished/);
+  await expectNoDate(title);
+  await visit('/app/elections');
+  await expectNoDate(title);
 });

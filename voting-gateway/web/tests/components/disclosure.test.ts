@@ -97,7 +97,7 @@ it('lets the chair mail the results of a closed meeting, also while a vote is he
   await post(`/votes/${vote.id}/close`);
   expect((await post<Schemas['Meeting']>('/close')).phase).toBe('closed');
   await signIn('admin');
-  await visit(`/app/admin/meetings/${id}`);
+  await visit(`/app/admin/meetings/${id}/minutes`);
   await find('button', 'Email the results');
   await follow('Write your own text');
   await find('button', /^Send the result/);

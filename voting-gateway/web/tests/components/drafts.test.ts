@@ -28,11 +28,11 @@ beforeEach(() => signIn('admin'));
 
 it('the wizard asks at links, shortcuts and signing out', async () => {
   await visit('/app/elections');
-  await follow('Administration');
+  await follow('Today', all('.nav-inline')[0]);
   await follow('New election');
   await fill('Title', 'Unsaved');
   const [navigation] = all('.nav-inline');
-  await follow('Network', navigation);
+  await follow('Settings', navigation);
   await answer('Stay here');
   await user.click(await heading('Basics'));
   await user.keyboard('ge');
@@ -41,9 +41,9 @@ it('the wizard asks at links, shortcuts and signing out', async () => {
   await press('Sign out');
   await answer('Stay here');
   expect((await field('Title')).value).toBe('Unsaved');
-  await follow('Network', navigation);
+  await follow('Settings', navigation);
   await answer('Leave without saving');
-  await heading('Network');
+  await heading('Settings');
 });
 
 describe('two administrators on one draft', () => {

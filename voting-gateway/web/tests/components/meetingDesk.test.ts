@@ -8,6 +8,7 @@ import {
   api,
   arrivesAt,
   choose,
+  chooseMore,
   dialogCloses,
   eventually,
   field,
@@ -218,6 +219,7 @@ it('mails the results with one press, offers an editable file, and lists the dec
   await post('/decisions', { subject: roof.id, by: 'hands', outcome: 'carried' });
   await post('/close');
   await visit(page);
+  await follow('Go to the minutes');
   await press('Email the results');
   await sees('3 members have been emailed.');
   expect(allByRole('button', 'Email the results')).toEqual([]);
@@ -244,7 +246,7 @@ it('plans the next meeting from an erased one, and has its lost groups chosen ag
   await post('/close');
   await api('POST', `/elections/${id}/erasure`);
   await visit(page);
-  await follow('Plan the next meeting from this one');
+  await chooseMore('Plan the next meeting from this one');
   await sees('you will need to add the members again');
   await press('Create the draft');
   await heading('AGM 2026/27');

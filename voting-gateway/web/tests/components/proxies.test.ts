@@ -26,7 +26,7 @@ it('warns the office of a proxy whose holder has appointed somebody too', async 
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('alice'), holder: emailOf('bob') });
   await api('POST', `/elections/${id}/proxies`, { member: emailOf('bob'), holder: emailOf('carol') });
   await signIn('admin');
-  await visit(`/app/admin/${id}`);
+  await visit(`/app/admin/${id}/voters`);
   await sees(/Nobody will vote for ALICE unless BOB takes part in person/);
 });
 

@@ -8,6 +8,7 @@ import {
   answer,
   api,
   choose,
+  chooseMore,
   draft,
   draftId,
   eventually,
@@ -77,8 +78,8 @@ it('begins like an earlier election, without its voters and its past dates', asy
   ];
   const old = await openElection('Board of last year', { description: 'For all members', contests, timing: 'fixed' });
   await api('POST', `/elections/${old}/cancel`, { reason: 'It is over.' });
-  await visit('/app/admin');
-  await follow('Use as a template: Board of last year');
+  await visit(`/app/admin/${old}`);
+  await chooseMore('Use as a template');
   await heading('Basics');
   expect((await field(/^Description/)).value).toBe('For all members');
   await fill('Title', 'Board of this year');

@@ -1,7 +1,7 @@
 /** Steps through the wizard, the organiser's frame and the ballot that many tests take. */
 import { signIn, visit } from './app';
 import type { Person } from './gateway';
-import { arrivesAt, find, follow, heading, press, sees, settled, shownText, toggle, user } from './page';
+import { arrivesAt, find, follow, heading, press, sees, settled, shownText, user } from './page';
 
 export async function toStep(name: string): Promise<void> {
   await press(new RegExp(name), await find('navigation', 'Setup steps'));
@@ -31,9 +31,6 @@ export async function chooseMore(name: string): Promise<void> {
   await user.click(await sees('More', '.more-button'));
   await user.click(await sees(name, '.more-panel'));
 }
-
-/** Unfolds the steps of an election that are done. */
-export const showDoneSteps = (): Promise<void> => toggle(/steps done/);
 
 export async function openBallot(person: Person, id: string): Promise<void> {
   await signIn(person);

@@ -42,7 +42,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   );
   if (phase !== 'open') {
     return (
-      <MeetingFrame meeting={meeting} election={election} isLost={isLost} tab="agenda">
+      <MeetingFrame meeting={meeting} election={election} isLost={isLost} tab="agenda" hasOwnAction={isDraft(phase) && meeting.roll.voters === 0}>
         {notices}
         <div className="two-columns">
           <div className="stack-wide">

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { isOver } from 'voting-sdk/api/phases';
 import { Loaded, LoadedPage } from '../../../../ui/Loaded';
 import { Notice } from '../../../../ui/Notice';
 import { Page } from '../../../../ui/Page';
@@ -33,7 +34,7 @@ export function Secretary({ id }: { id: string }) {
       {(meeting) => (
         <LoadedPage query={text} title={t('title')}>
           {(first) => (
-            <Page title={t('title')} lead={t('lead')} back={{ to: `/app/admin/meetings/${id}`, label: meeting.title }}>
+            <Page title={t('title')} lead={t('lead')} back={{ to: `/app/admin/meetings/${id}${isOver(meeting.phase) ? '/minutes' : ''}`, label: meeting.title }}>
               <Form key={id} meeting={meeting} first={first} />
             </Page>
           )}

@@ -1,5 +1,5 @@
 /** The organiser's page of a meeting that has not opened. */
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../../../i18n/sections';
@@ -7,7 +7,7 @@ import { Skeleton } from '../../../../ui/Skeleton';
 import type { Meeting } from '../../../meeting/api';
 import { Fold } from '../../fields';
 import { Groups } from '../Groups';
-import { NextStep } from '../Preparation';
+import { Members, NextStep } from '../Preparation';
 import { CopyNotes } from './CopyNotes';
 import { PlannedAgenda } from './PlannedAgenda';
 import { TimeAndPlace } from './TimeAndPlace';
@@ -18,9 +18,12 @@ const MeetingNotice = lazy(() =>
 
 export function Beforehand({ meeting, election }: { meeting: Meeting; election: Election }) {
   const isAnnounced = meeting.phase === 'scheduled';
+  // A new meeting needs its members first, so this page asks for them. After that they have their own tab.
+  const [beganEmpty] = useState(meeting.roll.voters === 0);
   return (
     <>
       {!isAnnounced && <CopyNotes key={meeting.id} id={meeting.id} />}
+      {beganEmpty && <Members meeting={meeting} />}
       <NextStep meeting={meeting} election={election} />
       <TimeAndPlace meeting={meeting} />
       <PlannedAgenda meeting={meeting} />
