@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import type { Mailing } from '../mail/service';
-import { nextOf, tasksOf, type TaskInputs, type TaskName } from './tasks';
+import { mainActionOf, nextOf, tasksOf, type TaskInputs, type TaskName } from './tasks';
 
 const OPENS = '2030-01-01T08:00:00Z';
 const CLOSES = '2030-01-08T08:00:00Z';
@@ -39,6 +39,20 @@ const next = (of: TaskInputs): string => {
   return task ? [task.name, ...task.actions].join(' ') : '';
 };
 const one = (name: TaskName, of: TaskInputs) => tasksOf(of).find((task) => task.name === name);
+
+it('the main action is that of the next task, or else of a later one', () => {
+  const main = (of: TaskInputs) => mainActionOf(tasksOf(of))?.action;
+  expect(main(known('scheduled'))).toBe('write');
+  expect(main(known('open', { mails: invited }))).toBe('remind');
+  expect(main(known('open', { mails: silent }))).toBe('close');
+  expect(main(known('published', { mails: told }))).toBeUndefined();
+});
+
+it('the turnout includes paper ballots, or says that it does not', () => {
+  const paper = { voted: 5, election: { paper: 'online-wins' } } as const;
+  expect(one('open', known('closed', paper))?.note).toEqual({ textKey: 'votedOnline', count: 5, of: 10 });
+  expect(one('open', known('published', { ...paper, votedInAll: 8 }))?.note).toEqual({ textKey: 'voted', count: 8, of: 10 });
+});
 
 it('an election with paper waits for it before the trustees and the count', () => {
   const election = { paper: 'paper-wins', sealing } as const;
