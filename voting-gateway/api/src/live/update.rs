@@ -57,7 +57,7 @@ pub enum LiveEvent {
     Phase(LivePhase),
     /// Voters' keys were certified.
     Certified(LiveCertified),
-    /// An election's status changed within its phase.
+    /// An election's status changed within its phase, or its wording was corrected.
     Status(LiveStatus),
     /// More voters have voted.
     Turnout(LiveTurnout),
@@ -82,7 +82,7 @@ impl LiveEvent {
         Ok(Some(match kind {
             "phase" => Self::Phase(Deserialize::deserialize(data)?),
             "certified" => Self::Certified(Deserialize::deserialize(data)?),
-            "status" => Self::Status(Deserialize::deserialize(data)?),
+            "status" | "corrected" => Self::Status(Deserialize::deserialize(data)?),
             "turnout" => Self::Turnout(Deserialize::deserialize(data)?),
             "tally" => Self::Tally(Deserialize::deserialize(data)?),
             "result" => Self::Result(Deserialize::deserialize(data)?),
