@@ -10,6 +10,7 @@ use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, VoteState}
 use super::held::{announced_at, is_held, verdicts};
 use super::warnings::warning;
 use crate::agenda::{self, audience_name, quorum_status};
+use crate::elections::corrections::corrections;
 use crate::ledger::visibility::{counted_voters, is_visible};
 
 /// Describes a meeting in this state of its chain, and each of its votes with `describe`.
@@ -21,6 +22,7 @@ pub(super) fn meeting_model(
     let mut model = without_agenda(state, meeting, describe);
     model.agenda = agenda::items(state, meeting);
     model.floor = agenda::floor(state, meeting, &model.agenda);
+    model.corrections = corrections(state, meeting.id());
     model
 }
 
@@ -103,7 +105,9 @@ pub(super) fn agenda_height(state: &LedgerState, meeting: &ElectionState) -> Hei
     let withdrawals = state.votes_of(meeting).map(|vote| vote.withdrawals().last().map(|last| last.position.height));
     let proceeding = meeting.proceedings().iter().rfind(|minuted| !matches!(minuted.proceeding, Proceeding::Representative { .. }));
     let own = [last_step(meeting), proceeding.map(|minuted| minuted.position.height)];
-    votes.chain(verdicts).chain(withdrawals).chain(own).flatten().max().unwrap_or(Height(0))
+    let last_correction = |election: &ElectionState| election.corrections().last().map(|last| last.position.height);
+    let corrected = state.votes_of(meeting).map(|vote| last_correction(vote)).chain([last_correction(meeting)]);
+    votes.chain(verdicts).chain(withdrawals).chain(corrected).chain(own).flatten().max().unwrap_or(Height(0))
 }
 
 /// Returns the height at which a draft was last changed, or at which the election entered its phase. A counted vote is published a

@@ -6,8 +6,8 @@ use voting_core::time::Timestamp;
 
 use crate::models::fields::{InvalidField, invalid_as_default, parse};
 use crate::models::{
-    Adjournment, AgendaItem, AnnouncedVerdict, Floor, HeadcountModel, MeetingRules, ProxyRulesModel, QuorumRule, QuorumStatus,
-    RollUnits, SecrecyWarning, VoteObstacle,
+    Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, ProxyRulesModel, QuorumRule,
+    QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
 };
 
 /// A meeting. It is the same for every caller, and shows nothing secret.
@@ -76,6 +76,10 @@ pub struct Meeting {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "invalid_as_default")]
     pub adjournments: Vec<Adjournment>,
+    /// The corrections of typos: its own, and then those of its votes. Show them wherever you show the wording.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub corrections: Vec<CorrectionModel>,
     /// The ledger's height at this state. Send it as `after` to wait for the next change.
     pub height: u64,
     /// What the weights stand for. In JSON, its fields stand beside the others.
