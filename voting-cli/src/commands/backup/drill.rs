@@ -17,7 +17,7 @@ use crate::signals::stop_requested;
 
 /// The time in which a working copy gets a new block.
 const COPY_LAG: Duration = Duration::from_secs(3);
-const OTHER_COPY: &str = "look under Administration → Backup for the copy that the server writes now, and keep its recovery key";
+const OTHER_COPY: &str = "look under Settings → Backup for the copy that the server writes now, and keep its recovery key";
 
 /// Rehearse a recovery, without disturbing the server
 ///

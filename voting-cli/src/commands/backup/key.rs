@@ -47,7 +47,7 @@ pub(super) fn run(args: &Args, context: &Context) -> Result<()> {
         let missing = if to.is_some() || voting_gateway::backup::copy::last_location(&settings.data).is_some() {
             ""
         } else {
-            "\nThe key needs a copy. Set one up under Administration → Backup."
+            "\nThe key needs a copy. Set one up under Settings → Backup."
         };
         format!("{}\n\nPrint this, or put it in a password manager. Keep it away from this machine.{missing}", fields(&rows))
     })

@@ -80,7 +80,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     if ledger.is_some() && backup::copy::is_set_up_in(target.store.as_ref()).await.unwrap_or(false) {
         context.out.warn(
-            "this server had a continuous copy. Check it under Administration → Backup: it may stay off until you save it again, and \
+            "this server had a continuous copy. Check it under Settings → Backup: it may stay off until you save it again, and \
              then has a new recovery key",
         );
     }

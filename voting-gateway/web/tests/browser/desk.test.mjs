@@ -46,8 +46,8 @@ async function goTo(path) {
 }
 
 /**
- * Checks pages, each given as `[path, main action, { isList }]`. A page without a main action has `null`. A list may be long, and is
- * too slow for axe in more than one state.
+ * Checks pages, each given as `[path, main action, options]`. A page without a main action has `null`. A list may be long. Axe is slow,
+ * so it sees each page in only one state.
  */
 async function check(pages) {
   for (const [path, action, { isList = false, isAudited = true } = {}] of pages) {
@@ -91,9 +91,12 @@ test('an election’s pages, from the draft to the result', async () => {
     [`${at}/voters`, 'Review the election', SEEN_LIST],
     [`${at}/mail`, 'Review the election', SEEN],
     [`${at}/result`, 'Review the election', SEEN],
-    ...['basics', 'questions', 'dates', 'voters', 'rules'].map((name) => [`${at}/edit?step=${name}`, /continue|next/i, SEEN]).flatMap((one) => [one, ['/app/settings', null, SEEN]]),
-    [`${at}/edit?step=check`, /announce/i, SEEN],
   ]);
+  for (const name of ['basics', 'questions', 'dates', 'voters', 'rules', 'check']) {
+    // The editor keeps its heading from step to step, so come from another page.
+    await goTo('/app/settings');
+    await check([[`${at}/edit?step=${name}`, name === 'check' ? /announce/i : /continue|next/i, { isList: name === 'voters' }]]);
+  }
 
   await office.api('POST', `${api}/publish`, {});
   await step(`${api}/open`);
@@ -152,14 +155,14 @@ test('the lists and the settings', async () => {
   await check([
     ['/app/admin/elections', 'New election', LIST],
     ['/app/admin/meetings', 'New meeting', LIST],
-    ['/app/members', 'Add a member', SEEN_LIST],
+    ['/app/members', 'Add a member', LIST],
     ['/app/settings', null],
-    ['/app/organisation', 'Save', SEEN],
-    ['/app/people', 'Invite somebody', SEEN_LIST],
-    ['/app/mail-server', null, SEEN],
+    ['/app/organisation', 'Save'],
+    ['/app/people', 'Invite somebody', LIST],
+    ['/app/mail-server', null],
     ['/app/retention', 'Set the period'],
-    ['/app/log', null, SEEN_LIST],
-    ['/app/network', null, SEEN_LIST],
-    ['/count', null, SEEN],
+    ['/app/log', null, LIST],
+    ['/app/network', null, LIST],
+    ['/count', null],
   ]);
 });

@@ -24,8 +24,7 @@ use crate::ledger::Ledgers;
 use crate::problem::Problem;
 
 /// The error of a copy that is set up, and that no copier runs for.
-const STOPPED: &str =
-    "copying has stopped, as it does after a restore from a backup file; save it again under Administration → Backup";
+const STOPPED: &str = "copying has stopped, as it does after a restore from a backup file; save it again under Settings → Backup";
 
 /// The settings that a server was started with. They travel with its copy.
 #[derive(Debug, Clone)]

@@ -23,7 +23,7 @@ import { preview, send, sendTest, defaultTextsQuery, type Kind, type Mailings, t
 const HOURS = ['0', '24', '48', '72', '168'] as const;
 
 /** Returns the kinds of mail that can be sent now. */
-const kindsIn = ({ id, phase, meeting }: Election): Kind[] => {
+export const kindsIn = ({ id, phase, meeting }: Election): Kind[] => {
   if (phase === 'scheduled' || phase === 'open') return ['invitation', 'reminder'];
   // A meeting stays closed while the figures of a vote are held back. Its other results can be sent.
   return phase === 'published' || (phase === 'closed' && meeting === id) ? ['result'] : [];

@@ -3,6 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { Link, useParams } from 'wouter';
+import { electionQuery } from '../../services/elections';
 import { useAccount } from '../../session';
 import { ButtonLink } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
@@ -11,14 +12,16 @@ import { ProblemNotice } from '../../ui/problems';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { MailingList } from './MailingList';
 import { mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
-import { Compose } from './Compose';
+import { Compose, kindsIn } from './Compose';
 import { StatusNotices } from './StatusNotices';
 
 export default function Mail() {
   const { id = '' } = useParams();
   const mailings = useQuery(mailingsQuery(id));
+  const { data: shown } = useQuery(electionQuery(id));
+  const canWrite = shown !== undefined && kindsIn(shown).length > 0 && mailings.data?.can_send !== false;
   return (
-    <ElectionFrame id={id} tab="messages" hasOwnAction={mailings.data?.can_send !== false} servesMeetings>
+    <ElectionFrame id={id} tab="messages" hasOwnAction={canWrite} servesMeetings>
       {(election) => <Loaded query={mailings}>{(mails) => <Messages election={election} mails={mails} />}</Loaded>}
     </ElectionFrame>
   );

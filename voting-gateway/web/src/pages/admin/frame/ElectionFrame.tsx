@@ -47,7 +47,7 @@ export function ElectionFrame({ id, tab, hasOwnAction = false, servesMeetings = 
       {(election) => {
         if (election.meeting) {
           return (
-            <MeetingPart election={election} meeting={election.meeting} tab={tab}>
+            <MeetingPart election={election} meeting={election.meeting} tab={tab} hasOwnAction={hasOwnAction}>
               {servesMeetings ? children(election) : undefined}
             </MeetingPart>
           );

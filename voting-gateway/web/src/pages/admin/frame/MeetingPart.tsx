@@ -12,6 +12,7 @@ export interface MeetingPartProps {
   meeting: string;
   /** The election's tab that the page belongs to. */
   tab: string;
+  hasOwnAction: boolean;
   /** Nothing if the page is only for elections. */
   children?: ReactNode;
 }
@@ -19,7 +20,7 @@ export interface MeetingPartProps {
 /** The meeting's tabs that take the place of an election's. */
 const COUNTERPARTS: Record<string, string> = { voters: '/members', result: '/minutes' };
 
-export default function MeetingPart({ election, meeting: id, tab, children }: MeetingPartProps): ReactNode {
+export default function MeetingPart({ election, meeting: id, tab, hasOwnAction, children }: MeetingPartProps): ReactNode {
   const t = useTranslations('admin.meetings');
   const home = `/app/admin/meetings/${id}`;
   if (children === undefined) return <Redirect to={`${home}${COUNTERPARTS[tab] ?? ''}${location.hash}`} replace />;
@@ -35,7 +36,7 @@ export default function MeetingPart({ election, meeting: id, tab, children }: Me
   return (
     <MeetingLoader id={id}>
       {(loaded) => (
-        <MeetingFrame {...loaded} tab={tab === 'messages' ? 'messages' : 'members'} hasOwnAction>
+        <MeetingFrame {...loaded} tab={tab === 'messages' ? 'messages' : 'members'} hasOwnAction={hasOwnAction}>
           {children}
         </MeetingFrame>
       )}
