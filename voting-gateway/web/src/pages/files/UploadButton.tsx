@@ -3,10 +3,9 @@ import { type ReactNode, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { FileProblem } from './FileProblem';
-import { type StoredFile, upload } from './service';
+import { PICTURE_TYPES, type StoredFile, upload } from './service';
 
-/** Given these, an iPhone converts its HEIC photos to JPEG. */
-const ACCEPT = { photo: 'image/jpeg,image/png,image/webp', pdf: 'application/pdf,.pdf' };
+export const ACCEPT = { photo: PICTURE_TYPES, pdf: 'application/pdf,.pdf' };
 
 interface UploadButtonProps {
   kind: keyof typeof ACCEPT;

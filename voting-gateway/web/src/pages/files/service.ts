@@ -8,6 +8,7 @@ import { sha256 as digestOf } from 'voting-sdk/ballot/hash';
 import { api, sendAuthenticated } from '../../api/client';
 import { responseBody, send } from '../../api/http';
 import { HOME } from '../../basePath';
+import type { PictureUse } from './convert';
 
 export type FileKind = Schemas['FileKind'];
 export type StoredFile = Schemas['StoredFile'];
@@ -16,13 +17,24 @@ export type Attachment = Schemas['AttachmentModel'];
 /** The gateway's limits on an upload. Checking them here saves sending a large file in vain. */
 export const MAX_BYTES: Record<FileKind, number> = { photo: 20_000_000, pdf: 10_000_000, statement: 20_000 };
 
-/** Stores a file. A photo is re-encoded, so the hash is not that of `file`. */
+/** What to offer in a picker. Given these types, an iPhone hands over its HEIC photos as JPEG. */
+export const PICTURE_TYPES = 'image/jpeg,image/png,image/webp,image/svg+xml,image/avif,image/gif,.heic,.heif';
+
+/** Returns a picture in a format that the gateway reads. */
+export async function preparePicture(file: Blob, use: PictureUse): Promise<Blob> {
+  if (file.size > MAX_BYTES.photo) throw new Problem({ code: 'body_too_large', status: 413 });
+  // Voters load this module, and never upload.
+  return (await import('./convert')).converted(file, use);
+}
+
+/** Stores a file. A photo is converted and re-encoded, so the hash is not that of `file`. */
 export async function upload(file: Blob, kind: FileKind): Promise<StoredFile> {
   if (file.size > MAX_BYTES[kind]) throw new Problem({ code: 'body_too_large', status: 413 });
+  const contents = kind === 'photo' ? await preparePicture(file, 'photo') : file;
   const headers = { 'content-type': 'application/octet-stream' };
   // The generated type of a binary body is a string, so the serialiser supplies the file.
   return responseBody(
-    api.POST('/files', { params: { query: { kind } }, headers, body: '', bodySerializer: () => file }),
+    api.POST('/files', { params: { query: { kind } }, headers, body: '', bodySerializer: () => contents }),
   ) as Promise<StoredFile>;
 }
 

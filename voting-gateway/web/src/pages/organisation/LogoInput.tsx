@@ -8,9 +8,17 @@ import { Button } from '../../ui/Button';
 import { FieldError } from '../../ui/Field';
 import { useProblemText } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { PICTURE_TYPES } from '../files/service';
 import { removeLogo, saveLogo } from './service';
 
-const REFUSALS = ['body_too_large', 'unsupported_file', 'damaged_file', 'blank_picture', 'too_many_pixels'] as const;
+const REFUSALS = [
+  'body_too_large',
+  'unsupported_file',
+  'damaged_file',
+  'blank_picture',
+  'too_many_pixels',
+  'unreadable_heic',
+] as const;
 
 /** Uploads or removes the logo. Either takes effect at once. */
 export function LogoInput(): ReactNode {
@@ -44,7 +52,7 @@ export function LogoInput(): ReactNode {
         ref={picker}
         hidden
         type="file"
-        accept="image/png,image/jpeg,image/webp,image/svg+xml"
+        accept={PICTURE_TYPES}
         onChange={({ target }) => {
           const [file] = target.files ?? [];
           if (file) change.mutate(file);

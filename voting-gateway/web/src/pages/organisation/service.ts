@@ -1,13 +1,11 @@
 /** API calls for the organisation's profile and logo. */
 import { queryOptions } from '@tanstack/react-query';
-import { Problem } from 'voting-sdk/api/problem';
 import type { Schemas } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 import { showAppearance } from '../../app/organisation';
 import type { Appearance } from '../../appearance';
-import { MAX_BYTES } from '../files/service';
-import { rasterised } from './svg';
+import { preparePicture } from '../files/service';
 
 export type Profile = Schemas['OrganisationProfile'];
 
@@ -27,8 +25,7 @@ export async function saveProfile(body: Profile): Promise<Profile> {
 }
 
 export async function saveLogo(file: File): Promise<void> {
-  if (file.size > MAX_BYTES.photo) throw new Problem({ code: 'body_too_large', status: 413 });
-  const picture = file.type === 'image/svg+xml' ? await rasterised(file) : file;
+  const picture = await preparePicture(file, 'logo');
   const headers = { 'content-type': 'application/octet-stream' };
   // The generated type of a binary body is a string, so the serialiser supplies the file.
   await responseBody(api.PUT('/organisation/logo', { headers, body: '', bodySerializer: () => picture }));
