@@ -88,7 +88,7 @@ test.describe('setting up', () => {
     await page.getByLabel('Or open a file').setInputFiles(csv('\uFEFFemail,name\r\nalice@example.com,Alice\r\nALICE@example.com,Alice\r\n'));
     await page.getByText('1 line has a problem').waitFor();
     await page.getByText('“alice@example.com” is already in line 2.').waitFor();
-    assert.equal(await button(page, 'Add 1 voter').getAttribute('aria-disabled'), 'true');
+    assert.equal(await button(page, 'Add 1 voter').count(), 0);
     await button(page, 'Discard the list').click();
     assert.equal((await api('GET', `/elections/${id}/voters`)).total, 0, 'all or nothing');
     await page.getByLabel('A list of voters').fill('email,name\nalice@example.com,Alice\nbob@example.com,Bob');
@@ -174,6 +174,7 @@ test.describe('setting up', () => {
     await page.getByText('They are counted exactly').waitFor();
     await page.getByText('Check that “Müller” looks right.').waitFor();
     await page.getByText('Not read: Nr.').waitFor();
+    await page.getByText('Change how the columns are read').click();
     await page.getByLabel('What “Nr.” means').selectOption('Member number');
     await page.getByText('Not read:').waitFor({ state: 'detached' });
     await audit(page, 'columns of a list');

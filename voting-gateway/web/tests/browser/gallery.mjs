@@ -34,7 +34,8 @@ await page.waitForTimeout(3_000); // a few frames
 await shot('network');
 
 // The organiser's and the member's pages.
-const LIST = ['Members 2026;;;', 'Member no;First name;Last name;E-mail', '1017;Ann;Lee;ann@example.org', '1018;Jörg;Müller;joerg@example.org', '1019;Zoë;Lee;ann@example.org'];
+const STATUSES = Object.entries({ Current: 194, 'Moved out': 7, Applicant: 4, Suspended: 2, '': 1 }).flatMap(([status, rows]) => Array(rows).fill(status));
+const LIST = ['Member no;E-mail;Status', ...STATUSES.map((status, at) => `${1001 + at};member-${at}@example.org;${status}`)];
 const admin = await tokenOf(app.url, PEOPLE.admin);
 const voters = [{ email: 'ann@example.org', name: 'Ann Lee' }];
 const board = await openElection(app.url, admin, { title: 'Board 2026', candidates: ['Ada Lovelace', 'Grace Hopper', 'Alan Turing'] }, voters);
@@ -48,7 +49,8 @@ const office = await openWindow(browser, app.url, { theme: 'light', viewport: { 
 await signIn(office.page, PEOPLE.admin, '/app/admin');
 await office.page.goto(`/app/admin/${draft}/edit?step=voters`);
 await office.page.getByLabel('Or open a file').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST.join('\r\n'), 'latin1') });
-await office.page.getByText('What the columns mean').evaluate((part) => window.scrollBy(0, part.getBoundingClientRect().top - 190));
+await office.page.getByLabel('Current (194)').check();
+await office.page.getByText('Who may vote?').evaluate((part) => window.scrollBy(0, part.getBoundingClientRect().top - 260));
 await office.page.waitForTimeout(700);
 await office.page.screenshot({ path: join(OUT, 'voter-list.png') });
 const next = { title: 'Board 2028', secrecy: 'open', timing: 'officer', candidates: ['Ada Lovelace', 'Grace Hopper'], ...times };

@@ -56,20 +56,21 @@ test("a club's workbook becomes the right roll, and the next one needs no choice
   await startSession(page, PEOPLE.admin);
   const id = await openDraft(page, 'Annual meeting');
   await upload(page, 'members.xlsx', clubWorkbook(MEMBERS));
-  await page.getByText('1 row looks like a total and is left out').waitFor();
-  assert.equal(await page.getByLabel('What “Mem. No.” means').inputValue(), 'number');
-  await page.getByText('The column “Status” suggests that 29 people have left or died.').waitFor();
-  await audit(page, 'a list with warnings');
+  await page.getByText('Question 1 of 3').waitFor();
+  await audit(page, 'a question about a list');
   await button(page, 'Read Juniors too').click();
-  await button(page, 'Leave out these 29 rows').click();
+  await page.getByLabel('Active (501)').check();
+  await audit(page, 'the statuses of a list');
+  await button(page, 'Continue').click();
 
-  await button(page, 'Correct or skip this line').click();
   await page.getByText('“home6.example.org” is not an email address.').waitFor();
   await button(page, 'Correct: Adults, line 9').click();
   await audit(page, 'correcting a row');
   await page.getByRole('dialog').getByLabel('Email').fill('home6@example.org');
   await page.keyboard.press('Enter');
   await page.getByText('501 voters will be added.').waitFor();
+  await page.getByText('1 row looks like a total and is left out').waitFor();
+  await page.getByText('Filter, correct or skip rows').click();
   await page.getByLabel('Find a row').fill(`${GUEST}`);
   await button(page, 'Skip: Adults, line 102').click();
   await button(page, 'Add 500 voters').click();
@@ -86,6 +87,7 @@ test("a club's workbook becomes the right roll, and the next one needs no choice
   assert.deepEqual(await rollOf(next), entitled(later));
 
   await upload(page, 'members-next.xlsx', clubWorkbook(later));
+  await page.getByText('Your choices from last time have been applied').click();
   await button(page, 'Forget these choices').click();
   await button(page, 'Read Juniors too').waitFor();
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('listChoices'))), []);
@@ -102,12 +104,14 @@ test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   await tabTo(page, 'Use “Card” as the member number');
   await page.keyboard.press('Enter');
   await page.getByText('3 voters will be added.').waitFor();
+  await tabTo(page, 'Filter, correct or skip rows');
+  await page.keyboard.press('Enter');
   await tabTo(page, 'Filter by a column');
   await page.keyboard.type('Section');
   await tabTo(page, 'Tennis (1)');
   await page.keyboard.press('Space');
   await page.getByText('2 voters will be added.').waitFor();
-  await page.getByText('Only rows where “Section” is: Judo').waitFor();
+  await page.getByText('Only rows where “Section” is: Judo').waitFor({ state: 'attached' });
   await tabTo(page, 'Include: Line 4');
   await page.keyboard.press('Enter');
   await page.getByText('3 voters will be added.').waitFor();

@@ -45,10 +45,11 @@ it('a clean list shows nothing to decide, and a long one shows its problem first
   const rows = Array.from({ length: 50_000 }, (_, at) => `voter${at}${at === 43_210 ? '.' : '@'}example.org`);
   await upload(/^Or open a file/, 'union.csv', `Email\n${rows.join('\n')}\n`);
   await press('Skip: Line 43212');
+  await find('button', 'Add 49,999 voters');
+  await toggle('Filter, correct or skip rows');
   await sees('Rows 1 to 20 of 50,000');
   await press('Next page', await preview());
   await sees('Rows 21 to 40 of 50,000');
-  await find('button', 'Add 49,999 voters');
 });
 
 it('a club without a member list sees only an offer', async () => {

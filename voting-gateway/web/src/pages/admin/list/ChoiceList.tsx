@@ -1,20 +1,19 @@
 import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
-import { Notice } from '../../../ui/Notice';
-import { type Choices, isEmpty } from './choices';
+import { Details } from '../../../ui/Details';
+import { type Choices, type Choosing, isEmpty } from './choices';
+import { isStatusColumn } from './questions';
 
 /** A filter may have hundreds of dates. */
 const MAX_VALUES = 6;
 
-interface ChoiceListProps {
-  choices: Choices;
+interface ChoiceListProps extends Choosing {
   isRemembered: boolean;
-  onChoices: (choices: Choices) => void;
 }
 
 /** Every choice in force, each with a way to undo it. */
-export function ChoiceList({ choices, isRemembered, onChoices }: ChoiceListProps): ReactElement | null {
+export function ChoiceList({ reading, choices, isRemembered, onChoices }: ChoiceListProps): ReactElement | null {
   const t = useTranslations('admin.import.choices');
   const tFields = useTranslations('admin.voters.fields');
   if (isEmpty(choices)) return null;
@@ -30,7 +29,9 @@ export function ChoiceList({ choices, isRemembered, onChoices }: ChoiceListProps
   }
   for (const filter of filters) {
     const text = t(filter.keep ? 'keep' : 'drop', { column: filter.column, values: listed(filter.values) || '–' });
-    items.push([text, { filters: filters.filter((other) => other !== filter) }]);
+    // Half an answer about statuses is none.
+    const goesToo = ({ column }: typeof filter): boolean => column === filter.column && isStatusColumn(reading, column);
+    items.push([text, { filters: filters.filter((other) => other !== filter && !goesToo(other)) }]);
   }
   for (const kind of ['skip', 'take', 'corrections'] as const) {
     const count = choices[kind]?.length ?? 0;
@@ -40,7 +41,7 @@ export function ChoiceList({ choices, isRemembered, onChoices }: ChoiceListProps
     if (choices[flag]) items.push([t(flag), { [flag]: undefined }]);
   }
   return (
-    <Notice title={t(isRemembered ? 'remembered' : 'title')}>
+    <Details title={t(isRemembered ? 'remembered' : 'title')}>
       <ul className="lines">
         {items.map(([text, undone]) => (
           <li key={text}>
@@ -61,6 +62,6 @@ export function ChoiceList({ choices, isRemembered, onChoices }: ChoiceListProps
           <Button onClick={() => onChoices({})}>{t('forget')}</Button>
         </div>
       )}
-    </Notice>
+    </Details>
   );
 }

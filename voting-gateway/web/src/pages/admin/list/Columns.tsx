@@ -15,6 +15,14 @@ const ENCODINGS = [
   'windows-1253',
   'windows-1254',
   'windows-1257',
+  'cp850',
+  'cp437',
+  'cp852',
+  'cp866',
+  'cp855',
+  'cp737',
+  'cp857',
+  'cp775',
 ] as const;
 
 export function Sheets({ reading: { sheets }, choices, onChoices }: Choosing): ReactElement | null {

@@ -1,53 +1,39 @@
 import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Schemas } from 'voting-sdk/api/types';
-import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
-import { type Choosing, withRemedy } from './choices';
+import { isQuestion } from './questions';
+import type { Finding, Reading } from './upload';
 
-type Finding = Schemas['ListFinding'];
-
-/** The warnings on a list, each with its remedy, and the plain notes. */
-export function Findings({ reading, choices, onChoices }: Choosing): ReactElement {
-  const t = useTranslations('admin.import.remedies');
-  const notes = reading.findings.filter(({ is_warning }) => !is_warning);
-  const settled = ({ code, remedy }: Finding) =>
-    code === 'choices_unused' ? reading.choices : remedy && withRemedy(choices, remedy);
-  const keyOf = ({ code, value }: Finding): string => `${code} ${value}`;
+/** What is left to know about a list once its questions are answered. Only what nobody was asked about stands out. */
+export function Findings({ reading }: { reading: Reading }): ReactElement {
+  const t = useTranslations('admin.import');
+  const findings = reading.findings.filter(({ code }) => !code.startsWith('statuses_'));
+  const warnings = findings.filter((finding) => finding.is_warning && !isQuestion(finding));
   return (
     <>
-      {reading.findings
-        .filter(({ is_warning }) => is_warning)
-        .map((finding) => {
-          const { code, value, count } = finding;
-          const changed = settled(finding);
-          return (
-            <Notice key={keyOf(finding)} tone="warning">
-              <p>
-                <FindingText finding={finding} />
-              </p>
-              {changed && t.has(code as 'hidden_rows') && (
-                <div>
-                  <Button onClick={() => onChoices(changed)}>{t(code as 'sheets_unread', { value, count } as never)}</Button>
-                </div>
-              )}
-            </Notice>
-          );
-        })}
-      {notes.length > 0 && (
-        <ul className="lines">
-          {notes.map((finding) => (
-            <li key={keyOf(finding)}>
-              <FindingText finding={finding} />
-            </li>
-          ))}
-        </ul>
+      {warnings.length > 0 && (
+        <Notice tone="warning" title={t('check')}>
+          <Lines findings={warnings} />
+        </Notice>
       )}
+      {warnings.length < findings.length && <Lines findings={findings.filter((finding) => !warnings.includes(finding))} />}
     </>
   );
 }
 
-function FindingText({ finding: { code, value, other, count, message } }: { finding: Finding }): ReactElement {
+function Lines({ findings }: { findings: Finding[] }): ReactElement {
+  return (
+    <ul className="lines">
+      {findings.map((finding) => (
+        <li key={`${finding.code} ${finding.value}`}>
+          <FindingText finding={finding} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function FindingText({ finding: { code, value, other, count, message } }: { finding: Finding }): ReactElement {
   const t = useTranslations('admin.import.findings');
   const known = code as 'former_members';
   return t.has(known) ? <span>{t(known, { value, other, count })}</span> : <span lang="en">{message}</span>;

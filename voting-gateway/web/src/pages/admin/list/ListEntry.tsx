@@ -1,5 +1,5 @@
 /** The input for a list (typed, pasted or a file), with the gateway's preview. */
-import { type ReactElement, type ReactNode, useId } from 'react';
+import { type ReactElement, type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Button } from '../../../ui/Button';
@@ -33,6 +33,12 @@ export function ListEntry<T extends { reading: Reading }>(props: ListEntryProps<
   const tImport = useTranslations('admin.import');
   const t = useTranslations('admin.voters');
   const fileId = useId();
+  const picker = useRef<HTMLInputElement>(null);
+  const other = useRef<HTMLButtonElement>(null);
+  // The field is hidden once it has a file, and would lose the focus.
+  useLayoutEffect(() => {
+    if (list.file !== null && document.activeElement === picker.current) other.current?.focus();
+  }, [list.file]);
   return (
     <>
       {list.file === null ? (
@@ -40,17 +46,23 @@ export function ListEntry<T extends { reading: Reading }>(props: ListEntryProps<
           label={label ?? t('list')}
           hint={t('listHint')}
           placeholder={t('example')}
-          rows={8}
+          rows={5}
           mono
           value={list.text}
           onChange={(text) => onList({ ...NO_LIST, text })}
         />
       ) : (
-        <Notice title={list.file.name} />
+        <div className="row list-file">
+          <strong>{list.file.name}</strong>
+          <button ref={other} type="button" className="link-button" onClick={() => picker.current?.click()}>
+            {tImport('otherFile')}
+          </button>
+        </div>
       )}
-      <div className="field">
+      <div className="field" hidden={list.file !== null}>
         <label htmlFor={fileId}>{t('file')}</label>
         <input
+          ref={picker}
           id={fileId}
           className="input"
           type="file"

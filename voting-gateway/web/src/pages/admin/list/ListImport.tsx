@@ -42,9 +42,11 @@ export function ListImport<T extends { reading: Reading }>(props: ListImportProp
       />
       {sending.isPending && progress}
       <div className="row">
-        <Button variant="primary" busy={sending.isPending} aria-disabled={!state.isGood} onClick={() => sending.mutate()}>
-          {sending.isPending ? t('adding') : ((state.preview && importLabel?.(state.preview)) ?? t('addNone'))}
-        </Button>
+        {(state.preview === undefined || state.asking.step?.question === undefined) && (
+          <Button variant="primary" busy={sending.isPending} aria-disabled={!state.isGood} onClick={() => sending.mutate()}>
+            {sending.isPending ? t('adding') : ((state.preview && importLabel?.(state.preview)) ?? t('addNone'))}
+          </Button>
+        )}
         {hasContent(list) && (
           <Button variant="quiet" onClick={() => change(NO_LIST)}>
             {t('discard')}

@@ -1,22 +1,18 @@
-import { type ReactElement, type ReactNode, useRef } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '../../../ui/Button';
-import { Notice } from '../../../ui/Notice';
+import { Details } from '../../../ui/Details';
 import type { VoterList } from '../voterList';
 import { ChoiceList } from './ChoiceList';
 import { Columns, Encoding, Sheets } from './Columns';
 import type { Choices } from './choices';
 import { Findings } from './Findings';
-import { ProblemText } from './ProblemText';
+import { QuestionView } from './QuestionView';
+import { isStatusColumn, OF_COLUMNS } from './questions';
 import { RowFilter } from './RowFilter';
 import { Rows } from './Rows';
+import { StatusAnswer } from './Statuses';
 import type { Reading } from './upload';
 import type { PreviewState } from './useListPreview';
-
-/** Problems with a choice that the file no longer fits. */
-const OF_CHOICES = ['unknown_sheet', 'unknown_column'];
-/** Problems of the whole list. The others are shown in their rows. */
-const OF_LIST = ['empty', 'no_column', 'column_twice', 'too_many_choices', ...OF_CHOICES];
 
 interface ListPreviewProps {
   list: VoterList;
@@ -26,82 +22,87 @@ interface ListPreviewProps {
   children: ReactNode;
 }
 
-/** How a list is read, with the means to change that. */
+/** The next question about a list, or else its summary. The means to read it differently are folded away below. */
 export function ListPreview({ list, reading, state, children }: ListPreviewProps): ReactElement {
   const t = useTranslations('admin');
   const top = useRef<HTMLElement>(null);
-  const rows = useRef<HTMLElement>(null);
   const { choices } = list;
   const { onChoices, view, onView } = state;
   // For buttons that vanish once they are pressed.
-  const settle = (changed: Choices): void => {
-    top.current?.focus({ preventScroll: true });
-    onChoices(changed);
-  };
-  const showProblems = (): void => {
-    onView({ isOpen: true, show: undefined, search: '' });
-    rows.current?.focus();
-    rows.current?.scrollIntoView();
-  };
+  const settling =
+    <Arguments extends unknown[]>(act: (...given: Arguments) => void) =>
+    (...given: Arguments): void => {
+      top.current?.focus({ preventScroll: true });
+      act(...given);
+    };
+  const { step, isWaiting, answer, back, reopen } = state.asking;
+  const asking = { ...state.asking, answer: settling(answer), reopen: settling(reopen) };
+  const settle = settling<[Choices]>(onChoices);
+  const question = step?.question;
+  // Each step begins at the top of the screen, so that its button is in view. The page stays put for whoever types, or edits rows.
+  const place = list.file !== null && step !== undefined && !view.isOpen ? (question?.id ?? 'summary') : undefined;
+  useEffect(() => {
+    if (place !== undefined) top.current?.scrollIntoView();
+  }, [place]);
+  const statuses = reading.columns.filter(({ name }) => isStatusColumn(reading, name));
+  const asksForColumns = question?.kind === 'list' && OF_COLUMNS.includes(question.id);
   const shared = { reading, choices, onChoices };
   return (
-    <section ref={top} tabIndex={-1} className="stack" aria-label={t('voters.preview')} aria-busy={state.isLoading}>
-      <ChoiceList choices={choices} isRemembered={list.isRemembered} onChoices={settle} />
-      {reading.problems > 0 && <Problems reading={reading} onChoices={settle} onShow={showProblems} />}
-      <Findings reading={reading} choices={choices} onChoices={settle} />
-      {children}
-      <Sheets {...shared} />
-      {reading.columns.length > 0 && <Columns {...shared} />}
-      {reading.total > 0 && (
-        <details
-          className="more"
-          open={view.isOpen}
-          onToggle={({ currentTarget: { open } }) => open !== view.isOpen && onView({ isOpen: open })}
-        >
-          <summary ref={rows}>{t('import.rows.title')}</summary>
-          {view.isOpen && (
-            <div className="stack">
-              <Encoding {...shared} />
-              <RowFilter {...shared} />
-              <Rows reading={reading} choices={choices} state={state} />
-            </div>
+    <section ref={top} tabIndex={-1} className="stack list-preview" aria-label={t('voters.preview')} aria-busy={state.isLoading}>
+      {step && (question || back) && (
+        <div className="row">
+          <span className="muted" aria-live="polite">
+            {question ? t('import.step', { number: step.number, of: step.of }) : t('import.summary')}
+          </span>
+          {back && (
+            <button
+              type="button"
+              className="link-button"
+              aria-disabled={isWaiting}
+              onClick={isWaiting ? undefined : settling<[]>(back)}
+            >
+              {t('import.back')}
+            </button>
           )}
-        </details>
-      )}
-    </section>
-  );
-}
-
-interface ProblemsProps {
-  reading: Reading;
-  onChoices: (choices: Choices) => void;
-  onShow: () => void;
-}
-
-function Problems({ reading, onChoices, onShow }: ProblemsProps): ReactElement {
-  const t = useTranslations('admin');
-  const { problems, errors, total } = reading;
-  const listed = errors.filter(({ code }) => total === 0 || OF_LIST.includes(code));
-  return (
-    <Notice tone="danger" title={listed.length > 0 ? t('import.notReady') : t('voters.issuesTitle', { count: problems })}>
-      {listed.length === 0 && (
-        <>
-          <p>{t('voters.issuesBody')}</p>
-          <div>
-            <Button onClick={onShow}>{t('import.toProblems', { count: problems })}</Button>
-          </div>
-        </>
-      )}
-      {listed.map((problem) => (
-        <p key={`${problem.code} ${problem.value}`}>
-          <ProblemText problem={problem} />
-        </p>
-      ))}
-      {listed.some(({ code }) => OF_CHOICES.includes(code)) && (
-        <div>
-          <Button onClick={() => onChoices(reading.choices)}>{t('import.remedies.choices_unused')}</Button>
         </div>
       )}
-    </Notice>
+      {question && (
+        <QuestionView key={question.id} question={question} state={{ ...state, asking }} {...shared} onChoices={settle} />
+      )}
+      {step && !question && (
+        <>
+          {children}
+          {statuses.map(({ name, values }) => (
+            <StatusAnswer key={name} column={name} values={values} choices={choices} asking={asking} />
+          ))}
+          <Findings reading={reading} />
+        </>
+      )}
+      <div>
+        <ChoiceList reading={reading} choices={choices} isRemembered={list.isRemembered} onChoices={settle} />
+        {reading.columns.length > 0 && !asksForColumns && (
+          <Details title={t('import.columns')}>
+            <Sheets {...shared} />
+            <Encoding {...shared} />
+            <Columns {...shared} />
+          </Details>
+        )}
+        {reading.total > 0 && (
+          <details
+            className="more"
+            open={view.isOpen}
+            onToggle={({ currentTarget: { open } }) => open !== view.isOpen && onView({ isOpen: open })}
+          >
+            <summary>{t('import.rows.title')}</summary>
+            {view.isOpen && (
+              <div className="stack">
+                <RowFilter {...shared} />
+                <Rows reading={reading} choices={choices} state={state} />
+              </div>
+            )}
+          </details>
+        )}
+      </div>
+    </section>
   );
 }

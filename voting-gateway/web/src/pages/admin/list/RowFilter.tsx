@@ -1,13 +1,15 @@
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { SelectField } from '../fields';
-import { type Choosing, isKept, withFilter } from './choices';
+import { type Choosing, isKept, withFilter, withStatuses } from './choices';
+import { isStatusColumn } from './questions';
 
 /** Stands for every value of a column that has too many to list. No cell has it. */
 const ANY = '\0*';
 
 /** Keeps only the rows in which a column has certain values. */
-export function RowFilter({ reading: { columns }, choices, onChoices }: Choosing): ReactElement {
+export function RowFilter({ reading, choices, onChoices }: Choosing): ReactElement {
+  const { columns } = reading;
   const t = useTranslations('admin.import.filter');
   const [name, setName] = useState('');
   const column = columns.find((column) => column.name === name);
@@ -19,9 +21,11 @@ export function RowFilter({ reading: { columns }, choices, onChoices }: Choosing
         { value: ANY, label: t('filled') },
       ];
   const toggle = (toggled: string): void => {
-    const kept = values.map(({ value }) => value).filter((value) => isKept(choices, name, value) !== (value === toggled));
+    const all = values.map(({ value }) => value);
+    const kept = all.filter((value) => isKept(choices, name, value) !== (value === toggled));
     const filter = kept.includes(ANY) ? { values: [''], keep: false } : { values: kept, keep: true };
-    onChoices(withFilter(choices, name, kept.length === values.length ? null : filter));
+    if (isStatusColumn(reading, name)) onChoices(withStatuses(choices, name, all, kept));
+    else onChoices(withFilter(choices, name, kept.length === values.length ? null : filter));
   };
   return (
     <>

@@ -1,13 +1,13 @@
-import { type ReactElement, useRef, useState } from 'react';
+import { Fragment, type ReactElement, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { SelectField } from '../fields';
-import { type Choices, withCells, withRowToggled } from './choices';
+import type { Choices } from './choices';
 import { ProblemText } from './ProblemText';
-import { RowDialog } from './RowDialog';
 import type { Reading, Row } from './upload';
 import type { PreviewState, Show } from './useListPreview';
+import { nameOf, useRowActions } from './useRowActions';
 
 /** Divides the rows of a request. */
 const PAGE_ROWS = 20;
@@ -23,7 +23,6 @@ export function Rows({ reading, choices, state }: RowsProps): ReactElement {
   const t = useTranslations('admin.import.rows');
   const tPages = useTranslations('admin.voters');
   const table = useRef<HTMLElement>(null);
-  const [edited, setEdited] = useState<Row | null>(null);
   const { columns, found } = reading;
   const { view, onView, offset } = state;
   const { first } = view;
@@ -34,12 +33,12 @@ export function Rows({ reading, choices, state }: RowsProps): ReactElement {
   const shows = (['attention', 'all', 'left_out'] as const).map((value) => ({ value, label: t(value, { count: counts[value] }) }));
   const caption =
     found === 0 ? t('none') : t('caption', { from: offset + start + 1, to: offset + start + rows.length, count: found });
-  const placeOf = ({ sheet, line }: Row): string => (sheet === undefined ? t('line', { line }) : t('lineOf', { line, sheet }));
   const change = (changed: Choices): void => {
     // The row may leave the table, and would take the focus with it.
     if (view.show !== 'all') table.current?.focus({ preventScroll: true });
     state.onChoices(changed);
   };
+  const { placeOf, actionsOf, dialog } = useRowActions({ reading, choices, onChoices: change });
   return (
     <>
       <div className="row">
@@ -67,39 +66,30 @@ export function Rows({ reading, choices, state }: RowsProps): ReactElement {
           </thead>
           <tbody>
             {rows.map((row) => (
-              <tr key={placeOf(row)} data-state={row.problem ? 'problem' : row.left_out ? 'out' : row.doubts[0] && 'doubt'}>
-                <th scope="row">
-                  {/* On a phone, the cells are off screen. */}
-                  <div className="list-who">
-                    <strong>{row.cells.filter((_, at) => columns[at]?.field.endsWith('name')).join(' ')}</strong>
-                  </div>
-                  {placeOf(row)}{' '}
-                  <button
-                    type="button"
-                    className="link-button"
-                    aria-label={t('correctOf', { place: placeOf(row) })}
-                    onClick={() => setEdited(row)}
-                  >
-                    {t('correct')}
-                  </button>{' '}
-                  {row.left_out !== 'repeat' && (
-                    <button
-                      type="button"
-                      className="link-button"
-                      aria-label={t(row.left_out ? 'takeOf' : 'skipOf', { place: placeOf(row) })}
-                      onClick={() => change(withRowToggled(choices, row, columns))}
-                    >
-                      {t(row.left_out ? 'take' : 'skip')}
-                    </button>
-                  )}
-                  <Status row={row} />
-                </th>
-                {columns.map(({ name }, at) => (
-                  <td key={name}>
-                    {row.originals.some(({ column }) => column === name) ? <mark>{row.cells[at] || '–'}</mark> : row.cells[at]}
-                  </td>
-                ))}
-              </tr>
+              <Fragment key={placeOf(row)}>
+                <tr data-state={stateOf(row)}>
+                  <th scope="row">
+                    {/* On a phone, the cells are off screen. */}
+                    <div className="list-who">
+                      <strong>{nameOf(row, columns)}</strong>
+                    </div>
+                    {placeOf(row)} {actionsOf(row)}
+                    <Status row={row} />
+                  </th>
+                  {columns.map(({ name }, at) => (
+                    <td key={name}>
+                      {row.originals.some(({ column }) => column === name) ? <mark>{row.cells[at] || '–'}</mark> : row.cells[at]}
+                    </td>
+                  ))}
+                </tr>
+                {row.problem && (
+                  <tr data-state="problem" className="list-reason">
+                    <td colSpan={columns.length + 1}>
+                      <ProblemText problem={row.problem} />
+                    </td>
+                  </tr>
+                )}
+              </Fragment>
             ))}
           </tbody>
         </table>
@@ -114,23 +104,16 @@ export function Rows({ reading, choices, state }: RowsProps): ReactElement {
           </Button>
         </div>
       )}
-      <RowDialog
-        row={edited}
-        title={edited ? t('correctOf', { place: placeOf(edited) }) : ''}
-        columns={columns}
-        onLeave={() => setEdited(null)}
-        onSave={(row, cells) => {
-          setEdited(null);
-          // The dialog gives the focus back when it closes.
-          requestAnimationFrame(() => change(withCells(choices, row, columns, cells)));
-        }}
-      />
+      {dialog}
     </>
   );
 }
 
-function Status({ row: { problem, left_out, doubts } }: { row: Row }): ReactElement {
+const stateOf = ({ problem, left_out, doubts }: Row): string | undefined =>
+  problem ? 'problem' : left_out ? 'out' : doubts[0] && 'doubt';
+
+function Status({ row: { left_out, doubts } }: { row: Row }): ReactElement {
   const t = useTranslations('admin.import.states');
   const codes = [...new Set(left_out ? [left_out] : doubts)].map((code) => (t.has(code as 'other') ? (code as 'other') : 'other'));
-  return <div className="small">{problem ? <ProblemText problem={problem} /> : codes.map((code) => t(code)).join(' · ')}</div>;
+  return <div className="small">{codes.map((code) => t(code)).join(' · ')}</div>;
 }

@@ -1,5 +1,15 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { isEmpty, isKept, withCells, withField, withFilter, withRemedy, withRowToggled } from './choices';
+import {
+  isEmpty,
+  isKept,
+  withCells,
+  withField,
+  withFilter,
+  withoutChange,
+  withRemedy,
+  withRowToggled,
+  withStatuses,
+} from './choices';
 import { recall, remember } from './memory';
 import type { Row } from './upload';
 
@@ -15,6 +25,20 @@ describe('choices', () => {
       { column: 'Work', field: 'email' },
     ]);
     expect(withField(first, 'home', '-').columns).toEqual([{ column: 'home', field: '-' }]);
+  });
+
+  it('keep the answer for a status that this file lacks', () => {
+    const first = withStatuses({}, 'Status', ['Current', 'Honorary', 'Moved out'], ['Current', 'Honorary']);
+    expect(withStatuses(first, 'Status', ['current', ''], ['current']).filters).toEqual([
+      { column: 'Status', values: ['current', 'Honorary'], keep: true },
+      { column: 'Status', values: ['', 'Moved out'], keep: false },
+    ]);
+  });
+
+  it('lose one answer, and not the corrections that came after it', () => {
+    const answered = withRemedy({}, { take_hidden: true, skip: [{ cells: [{ column: 'No', value: '8' }] }] });
+    const undone = withoutChange(withRowToggled(answered, row, columns), {}, answered);
+    expect([undone.take_hidden, undone.skip]).toEqual([undefined, [key]]);
   });
 
   it('add a remedy to what was chosen', () => {

@@ -73,6 +73,39 @@ export const withFilter = (choices: Choices, column: string, filter: Omit<Filter
   ],
 });
 
+/** Whether a filter on the column names this value, to keep it or to leave it out. */
+export const isNamed = ({ filters = [] }: Choices, column: string, value: string): boolean =>
+  filters.some((filter) => isSame(filter.column, column) && filter.values.some((other) => isSame(other, value)));
+
+/** Says which of a status column's values may vote. Answers for values that this file lacks stay, for the next one. */
+export function withStatuses(choices: Choices, column: string, all: string[], kept: string[]): Choices {
+  const own = (choices.filters ?? []).filter((filter) => isSame(filter.column, column));
+  const absent = own.flatMap(({ values }) => values).filter((value) => !all.some((other) => isSame(other, value)));
+  const filters = [true, false].map((keep) => ({
+    column,
+    values: [
+      ...all.filter((value) => kept.includes(value) === keep),
+      ...absent.filter((value) => isKept(choices, column, value) === keep),
+    ],
+    keep,
+  }));
+  const others = withFilter(choices, column, null).filters ?? [];
+  return { ...choices, filters: [...others, ...filters.filter(({ values, keep }) => keep || values.length > 0)] };
+}
+
+/** Undoes the step from `before` to `after`, and keeps whatever has been chosen since. */
+export function withoutChange(choices: Choices, before: Choices, after: Choices): Choices {
+  const lacking = (items: unknown[], others: unknown[]): unknown[] => items.filter((item) => !others.includes(item));
+  const undone = (Object.keys({ ...before, ...after }) as (keyof Choices)[]).map((key) => {
+    const [now, old, changed] = [choices[key], before[key], after[key]];
+    if (old === changed) return [key, now];
+    if (!Array.isArray(now)) return [key, old];
+    const [was, became] = [old ?? [], changed ?? []] as [unknown[], unknown[]];
+    return [key, [...lacking(now, lacking(became, was)), ...lacking(was, became)]];
+  });
+  return { ...choices, ...Object.fromEntries(undone) };
+}
+
 /** Skips a row that is read, or reads one that is left out. An earlier choice on it is undone instead. */
 export function withRowToggled(choices: Choices, row: Row, columns: Reading['columns']): Choices {
   const { skip = [], take = [] } = choices;

@@ -4,6 +4,7 @@ import type { VoterList } from '../voterList';
 
 export type Upload = Schemas['ListUpload'];
 export type Reading = Schemas['ListReading'];
+export type Finding = Schemas['ListFinding'];
 export type Row = Schemas['ListRow'];
 
 const UPLOAD_TYPE = 'application/vnd.voting.list+json';

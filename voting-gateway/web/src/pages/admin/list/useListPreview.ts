@@ -6,6 +6,7 @@ import { hasContent, type VoterList } from '../voterList';
 import type { Choices } from './choices';
 import { recall, remember } from './memory';
 import { type Reading, type Upload, uploadOf } from './upload';
+import { type Asking, useQuestions } from './useQuestions';
 
 /** The pause in typing after which a preview is requested. */
 const DEBOUNCE_MS = 300;
@@ -40,7 +41,8 @@ export interface PreviewState<T> {
   error: unknown;
   retry: () => void;
   isLoading: boolean;
-  /** Whether the list can be imported as it is. */
+  asking: Asking;
+  /** Whether the list can be imported as it is: it has no problem, and no question is open. */
   isGood: boolean;
   view: View;
   onView: (view: Partial<View>) => void;
@@ -90,6 +92,12 @@ export function useListPreview<T extends { reading: Reading }>({
   const shown = isThere && !query.error ? query.data : undefined;
   const current = isTyping || query.isPlaceholderData ? undefined : shown?.preview.reading;
   const own = ownMemory(memory);
+  const onChoices = (changed: Choices): void => {
+    if (own !== undefined && headings !== null) remember(own, headings, changed);
+    onList({ ...list, choices: changed });
+  };
+  // Until the headings are known, remembered choices may still answer the questions.
+  const asking = useQuestions(headings === null ? undefined : current, choices, onChoices, file ?? list.text);
 
   useEffect(() => {
     if (current === undefined || headings !== null) return;
@@ -102,12 +110,8 @@ export function useListPreview<T extends { reading: Reading }>({
   useEffect(() => {
     if (current === undefined || headings === null) return;
     setNeedsAttention(current.attention > 0);
-    // Problems are settled in the table, and the last page may have emptied.
-    setChosen((view) => ({
-      ...view,
-      isOpen: view.isOpen || (current.problems > 0 && current.attention > 0),
-      first: (view.first ?? 0) < current.found ? view.first : 0,
-    }));
+    // The last page may have emptied.
+    setChosen((view) => ({ ...view, first: (view.first ?? 0) < current.found ? view.first : 0 }));
   }, [current, headings]);
 
   const isLoading = isThere && (isTyping || query.isFetching);
@@ -117,12 +121,10 @@ export function useListPreview<T extends { reading: Reading }>({
     error: isThere && !isLoading ? query.error : null,
     retry: () => void query.refetch(),
     isLoading,
-    isGood: current?.problems === 0 && headings !== null && !isLoading,
+    asking,
+    isGood: current?.problems === 0 && headings !== null && !isLoading && asking.step?.question === undefined,
     view: { isOpen, show, search, first },
     onView: (view) => setChosen((before) => ({ ...before, first: 0, ...view })),
-    onChoices: (changed) => {
-      if (own !== undefined && headings !== null) remember(own, headings, changed);
-      onList({ ...list, choices: changed });
-    },
+    onChoices,
   };
 }
