@@ -6,8 +6,8 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
-    generate, import, keys, login, logout, mail, man, meetings, members, moving, node, organisation, paper, people, receipt, serve,
-    simulate, today, tokens, trust, trustee, verify, vote, voters, whoami, witness,
+    generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, people,
+    receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -94,6 +94,7 @@ pub(crate) enum Command {
     Elections(elections::Args),
     Meetings(meetings::Args),
     Voters(voters::Args),
+    Nominations(nominations::Args),
     Paper(paper::Args),
     Vote(vote::Args),
     CheckSeal(check_seal::Args),
@@ -148,6 +149,7 @@ impl Command {
             Self::Organisation(args) => organisation::run(args, context).await,
             Self::Members(args) => members::run(args, context).await,
             Self::Voters(args) => voters::run(args, context).await,
+            Self::Nominations(args) => nominations::run(args, context).await,
             Self::Paper(args) => paper::run(args, context).await,
             Self::Vote(args) => vote::run(args, context).await,
             Self::CheckSeal(args) => check_seal::run(args, context).await,

@@ -23,7 +23,7 @@ use crate::state;
 #[group(skip)]
 pub(crate) struct QuestionArgs {
     /// Take everything from a JSON file
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["title", "candidate", "description", "question", "method", "rules", "unranked", "earlier_stages", "tie_order", "seats", "max", "max_score", "majority", "majority_of", "quorum", "quorum_of", "ties", "order", "no_blank"], conflicts_with_all = statutes::IDS)]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["title", "candidate", "nominated", "description", "question", "method", "rules", "unranked", "earlier_stages", "tie_order", "seats", "max", "max_score", "majority", "majority_of", "quorum", "quorum_of", "ties", "order", "no_blank"], conflicts_with_all = statutes::IDS)]
     file: Option<PathBuf>,
     /// Title
     #[arg(long, required_unless_present = "file")]
@@ -35,8 +35,11 @@ pub(crate) struct QuestionArgs {
     #[arg(long)]
     question: Option<String>,
     /// A candidate or an answer; repeat it, in the order of the ballot
-    #[arg(long, value_name = "NAME", required_unless_present_any = ["file", "motion"])]
+    #[arg(long, value_name = "NAME", required_unless_present_any = ["file", "motion", "nominated"])]
     candidate: Vec<String>,
+    /// Let the members nominate the candidates: see `voting nominations`. With --motion, keep a place for their motions
+    #[arg(long)]
+    nominated: bool,
     /// The count method [default: plurality]
     #[arg(long, value_name = "METHOD", value_parser = methods())]
     method: Option<CountMethodId>,
@@ -121,7 +124,8 @@ fn from_options(args: QuestionArgs) -> Result<(NewElection, Vec<LocalFiles>)> {
     contest.required_majority = required.filter(|_| majority == Majority::MostVotes).map(Into::into);
     contest.seats = Some(args.seats);
     contest.min = Some(1);
-    contest.max = Some(args.max.unwrap_or(usual.max));
+    contest.max = args.max.or((!args.nominated).then_some(usual.max));
+    contest.nominated = args.nominated.then_some(true);
     contest.allow_blank = Some(!args.no_blank);
     contest.max_score = args.max_score;
     contest.majority = (majority != Majority::MostVotes).then(|| majority.into());

@@ -55,6 +55,12 @@ const ADVICE: &[(&str, &str)] = &[
         "you have switched to another device, and this ballot does not count; to vote from here, run the command again with your choices",
     ),
     ("last_administrator", "make somebody else an administrator first, or run the command on the server with --config"),
+    ("no_nominations", "call for them first: voting nominations call ELECTION --deadline TIME"),
+    (
+        "nominations_open",
+        "`voting nominations show ELECTION` says where they stand; close them with `voting nominations close ELECTION`",
+    ),
+    ("nominations_undecided", "decide with `voting nominations admit` or `voting nominations refuse`"),
     (
         "not_a_witness",
         "give the key that `voting witness key` prints to the operator of the gateway: `witnesses` in its configuration",

@@ -19,7 +19,7 @@ pub(crate) fn describe(place: usize, contest: &Contest, question: &Question, ord
         };
         text.push_str(&format!("   {:>2}  {}{about}{gone}{files}\n", at + 1, option.name));
     }
-    if question.is_motion {
+    if question.is_motion && !contest.options.is_empty() {
         text.push_str(&format!("   {:>2}  {ABSTAIN}\n", contest.options.len() + 1));
     }
     text + &indented(conditions(contest, question))
@@ -69,6 +69,9 @@ pub(crate) const fn has_files(question: &Question) -> bool {
 }
 
 fn instruction(contest: &Contest) -> String {
+    if contest.options.is_empty() || contest.max == 0 {
+        return "waiting for nominations".to_owned();
+    }
     if contest.thresholds.is_motion() {
         return "a motion".to_owned();
     }

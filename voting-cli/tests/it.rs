@@ -40,6 +40,7 @@ mod members_only;
 mod methods;
 mod mistakes;
 mod moving;
+mod nominations;
 mod one_owner;
 mod order;
 mod organisation;

@@ -103,7 +103,8 @@ use voting_gateway_ledger::{boards, files, keyring, ledger, network};
 #[cfg(feature = "minutes")]
 use voting_gateway_office::minutes;
 use voting_gateway_office::{
-    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, organisation, paper, proposals, roll, today,
+    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, paper, proposals,
+    roll, today,
 };
 
 pub use accounts::welcome::welcome_link;

@@ -37,6 +37,7 @@ use crate::members::Members;
 use crate::meter::metrics_handle;
 use crate::minutes_text::MinutesTexts;
 use crate::network::Monitor;
+use crate::nominations::Nominations;
 use crate::organisation::Organisation;
 use crate::paper::Paper;
 use crate::practice::{Practice, Practices};
@@ -88,10 +89,11 @@ pub struct Inner {
     pub(crate) jobs: Jobs,
     pub(crate) ledgers: Arc<Ledgers>,
     pub(crate) mail: Arc<Mail>,
-    pub(crate) meetings: Meetings,
+    pub(crate) meetings: Arc<Meetings>,
     pub(crate) members: Arc<Members>,
     pub(crate) minutes_texts: MinutesTexts,
     pub(crate) monitor: Arc<Monitor>,
+    pub(crate) nominations: Nominations,
     pub(crate) organisation: Arc<Organisation>,
     pub(crate) paper: Paper,
     pub(crate) people: Arc<People>,
@@ -183,6 +185,7 @@ impl GatewayState {
         let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in.0, people.clone(), mail.clone()));
         let audit = Arc::new(AuditLog::new(audit, clock()));
         let door = Arc::new(Door::new(ledgers.clone(), rolls.clone(), elections.clone(), mail.clone()));
+        let meetings = Arc::new(Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()));
         Self(Arc::new(Inner {
             access: Access::new(
                 store(),
@@ -208,7 +211,17 @@ impl GatewayState {
                 rolls: rolls.clone(),
                 lock: tokio::sync::Mutex::default(),
             },
-            meetings: Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()),
+            nominations: Nominations::new(
+                store(),
+                clock(),
+                ledgers.clone(),
+                files.clone(),
+                rolls.clone(),
+                members.clone(),
+                elections.clone(),
+                meetings.clone(),
+                mail.clone(),
+            ),
             helpdesk: Helpdesk::new(ledgers.clone(), rolls.clone(), members.clone(), mail.clone()),
             jobs: Jobs::new(store()),
             minutes_texts: MinutesTexts::new(store(), ledgers.clone()),
@@ -229,6 +242,7 @@ impl GatewayState {
             files,
             ledgers,
             mail,
+            meetings,
             members,
             organisation,
             people,

@@ -51,6 +51,7 @@ mod members_only;
 mod minutes;
 mod mistakes;
 mod names;
+mod nominations;
 mod openapi;
 mod organisation;
 mod organisers;

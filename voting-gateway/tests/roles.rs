@@ -31,6 +31,8 @@ const AUDITORS: &str = "133333++";
 const ADMINISTRATORS: &str = "1333333+";
 const WHO_RUNS_IT: &str = "133+4+3+";
 const DRAFT_OF_ONES_OWN: &str = "444+4+4+";
+/// A draft without a call for nominations is hidden from its members too.
+const DRAFT_WITHOUT_CALL: &str = "144+4+4+";
 const NOT_BEFORE_THE_RESULT: &str = "--------";
 const NOBODY: &str = "44444444";
 
@@ -211,6 +213,25 @@ const TABLE: &[Row] = &[
     ("listWithdrawalRequests", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("agreeToLeaveOut", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("declineToLeaveOut", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("listOpenCalls", SIGNED_IN, SIGNED_IN, nothing),
+    ("callForNominations", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"deadline": ""})),
+    ("callOffNominations", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("mailNominationCall", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("listNominationLetters", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("closeNominations", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("getNominationRecord", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("decideNomination", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"admitted": true})),
+    ("handOutNomineeLink", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("getNominations", DRAFT_WITHOUT_CALL, SIGNED_IN, nothing),
+    ("findNominees", DRAFT_WITHOUT_CALL, SIGNED_IN, nothing),
+    ("proposeNomination", DRAFT_WITHOUT_CALL, SIGNED_IN, || json!({})),
+    ("rewordNomination", DRAFT_WITHOUT_CALL, SIGNED_IN, || json!({})),
+    ("answerNomination", DRAFT_WITHOUT_CALL, SIGNED_IN, || json!({"accepted": true})),
+    ("supportNomination", DRAFT_WITHOUT_CALL, SIGNED_IN, || json!({"given": true})),
+    ("withdrawNomination", DRAFT_WITHOUT_CALL, SIGNED_IN, || json!({})),
+    ("getNomineePhoto", DRAFT_WITHOUT_CALL, SIGNED_IN, nothing),
+    ("setNomineePhoto", DRAFT_WITHOUT_CALL, SIGNED_IN, nothing),
+    ("removeNomineePhoto", DRAFT_WITHOUT_CALL, SIGNED_IN, nothing),
     ("getPaper", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("listPaperVoters", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("listPaperVersions", WHO_RUNS_IT, WHO_RUNS_IT, nothing),

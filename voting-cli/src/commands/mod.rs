@@ -27,6 +27,7 @@ pub(crate) mod meetings;
 pub(crate) mod members;
 pub(crate) mod moving;
 pub(crate) mod node;
+pub(crate) mod nominations;
 pub(crate) mod organisation;
 pub(crate) mod paper;
 pub(crate) mod people;

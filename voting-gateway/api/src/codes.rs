@@ -369,6 +369,22 @@ codes! {
     NotEntitled = "not_entitled", 403, "the ballot answers a question that is not for this voter";
     Unanswered = "unanswered", 422, "the ballot leaves out one of this voter's questions";
 
+    // Nominations
+    NoNominations = "no_nominations", 404, "the election has no call for nominations";
+    UnknownNomination = "unknown_nomination", 404, "there is no such nomination, or the caller may not see it",
+        detail: "there is no such nomination";
+    InvalidNomination = "invalid_nomination", 422, "a field of the call or of the nomination is invalid; `field` says which";
+    NominationNotAllowed = "nomination_not_allowed", 403, "the rules do not let this person propose, stand, or change the nomination";
+    AlreadyNominated = "already_nominated", 409, "this candidate or motion has been proposed already, or the ballot has its name";
+    SupportRefused = "support_refused", 409, "the rules do not let this member support the nomination";
+    NominationSettled = "nomination_settled", 409, "the nomination has been admitted, refused, declined or withdrawn, which rules this out";
+    NominationIncomplete = "nomination_incomplete", 409, "the nomination lacks its nominee's consent, or supporters";
+    TooManyNominations = "too_many_nominations", 422, "a limit on nominations or supporters is reached";
+    NominationsOpen = "nominations_open", 409, "this is not possible while a question waits for nominations";
+    NominationsOver = "nominations_over", 409, "the deadline has passed, or nominations are closed";
+    NominationsUndecided = "nominations_undecided", 409, "nominations that have all that they need must be admitted or refused first";
+    TooFewCandidates = "too_few_candidates", 409, "the rules demand a later deadline, or nominations have left nothing to vote on";
+
     // Paper ballots
     NoPaper = "no_paper", 409, "the election takes no paper ballots";
     VotedOnPaper = "voted_on_paper", 409, "this voter has already voted on paper";

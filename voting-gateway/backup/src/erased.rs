@@ -138,10 +138,10 @@ impl Erased {
 
 /// Returns the election whose erasure deletes this record. Its team stays, and so does whatever says who may see it.
 fn personal_to(key: &StoreKey) -> Option<ElectionId> {
-    use RecordKind::{Audiences, Custody, Holders, Letters, Mail, Mailing, MinutesText, RollChange, Voter};
+    use RecordKind::{Audiences, Custody, Holders, Letters, Mail, Mailing, MinutesText, Nominations, RollChange, Voter};
     let kind = classify(key.tag(), key.path())?;
     let id = || key.tag().split(':').chain(key.path().split(':')).find_map(|part| part.parse().ok());
-    matches!(kind, Voter(_) | Letters(_) | Holders | RollChange | Audiences | Custody | Mailing | Mail | MinutesText)
+    matches!(kind, Voter(_) | Letters(_) | Holders | RollChange | Audiences | Custody | Mailing | Mail | MinutesText | Nominations)
         .then(id)
         .flatten()
 }

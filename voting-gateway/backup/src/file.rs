@@ -149,6 +149,7 @@ impl Totals {
                 | RecordKind::Mail
                 | RecordKind::Members
                 | RecordKind::MinutesText
+                | RecordKind::Nominations
                 | RecordKind::Organisation
                 | RecordKind::Letters(_)
                 | RecordKind::Retention

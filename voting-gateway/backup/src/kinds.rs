@@ -9,6 +9,7 @@ use crate::files::storage as files;
 use crate::mail::backup as mail;
 use crate::members::storage as members;
 use crate::minutes_text::storage as minutes_text;
+use crate::nominations::storage as nominations;
 use crate::store::BUCKETS;
 use crate::{accounts, keyring, roll, teams};
 
@@ -36,6 +37,8 @@ pub(crate) enum RecordKind {
     Members,
     /// The secretary's text in a meeting's minutes.
     MinutesText,
+    /// A call for nominations, a nomination, or a nominee's photo.
+    Nominations,
     /// The record of a photo, a statement or a PDF, or a part of it.
     File,
     /// The organisation's profile or logo.
@@ -70,6 +73,9 @@ pub(crate) fn classify(tag: &str, path: &str) -> Option<RecordKind> {
     }
     if tag == minutes_text::TAG {
         return minutes_text::parse_path(path).map(|_| RecordKind::MinutesText);
+    }
+    if tag == nominations::TAG {
+        return nominations::is_record(path).then_some(RecordKind::Nominations);
     }
     if tag == crate::organisation::TAG {
         return crate::organisation::is_record(path).then_some(RecordKind::Organisation);

@@ -13,13 +13,14 @@ use crate::keyring;
 use crate::mail::backup as mail;
 use crate::members::storage as members;
 use crate::minutes_text::storage as minutes_text;
+use crate::nominations::storage as nominations;
 use crate::store::{BUCKETS, Pager};
 use crate::teams;
 use crate::{accounts, roll};
 
 /// Values in memory at a time.
 const PAGE_LEN: usize = 500;
-/// The same for the parts of files and of the member list, and for the texts of minutes, which take up to a quarter of a megabyte each.
+/// The same for the parts of files and of the member list, the texts of minutes and nominations, which can take a quarter of a megabyte each.
 const LARGE_PAGE_LEN: usize = 8;
 
 /// What a backup covers.
@@ -51,6 +52,7 @@ impl<'a> Records<'a> {
         }
         sections.extend([members::PART_PREFIX, members::SUMMARY_PATH].map(|prefix| (members::TAG.to_owned(), prefix)));
         sections.push((minutes_text::TAG.to_owned(), minutes_text::PATH_PREFIX));
+        sections.extend(nominations::PREFIXES.map(|prefix| (nominations::TAG.to_owned(), prefix)));
         sections.push((crate::organisation::TAG.to_owned(), ""));
         sections.extend(elections.iter().map(|election| (roll::holders::tag(*election), "")));
         let retained = [retention::COPIES_PATH, retention::ELECTION_PREFIX, retention::PERIOD_PATH];
@@ -66,7 +68,9 @@ impl<'a> Records<'a> {
         sections.push((custody::TAG.to_owned(), ""));
         sections.push((mail::TRUSTEE_RECORDS.0.to_owned(), mail::TRUSTEE_RECORDS.1));
         let page_len = |prefix: &str| {
-            if [members::PART_PREFIX, files::PART_PREFIX, minutes_text::PATH_PREFIX].contains(&prefix) {
+            if [members::PART_PREFIX, files::PART_PREFIX, minutes_text::PATH_PREFIX].contains(&prefix)
+                || nominations::PREFIXES.contains(&prefix)
+            {
                 LARGE_PAGE_LEN
             } else {
                 PAGE_LEN

@@ -166,7 +166,7 @@ impl Restorer<'_> {
             }
             Some(RecordKind::Account | RecordKind::Team | RecordKind::Members | RecordKind::Mail | RecordKind::RollChange)
             | Some(RecordKind::Audiences | RecordKind::Custody | RecordKind::File | RecordKind::Organisation)
-            | Some(RecordKind::Holders | RecordKind::MinutesText | RecordKind::Retention)
+            | Some(RecordKind::Holders | RecordKind::MinutesText | RecordKind::Nominations | RecordKind::Retention)
             | None => None,
         };
         if self.roll.as_ref().map(|roll| roll.election) != roll {

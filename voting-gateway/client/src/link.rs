@@ -75,9 +75,11 @@ pub fn repair(text: &str) -> String {
     let decode = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
     let rest = decode(&decode(rest)).replace(['\u{ad}', '\u{200b}'], "");
     let (election, secret) = rest.split_once('#').unwrap_or((&rest, ""));
+    // The link in a call for nominations is a voting link too.
+    let election = bare(election).trim_end_matches("/nominations");
     match bare(secret) {
-        "" => format!("{server}/vote/{}", bare(election)),
-        secret => format!("{server}/vote/{}#{secret}", bare(election)),
+        "" => format!("{server}/vote/{election}"),
+        secret => format!("{server}/vote/{election}#{secret}"),
     }
 }
 

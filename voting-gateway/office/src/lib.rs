@@ -19,6 +19,7 @@ pub mod members;
 #[cfg(feature = "minutes")]
 pub mod minutes;
 pub mod minutes_text;
+pub mod nominations;
 pub mod organisation;
 pub mod panics;
 pub mod paper;

@@ -1,7 +1,10 @@
 //! Admits voters by the access codes of their voting links.
 
+use std::collections::BTreeSet;
+
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
 
 use super::service::Access;
 use crate::accounts::Account;
@@ -33,6 +36,11 @@ pub(super) fn parse_token(token: &str) -> Option<(ElectionId, AccessCode)> {
     Some((election.parse().ok()?, code.parse().ok()?))
 }
 
+/// Whether it is a draft that could have a call for nominations.
+pub(super) fn is_callable_draft(election: &ElectionState) -> bool {
+    matches!(election.phase(), Phase::Draft | Phase::Ready) && election.meeting_id().is_none()
+}
+
 impl Access {
     /// Authenticates a voter who has typed a code or followed a link. A wrong code counts against the device's address.
     pub(crate) async fn enter_code(
@@ -57,8 +65,8 @@ impl Access {
         }
     }
 
-    /// Turns the refusal of a code or a key for a members-only election into that for an unknown election. A replaced code was a
-    /// member's, who should learn why it fails.
+    /// Turns the refusal of a code or a key for a members-only election or a draft into that for an unknown election. A replaced
+    /// code was a member's, who should learn why it fails.
     pub(crate) async fn conceal_refusal(
         &self,
         id: Option<ElectionId>,
@@ -67,7 +75,9 @@ impl Access {
         let is_refused =
             entered.as_ref().is_err_and(|problem| problem.is(Code::UnknownAccessCode) || problem.is(Code::UnknownVoterKey));
         match id.filter(|_| is_refused).and_then(|id| self.ledgers.chains().election(id)) {
-            Some(election) if !self.admits(None, &election).await? => Err(unknown_election(&election.id().to_string())),
+            Some(election) if !is_visible(&election, false) || !self.admits(None, &election).await? => {
+                Err(unknown_election(&election.id().to_string()))
+            }
             _ => entered,
         }
     }
@@ -83,11 +93,20 @@ impl Access {
         let election = election.map(|id| state.election(id).map_or(id, |known| roll_id(known)));
         let candidates: Vec<_> =
             election.map_or_else(|| state.elections().collect(), |id| state.election(id).into_iter().collect());
+        // Every request with a link comes here, and only a draft costs a look at the store.
+        let has_drafts = candidates.iter().any(|known| is_callable_draft(known));
+        let called = if has_drafts { self.called_drafts(election).await? } else { BTreeSet::new() };
         let mut elections: Vec<_> = candidates
             .into_iter()
             .filter(|known| known.meeting_id().is_none()) // a vote has no codes of its own
-            .filter(|known| is_visible(known, false))
-            .map(|known| (matches!(known.phase(), Phase::Scheduled | Phase::Open), known.closes_at(), known.id()))
+            .filter(|known| is_visible(known, false) || called.contains(&known.id()))
+            .map(|known| {
+                (
+                    matches!(known.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open),
+                    known.closes_at(),
+                    known.id(),
+                )
+            })
             .collect();
         elections.sort_unstable_by(|one, other| other.cmp(one));
         let (mut is_replaced, is_named) = (false, election.is_some());

@@ -9,6 +9,7 @@ mod idempotency;
 mod identify;
 mod lineage;
 pub(crate) mod links;
+mod nominations;
 mod permissions;
 mod service;
 pub(crate) mod settings;

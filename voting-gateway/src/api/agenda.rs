@@ -286,10 +286,13 @@ impl AgendaApi {
         &self,
         meeting: Arc<ElectionState>,
         vote: ElectionId,
-        new: NewVote,
+        mut new: NewVote,
     ) -> Result<(Arc<ElectionState>, Charter), Problem> {
+        let before = self.0.meetings.current(vote)?;
+        self.0.nominations.keep_open(&before, &mut new.contests).await?;
         let known = self.audiences_beside(&meeting, &new, Some(vote)).await?;
         let (charter, audiences) = self.charter(vote, &meeting, new, &known)?;
+        let charter = self.0.nominations.keep_record(&before, charter).await?;
         Ok((self.sharing(meeting, &audiences).await?, charter))
     }
 
@@ -314,6 +317,9 @@ impl AgendaApi {
         let secrecy = &meeting.definition().secrecy;
         if secret == Some(true) && *secrecy == Secrecy::Open {
             return Err(Problem::invalid_field("secret", "this meeting has no key, so its votes are by name"));
+        }
+        if contests.iter().any(|contest| contest.motion == Some(true) && contest.nominated == Some(true)) {
+            return Err(Problem::invalid_field("contests", "a meeting needs no place for motions: each becomes a vote of its own"));
         }
         let first = contests.first().ok_or_else(|| Problem::invalid_field("contests", "a vote needs a question"))?;
         let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| first.title.clone());

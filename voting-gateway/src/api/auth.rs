@@ -60,8 +60,10 @@ impl AuthApi {
         }
         let code = body.code.parse::<AccessCode>().map_err(|error| Problem::new(Code::InvalidAccessCode, error.to_string()))?;
         self.0.access.check_not_deleted(body.election_id.as_deref(), code).await?;
-        let election = body.election_id.as_deref().map(|id| self.0.ledgers.election(id, false)).transpose()?;
-        let election = election.map(|election| election.id());
+        let election = match body.election_id.as_deref() {
+            Some(id) => Some(self.0.access.linked_election(id).await?.id()),
+            None => None,
+        };
         let entered = self.0.access.enter_code(election, code, &device).await;
         let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(election, entered).await?;
         let access_token = account.only_election().map(|election| links::token(election, code)).unwrap_or_default();

@@ -24,7 +24,7 @@ use voting_core::time::Timestamp;
 
 use super::models::{
     AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
-    RollPlace, TimingRule, VoterStanding, WithdrawalModel, word,
+    RollPlace, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
 use super::questions::requested_question;
 use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
@@ -155,7 +155,10 @@ impl ElectionsApi {
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let earlier = self.0.rolls.drafted_audiences(&election).await?;
-        let (charter, audiences) = self.charter(id, body.0, Some(&election), &earlier)?;
+        let mut new = body.0;
+        self.0.nominations.keep_open(&election, new.contests.as_deref_mut().unwrap_or_default()).await?;
+        let (charter, audiences) = self.charter(id, new, Some(&election), &earlier)?;
+        let charter = self.0.nominations.keep_record(&election, charter).await?;
         self.0.elections.replace_draft(&election, charter, &audiences, expected).await?;
         self.show(id, Some(&caller)).await
     }
@@ -168,12 +171,14 @@ impl ElectionsApi {
         refuse_meeting(&election)?;
         let contests = election.definition().contests.iter().enumerate();
         let candidates = contests.flat_map(|(contest, questions)| {
-            questions.options.iter().enumerate().map(move |(option, named)| Candidate {
-                id: format!("{contest}-{option}"),
-                contest: contest as u16,
-                option: option as u16,
-                name: named.name.clone(),
-                description: named.description.clone(),
+            questions.options.iter().enumerate().filter(|(_, named)| !is_kept_place(&named.name)).map(move |(option, named)| {
+                Candidate {
+                    id: format!("{contest}-{option}"),
+                    contest: contest as u16,
+                    option: option as u16,
+                    name: named.name.clone(),
+                    description: named.description.clone(),
+                }
             })
         });
         Ok(Json(candidates.collect()))
@@ -184,8 +189,8 @@ impl ElectionsApi {
     /// For those who run the election. Fixes the definition and the roll. If it has other trustees than the server, the first call starts the key
     /// ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
     /// publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
-    /// `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll` or
-    /// `invalid_definition`. Publishing a replacement cancels the election that it replaces.
+    /// `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll`,
+    /// `nominations_open`, `too_few_candidates` or `invalid_definition`. Publishing a replacement cancels the election that it replaces.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -195,6 +200,7 @@ impl ElectionsApi {
     ) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         refuse_vote(&election)?;
+        self.0.nominations.check_closed(&election).await?;
         let outcome = self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await;
         self.unless_reached(headers, election.id(), Phase::Scheduled, outcome)?;
         self.0.door.carry_proxies_over(election.id()).await?;
@@ -560,7 +566,9 @@ impl ElectionsApi {
         let questions: Vec<_> = questions.collect::<Result<_, _>>()?;
         let audiences = audiences.done();
         let names = audiences.iter().map(|audience| audience.name.clone()).collect();
-        let options_of = |contest: &NewContest| contest.options.iter().map(|option| option.name.clone()).collect();
+        let options_of = |contest: &NewContest| {
+            contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect()
+        };
         let requested: Vec<_> = election.contests.iter().flatten().map(options_of).chain(election.candidates.clone()).collect();
         let (languages, paper, proxies) = (election.languages.take(), election.paper, election.proxies);
         let Charter { definition, terms } = Charter::from(self.definition(id, election, before)?).with_questions(names, questions);
@@ -711,7 +719,8 @@ fn public_model(election: &ElectionState) -> Election {
     shown.meeting = election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string());
     shown.meeting_audiences = if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() };
     shown.quorum_rule = terms.quorum().map(Into::into);
-    shown.languages = terms.languages().map(Into::into);
+    shown.languages =
+        terms.languages().map(|languages| translations::shown(languages, &definition.contests)).as_ref().map(Into::into);
     shown.nominations_hash = terms.nominations().map(|record| record.to_string());
     shown.follows = terms.vote().and_then(|vote| vote.follows).map(|id| id.to_string());
     shown

@@ -65,7 +65,9 @@ impl MailApi {
         let mut list = Mailings::new(settings_model(self.0.mail.mail_settings(id).await?));
         list.can_send = self.0.mail.can_send().await?;
         list.keeps_mail = self.0.mail.outbox().is_some();
-        list.mailings = mailings.into_iter().rev().map(|mailing| show(mailing, voters, pause.as_ref())).collect();
+        // Released clients would take a call for nominations for an invitation.
+        let listed = mailings.into_iter().rev().filter(|mailing| mailing.kind != Kind::Nominations);
+        list.mailings = listed.map(|mailing| show(mailing, voters, pause.as_ref())).collect();
         list.unreached = directory.unreached().count() as u64;
         list.unreached_voters = first.collect();
         Ok(Json(list))

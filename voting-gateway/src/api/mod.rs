@@ -34,6 +34,8 @@ mod minutes;
 mod mistakes;
 pub(crate) mod models;
 mod network;
+mod nominating;
+mod nominations;
 mod organisation;
 mod paper;
 mod people;
@@ -85,7 +87,7 @@ pub(crate) type Api = (
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
     (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
-    (withdrawals::WithdrawalsApi, mistakes::MistakesApi, paper::PaperApi),
+    (withdrawals::WithdrawalsApi, nominations::NominationsApi, nominating::NominatingApi, mistakes::MistakesApi, paper::PaperApi),
 );
 
 /// Returns the handlers of all resources.
@@ -148,6 +150,12 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             member::MemberApi(state.clone()),
             jobs::JobsApi(state.clone()),
         ),
-        (withdrawals::WithdrawalsApi(state.clone()), mistakes::MistakesApi(state.clone()), paper::PaperApi(state.clone())),
+        (
+            withdrawals::WithdrawalsApi(state.clone()),
+            nominations::NominationsApi(state.clone()),
+            nominating::NominatingApi(state.clone()),
+            mistakes::MistakesApi(state.clone()),
+            paper::PaperApi(state.clone()),
+        ),
     )
 }

@@ -2,9 +2,9 @@
 
 use voting_api::full::NewContest;
 use voting_core::count::RequiredMajority;
-use voting_core::election::{Majority, Question, Thresholds};
+use voting_core::election::{CountMethodId, Majority, Question, Thresholds};
 
-use super::models::{AttachmentModel, MajorityRule, OptionModel, PresentationModel, TieRule};
+use super::models::{AttachmentModel, MajorityRule, OptionModel, PresentationModel, TieRule, is_kept_place, kept_places};
 use crate::problem::Problem;
 use crate::roll::AudienceBuilder;
 
@@ -18,6 +18,12 @@ pub(super) fn requested_question(
     audiences: &mut AudienceBuilder<'_>,
 ) -> Result<Question, Problem> {
     let wrong = |field: &str, reason: String| Problem::invalid_field(format!("contests[{index}].{field}"), reason);
+    if contest.options.iter().any(|option| is_kept_place(&option.name)) {
+        return Err(wrong("options", "one of these names is reserved".to_owned()));
+    }
+    if contest.nominated == Some(true) {
+        keep_places(contest).map_err(|reason| wrong("nominated", reason.to_owned()))?;
+    }
     let is_motion = contest.motion.unwrap_or_default();
     if is_motion {
         if contest.tie_order.as_ref().is_some_and(|order| !order.is_empty()) {
@@ -57,6 +63,24 @@ pub(super) fn requested_question(
         is_by_head: contest.by_head.unwrap_or_default(),
         presentations,
     })
+}
+
+/// Adds the options that stand in for nominees, because the ledger takes no question with fewer options than seats.
+fn keep_places(contest: &mut NewContest) -> Result<(), &'static str> {
+    if CountMethodId::from(contest.method).is_list_method() {
+        return Err("lists cannot be nominated");
+    }
+    if contest.tie_order.as_ref().is_some_and(|order| !order.is_empty()) {
+        return Err("an order for ties can be drawn only once the candidates are known");
+    }
+    if contest.motion == Some(true) {
+        contest.options.clear();
+    }
+    contest.max = contest.max.filter(|max| *max > 0);
+    let least = [contest.seats, contest.min, contest.max].into_iter().flatten().max().unwrap_or_default().max(1);
+    let places = kept_places(contest.options.len(), least);
+    contest.options.extend(places.into_iter().map(|name| OptionModel { name, description: String::new() }));
+    Ok(())
 }
 
 /// Whether a request may give both. A response has `most-votes` beside a majority without a name.

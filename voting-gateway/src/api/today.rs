@@ -29,6 +29,7 @@ impl TodayApi {
             erasures: &state.erasures,
             ledgers: &state.ledgers,
             mail: &state.mail,
+            nominations: &state.nominations,
             rolls: &state.rolls,
         };
         let runs = |id: ElectionId| run.has(id);

@@ -48,7 +48,7 @@ const IGNORED: &[(&str, &[&str])] = &[
         "a voter's or a trustee's own key identifies the step, and the ledger records it only once",
         &["certifyKey", "takeAttendanceStep", "postTrusteeStep"],
     ),
-    ("it changes no link, and every call must be logged", &["handOutLink"]),
+    ("it changes no link, and every call must be logged", &["handOutLink", "handOutNomineeLink"]),
     ("a repetition replaces the first practice, of which nothing is stored", &["startPractice"]),
     ("a repetition finishes the same erasure", &["eraseElection"]),
     (

@@ -55,7 +55,7 @@ pub(crate) async fn read(request: &mut Request, limits: Limits) -> Result<Bytes,
     };
     match kind.as_deref() {
         // A file is recognised by its bytes.
-        _ if FILE_PATHS.contains(&request.uri().path()) => {
+        _ if accepts_file(request.uri().path()) => {
             request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/octet-stream"));
         }
         // Treat an empty body as an empty object.
@@ -94,6 +94,12 @@ pub(crate) async fn read(request: &mut Request, limits: Limits) -> Result<Bytes,
     Ok(bytes)
 }
 
+/// Whether this path accepts a picture, a statement or a PDF.
+fn accepts_file(path: &str) -> bool {
+    let is_about_nominee = path.starts_with("/elections/") && path.split('/').nth(3) == Some("nominations");
+    FILE_PATHS.contains(&path) || (is_about_nominee && path.ends_with("/photo"))
+}
+
 /// Whether this path accepts a voter list.
 fn accepts_voter_list(path: &str) -> bool {
     let path = path.strip_suffix("/preview").unwrap_or(path);
@@ -109,7 +115,7 @@ fn is_back_channel(path: &str) -> bool {
 fn max_body(path: &str, limits: Limits) -> usize {
     if accepts_voter_list(path) {
         limits.list_body_bytes.max(VOTER_LIST_BYTES)
-    } else if FILE_PATHS.contains(&path) {
+    } else if accepts_file(path) {
         FileKind::Photo.max_bytes()
     } else if path.starts_with("/votes/") {
         limits.ballot_body_bytes

@@ -26,12 +26,17 @@ pub(super) async fn conceal(access: &Access, request: &mut Request, operation: O
         return Ok(false);
     }
     let (mut is_private, mut path) = (false, None::<String>);
+    let is_about_nominations = uri.path().split('/').nth(3) == Some("nominations");
     for segment in uri.path().split('/') {
         let Some(id) = id_in(segment) else { continue };
         match Box::pin(access.admission_to(request.headers(), id)).await? {
             Admission::Public => {}
             Admission::Member => is_private = true,
             Admission::Outsider if proved_ballot(uri.path()).is_some_and(|ballot| access.is_ballot_of(id, ballot)) => {
+                is_private = true
+            }
+            // A nominee who is no member gets to their nomination, and to nothing else.
+            Admission::Outsider if is_about_nominations && Box::pin(access.nominee(request.headers(), id)).await?.is_some() => {
                 is_private = true
             }
             Admission::Outsider => {

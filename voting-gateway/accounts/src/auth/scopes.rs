@@ -47,6 +47,20 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
             TokenScope::Rolls
         }
         "replaceRepresentativeLink" => TokenScope::Links,
+        "callForNominations" | "callOffNominations" | "decideNomination" | "closeNominations" => TokenScope::Drafts,
+        "getNominations"
+        | "getNominationRecord"
+        | "findNominees"
+        | "proposeNomination"
+        | "rewordNomination"
+        | "answerNomination"
+        | "supportNomination"
+        | "withdrawNomination"
+        | "getNomineePhoto"
+        | "setNomineePhoto"
+        | "removeNomineePhoto" => TokenScope::Rolls,
+        "mailNominationCall" => TokenScope::Mail,
+        "listNominationLetters" | "handOutNomineeLink" => TokenScope::Links,
         "getVisibility" => TokenScope::Read,
         "setVisibility" => TokenScope::Drafts,
         "getErasure" | "getToday" => TokenScope::Read,

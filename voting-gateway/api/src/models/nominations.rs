@@ -27,6 +27,8 @@
 //! | `POST /{number}/decision` | the office | [`NominationDecision`] | [`Nomination`] |
 //! | `POST /{number}/link` | the office | | [`NomineeLink`] |
 //!
+//! `GET /nominations` lists the [`OpenCalls`] of whoever is signed in.
+//!
 //! *The office* is those who run the election. A *member* is on its roll, and is signed in or has entered their access code at
 //! `POST /auth/link`. For a draft, that code gives access to these routes only.
 //!
@@ -36,11 +38,16 @@
 //! A question that has no candidates yet is set up with [`nominated`](crate::full::NewContest::nominated).
 
 mod call;
+mod kept_places;
 mod list;
 mod record;
 mod requests;
 
 pub use call::*;
+pub use kept_places::*;
 pub use list::*;
 pub use record::*;
 pub use requests::*;
+
+/// How the bearer token of a nominee who is no member begins.
+pub const NOMINEE_PREFIX: &str = "nominee.";

@@ -79,7 +79,7 @@ impl NewContest {
         let mut standing = (0_u16..).zip(&self.options).filter(|(index, _)| !withdrawn.contains(index));
         let (index, option) = standing.next()?;
         let is_answer = Contest::new("", CountMethodId::Plurality, [option.name.as_str()]).is_answer(0);
-        let is_candidate = self.motion != Some(true) && self.reopen != Some(index) && !is_answer;
+        let is_candidate = self.motion != Some(true) && self.nominated != Some(true) && self.reopen != Some(index) && !is_answer;
         (is_candidate && standing.next().is_none() && self.seats.unwrap_or(1) == 1).then_some((index, option))
     }
 }

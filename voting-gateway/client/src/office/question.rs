@@ -114,6 +114,13 @@ impl Question {
         self
     }
 
+    /// Lets the candidates come from [nominations](crate::nominations), so that it needs none yet. A motion then only keeps a place
+    /// for members' motions.
+    pub const fn nominated(mut self) -> Self {
+        self.contest.nominated = Some(true);
+        self
+    }
+
     /// Gives every voter one vote here, whatever their weight.
     pub const fn by_head(mut self) -> Self {
         self.contest.by_head = Some(true);

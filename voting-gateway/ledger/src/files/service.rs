@@ -57,17 +57,26 @@ impl Files {
 
     /// Checks an upload and stores it. Also deletes the files that are no longer needed.
     pub async fn add(&self, kind: FileKind, upload: Vec<u8>) -> Result<StoredFile, Problem> {
-        let hashed = move || content::prepare(kind, upload).map(|contents| (Digest(Sha256::digest(&contents).into()), contents));
-        let (hash, contents) = self.in_turn(hashed).await?;
-        let bytes = contents.len() as u32;
+        let (hash, contents) = self.prepare(kind, upload).await?;
+        self.add_prepared(kind, hash, &contents).await
+    }
 
+    /// Checks an upload, and returns the hash and the bytes that would be stored.
+    pub async fn prepare(&self, kind: FileKind, upload: Vec<u8>) -> Result<(Digest, Vec<u8>), Problem> {
+        let hashed = move || content::prepare(kind, upload).map(|contents| (Digest(Sha256::digest(&contents).into()), contents));
+        self.in_turn(hashed).await
+    }
+
+    /// Like [`Self::add`], for contents that have been checked. `hash` must be theirs.
+    pub async fn add_prepared(&self, kind: FileKind, hash: Digest, contents: &[u8]) -> Result<StoredFile, Problem> {
+        let bytes = contents.len() as u32;
         let kept = self.sweep().await?;
         let sizes = kept.iter().map(|file| file.record.bytes).chain([bytes]);
         let total: u64 = sizes.map(|bytes| u64::from(bytes.max(MIN_COUNTED_BYTES))).sum();
         if total > MAX_TOTAL_BYTES && !kept.iter().any(|file| file.hash == hash) {
             return Err(Code::FilesFull.into());
         }
-        storage::write(&*self.store, hash, kind, &contents, self.clock.now()).await?;
+        storage::write(&*self.store, hash, kind, contents, self.clock.now()).await?;
         Ok(StoredFile { sha256: hash.to_string(), bytes, media_type: kind.media_type().to_owned() })
     }
 

@@ -70,6 +70,8 @@ pub enum Kind {
     Recorded,
     /// The result is published.
     Result,
+    /// Nominations are open. Its mailing has templates that state the deadlines and the posts.
+    Nominations,
     /// An account has been made for you.
     AccountInvitation,
     /// You have forgotten your password.
@@ -146,6 +148,7 @@ impl Kind {
             Self::Cancelled => &["name", "title", "contact", "organiser"],
             Self::Recorded => &["name", "title", "link", "code", "contact", "organiser"],
             Self::Result => &["name", "title", "link", "result", "contact", "organiser"],
+            Self::Nominations => &["name", "title", "call", "link", "access_code", "code_page", "contact", "organiser"],
             Self::AccountInvitation | Self::AccountReset => &["name", "link", "address"],
             Self::AccountAlert => &["name", "link", "address", "event", "device", "time"],
         }
@@ -187,6 +190,7 @@ impl Kind {
             Self::Cancelled => "mail-cancelled",
             Self::Recorded => "mail-recorded",
             Self::Result => "mail-result",
+            Self::Nominations => "mail-nominations",
             Self::AccountInvitation => "mail-account-invitation",
             Self::AccountReset => "mail-account-reset",
             Self::AccountAlert => "mail-account-alert",

@@ -1,6 +1,6 @@
 //! One item of the agenda: its wording, its amendments, and how far it has come.
 
-use voting_api::{AgendaKind, AmendmentStatus, ServerReason};
+use voting_api::{AgendaKind, AmendmentStatus, ServerReason, awaits_nominations, is_kept_place};
 use voting_core::count::asks_a_question;
 use voting_core::election::{Contest, ElectionDefinition, Phase, Terms};
 use voting_core::entry::{Amendment, Decision, Ruling, Topic};
@@ -76,7 +76,8 @@ pub fn audience_name(election: &ElectionState, contest: usize) -> Option<&String
 /// Returns the names of those who can be elected.
 pub(crate) fn candidates(rules: &Contest) -> Vec<String> {
     let stands = |option: u16| !rules.withdrawn.contains(&option) && rules.thresholds.reopen() != Some(option);
-    (0..).zip(&rules.options).filter(|(at, _)| stands(*at)).map(|(_, option)| option.name.clone()).collect()
+    let standing = (0..).zip(&rules.options).filter(|(at, option)| stands(*at) && !is_kept_place(&option.name));
+    standing.map(|(_, option)| option.name.clone()).collect()
 }
 
 impl<'a> Item<'a> {
@@ -164,7 +165,7 @@ impl<'a> Item<'a> {
     pub(crate) fn unopposed(&self) -> Option<Vec<String>> {
         let [rules] = self.own.votes.last()?.rules().contests.as_slice() else { return None };
         let names = candidates(rules);
-        let is_election = !is_proposal(rules) && !rules.method.is_list_method();
+        let is_election = !is_proposal(rules) && !rules.method.is_list_method() && !awaits_nominations(rules);
         (is_election && (1..=usize::from(rules.seats)).contains(&names.len())).then_some(names)
     }
 

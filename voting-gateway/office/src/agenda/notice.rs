@@ -1,6 +1,6 @@
 //! A meeting's notice, which its mail, its letter and its page all render.
 
-use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason};
+use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Contest, ContestOption, Phase};
 use voting_core::state::{ElectionState, LedgerState};
 
@@ -68,7 +68,7 @@ fn question(vote: &ElectionState, at: usize, rules: &Contest) -> NoticeQuestion 
     model.text = question.text.clone();
     model.attachments = question.attachments.iter().map(Into::into).collect();
     model.motion = question.is_motion;
-    model.candidates = standing.map(candidate).collect();
+    model.candidates = standing.filter(|(_, named)| !is_kept_place(&named.name)).map(candidate).collect();
     // A sole candidate who is put as For or Against is named in the title, and described beside the first answer.
     let name = rules.title.rsplit_once(": ").map(|(_, name)| name).filter(|_| question.is_motion);
     let described: Vec<_> = (0u16..).zip(&rules.options).map(candidate).map(|one| Some(one).filter(is_described)).collect();

@@ -1,6 +1,7 @@
 //! Preconditions that reject an unworkable election before anyone votes.
 
-use voting_core::election::Timing;
+use voting_api::awaits_nominations;
+use voting_core::election::{ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
@@ -11,6 +12,7 @@ use crate::roll::{Size, check_mixable, check_weight};
 /// Checks that an election can be held with its roll.
 pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
     let definition = election.definition();
+    check_nominated(definition)?;
     // A draft may be older than some of the rules.
     definition.check()?;
     check_end(election, now)?;
@@ -29,6 +31,13 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     }
     check_mixable(election, roll)?;
     check_weight(definition, roll)
+}
+
+/// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.
+pub(crate) fn check_nominated(definition: &ElectionDefinition) -> Result<(), Problem> {
+    let Some(waiting) = definition.contests.iter().find(|contest| awaits_nominations(contest)) else { return Ok(()) };
+    let detail = format!("`{}` is waiting for nominations: close them first, or fill the ballot yourself", waiting.title);
+    Err(Problem::new(Code::NominationsOpen, detail))
 }
 
 /// Checks that there is time left to vote.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::is_kept_place;
 use voting_core::election::{Contest, ContestOption, ContestTexts, Languages, Translation};
 
 const UNTRANSLATED: ContestOption = ContestOption { name: String::new(), description: String::new() };
@@ -31,6 +32,17 @@ pub(super) fn narrowed(languages: &Languages, (index, earlier): (usize, &Contest
         Some(Translation { title: texts.title.clone(), contests, ..translation.clone() })
     };
     Languages { original: languages.original.clone(), translations: languages.translations.iter().filter_map(narrow).collect() }
+}
+
+/// Returns the translations as the API shows them: without the places that are kept for nominees.
+pub fn shown(languages: &Languages, contests: &[Contest]) -> Languages {
+    let mut shown = languages.clone();
+    for translation in &mut shown.translations {
+        for (texts, contest) in translation.contests.iter_mut().zip(contests) {
+            texts.options.truncate(contest.options.iter().filter(|option| !is_kept_place(&option.name)).count());
+        }
+    }
+    shown
 }
 
 /// Returns the election's translated titles, by language.

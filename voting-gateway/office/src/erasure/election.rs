@@ -14,6 +14,7 @@ use crate::elections::forget::{Forgotten, ServerKey};
 use crate::kept_responses::forget_responses;
 use crate::ledger::visibility::is_deleted;
 use crate::minutes_text::storage as minutes_text;
+use crate::nominations::storage as nominations;
 use crate::problem::Problem;
 
 impl Erasures {
@@ -112,6 +113,7 @@ impl Erasures {
         let mail_records = self.mail.erase(election).await?;
         self.rolls.erase(election).await?;
         minutes_text::erase(self.store.as_ref(), election).await?;
+        nominations::erase(self.store.as_ref(), election).await?;
         self.door.forget(election).await;
         Ok(mail_records)
     }
@@ -131,6 +133,7 @@ impl Erasures {
     pub(super) async fn erase_deleted_drafts(&self) -> Result<(), Problem> {
         let mut with_data = self.rolls.elections().await?;
         with_data.extend(minutes_text::meetings(self.store.as_ref()).await?);
+        with_data.extend(nominations::called(self.store.as_ref(), None).await?);
         for id in with_data {
             let Some(draft) = self.ledgers.chains().election(id).filter(|draft| is_deleted(draft)) else { continue };
             if !matches!(storage::stage(self.store.as_ref(), id).await?, Stage::Held(_)) {

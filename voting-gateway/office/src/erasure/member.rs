@@ -8,10 +8,12 @@ use voting_api::{MemberItem, Remainder};
 use voting_core::state::ElectionState;
 
 use super::service::Erasures;
+use super::storage::{self, Stage};
 use crate::codes::Code;
 use crate::kept_responses::forget_responses;
 use crate::mail::queue::Delivery;
 use crate::mail::template::Kind;
+use crate::nominations::storage as nominations;
 use crate::problem::Problem;
 use crate::roll::{Voter, typed_label};
 
@@ -43,10 +45,12 @@ impl Erasures {
         Ok(Dossier { member, listings })
     }
 
-    /// Erases a member from the member list. Rolls keep their copies, because their elections depend on them.
+    /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.
     pub async fn erase_member(&self, typed: &str) -> Result<MemberErased, Problem> {
         let (member, labels) = self.members.find(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
         self.order_purge().await?;
+        // Once the list has lost them, a repetition would not find them.
+        self.erase_nominations(&labels).await?;
         self.members.remove(&member.label, None).await?;
         self.erase_deleted_drafts().await?;
         forget_responses(self.store.as_ref()).await?;
@@ -55,6 +59,23 @@ impl Erasures {
         erased.still_on = self.listings(&labels).await?.iter().map(|listing| listing.election.definition().title.clone()).collect();
         erased.remains = in_files.into_iter().chain([Remainder::Backups]).collect();
         Ok(erased)
+    }
+
+    /// Erases what somebody has proposed, stood for and supported, except in elections that are on hold.
+    async fn erase_nominations(&self, labels: &BTreeSet<String>) -> Result<(), Problem> {
+        let store = self.store.as_ref();
+        for id in nominations::called(store, None).await? {
+            let Some(election) = self.ledgers.chains().election(id) else { continue };
+            if matches!(storage::stage(store, id).await?, Stage::Held(_)) {
+                continue;
+            }
+            let mut known_as = labels.clone();
+            known_as.extend(self.voter_among(&election, labels).await?.map(|voter| voter.label));
+            for label in &known_as {
+                nominations::erase_member(store, id, label).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Returns the entries of the person whom a roll may know by any of these labels, oldest election first.

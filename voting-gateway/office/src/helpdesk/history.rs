@@ -6,6 +6,7 @@ use voting_core::time::Timestamp;
 
 use super::service::Helpdesk;
 use crate::mail::queue::{Delivery, DeliveryStatus, Mailing};
+use crate::mail::template::Kind;
 use crate::mail::{Deed, Help};
 use crate::problem::Problem;
 use crate::roll::Voter;
@@ -25,6 +26,7 @@ impl Helpdesk {
 
 fn of_mailing(mailing: &Mailing, delivery: &Delivery) -> CardEvent {
     let kind = match MailKind::from(mailing.kind) {
+        _ if mailing.kind == Kind::Nominations => CardEventKind::Other,
         MailKind::Invitation => CardEventKind::Invitation,
         MailKind::Reminder => CardEventKind::Reminder,
         MailKind::Correction => CardEventKind::Correction,

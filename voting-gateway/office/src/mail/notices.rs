@@ -21,6 +21,7 @@ use voting_gateway_accounts::auth::mail::{AccountMail, PersonMail, SecurityEvent
 use super::alerts::Alert;
 use super::doubts::Refusal;
 use super::link_mail::LinkMail;
+use super::nominations::{self, NominationMail};
 use super::person;
 use super::proxy_mail::{self, ProxyMail};
 use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, sortable_time, tag, truncate_reason};
@@ -76,6 +77,7 @@ enum Notice {
     Turn(TurnMail),
     KeyDeletion(KeyDeletion),
     Proxy(ProxyMail),
+    Nomination(NominationMail),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -127,6 +129,10 @@ impl Mail {
         self.queue_notice(Notice::Link(mail)).await
     }
 
+    pub(crate) async fn tell_of_nomination(&self, mail: NominationMail) -> Result<(), Problem> {
+        self.queue_notice(Notice::Nomination(mail)).await
+    }
+
     pub(super) async fn send_key_deletion(&self, mail: KeyDeletion) -> Result<(), Problem> {
         self.queue_notice(Notice::KeyDeletion(mail)).await
     }
@@ -144,6 +150,7 @@ impl Mail {
             Notice::Link(_) => LINK_TAG,
             Notice::Turn(_) => trustees::record::TAG,
             Notice::Proxy(_) => proxy_mail::TAG,
+            Notice::Nomination(_) => nominations::TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
         };
         let waiting = QueuedNotice { notice, tries: 0, claim: None };
@@ -215,6 +222,7 @@ impl Sender {
         has_sent |= self.send_due(ALERT_TAG, stop).await?;
         has_sent |= self.send_due(LINK_TAG, stop).await?;
         has_sent |= self.send_due(proxy_mail::TAG, stop).await?;
+        has_sent |= self.send_due(nominations::TAG, stop).await?;
         has_sent |= self.send_due(trustees::record::TAG, stop).await?;
         let state = self.mail.ledgers.chains().snapshot();
         for (key, found) in self.mail.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
@@ -375,6 +383,7 @@ impl Sender {
             Notice::Turn(turn) => turn.compose(&self.mail).await,
             Notice::KeyDeletion(deletion) => deletion.compose(&self.mail).await,
             Notice::Proxy(news) => news.compose(&self.mail).await,
+            Notice::Nomination(news) => news.compose(&self.mail).await,
             Notice::Link(link) => link.compose(&self.mail).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };

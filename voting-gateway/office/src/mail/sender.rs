@@ -173,7 +173,8 @@ enum Plan {
 /// Says why the rest of a mailing would be of no use.
 fn obsolete(mailing: &Mailing, election: &ElectionState) -> Option<String> {
     let asks_for_votes = matches!(mailing.kind, Kind::Invitation | Kind::Reminder | Kind::Correction);
-    if asks_for_votes && !matches!(election.phase(), Phase::Scheduled | Phase::Open) {
+    let is_late_call = mailing.kind == Kind::Nominations && election.phase().is_finished();
+    if is_late_call || (asks_for_votes && !matches!(election.phase(), Phase::Scheduled | Phase::Open)) {
         return Some(format!("the election is {}", election.phase()));
     }
     let has_resumed = mailing.change.is_some_and(|change| change.is_adjournment) && !election.proceedings().is_adjourned();
@@ -626,7 +627,12 @@ impl Sender {
     async fn letter(&self, round: &Round, election: &ElectionState, voter: &Voter, kind: Kind) -> Result<Letter, StoreError> {
         let mailing = &round.mailing;
         let words = Some(&mailing.words).filter(|_| kind == mailing.kind);
-        let letter = compose::letter(&self.mail, (election, &round.secret), voter, kind, words, mailing.language).await?;
+        let letter = match kind {
+            Kind::Nominations => {
+                self.mail.call_letter((election, &round.secret), voter, &mailing.words, mailing.language, false).await?
+            }
+            _ => compose::letter(&self.mail, (election, &round.secret), voter, kind, words, mailing.language).await?,
+        };
         let pass = mailing.pass.wrapping_add(PASSES_PER_RESTORE.wrapping_mul(election.restores().len() as u32));
         let id = MailId::of(&self.mail.secret, round.id, pass, &voter.label, &letter.address);
         Ok(Letter { reply_to: letter.reply_to.clone().or(mailing.reply_to.clone()), id, ..letter })

@@ -19,6 +19,7 @@ use super::order::{
 };
 use crate::agenda::{Business, Item, Matter, Moved, Outline, candidates, is_proposal};
 use crate::codes::Code;
+use crate::elections::preconditions::check_nominated;
 use crate::problem::Problem;
 
 /// A request to record a decision, with its texts tidied.
@@ -237,6 +238,7 @@ impl Declaration {
 }
 
 fn asked_in(vote: &ElectionState) -> Result<Asked, Problem> {
+    check_nominated(vote.definition())?;
     let needs_ballots =
         |why: &str| Err(out_of_order(format!("`{}` {why}, so it needs ballots: call the vote", vote.definition().title)));
     match vote.rules().contests.as_slice() {

@@ -65,6 +65,13 @@ impl Meetings {
         self.elections.define(fitted(meeting, new)?, &is_waiting).await
     }
 
+    /// Like [`Self::recast_vote`], for a charter that is made from the vote's own. It is refused if that has changed since.
+    pub(crate) async fn revise_vote(&self, meeting: &ElectionState, vote: &ElectionState, new: Charter) -> Result<(), Problem> {
+        let is_unchanged = is_still(vote);
+        let check = |now: Option<&ElectionState>| is_unchanged(now).and_then(|()| self.check_may_edit(vote, true));
+        self.elections.define(fitted(meeting, same_subject(meeting, vote, new))?, &check).await
+    }
+
     /// Opens a vote that is on the agenda, or calls one that is open ahead. Returns the id of the vote that members now have: for an
     /// [amended](super::amendments) motion, that is another one.
     pub async fn open_vote(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<ElectionId, Problem> {

@@ -17,6 +17,7 @@ use crate::erasure::Erasures;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_visible;
 use crate::mail::Mail;
+use crate::nominations::Nominations;
 use crate::problem::Problem;
 use crate::proposals::Request;
 use crate::roll::Rolls;
@@ -32,6 +33,7 @@ pub struct Desk<'a> {
     pub erasures: &'a Erasures,
     pub ledgers: &'a Ledgers,
     pub mail: &'a Mail,
+    pub nominations: &'a Nominations,
     pub rolls: &'a Rolls,
 }
 
@@ -113,6 +115,7 @@ impl Desk<'_> {
             let requests = self.elections.withdrawal_requests(id).await?;
             items.extend(counted(TodayKind::ApproveWithdrawal, election, awaiting(&requests, account)));
         }
+        items.extend(counted(TodayKind::DecideNominations, election, self.nominations.waiting(id).await? as u64));
         Ok(items)
     }
 

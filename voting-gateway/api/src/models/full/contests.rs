@@ -9,7 +9,7 @@ use crate::models::contests::lenient_options;
 use crate::models::fields::{InvalidField, is_default, null_as_default, parse};
 use crate::models::{
     AttachmentModel, AudienceModel, EarlierStagesRule, MajorityModel, Method, OptionModel, OptionOrder, PresentationModel,
-    ThresholdsModel, UnrankedRule,
+    ThresholdsModel, UnrankedRule, awaits_nominations, is_kept_place, takes_all,
 };
 
 /// A question on the ballot.
@@ -144,12 +144,13 @@ impl ContestModel {
 
     fn of(contest: &Contest, question: &Question, audience: Option<AudienceModel>) -> Self {
         let Settings { unranked, earlier_stages, tie_order, .. } = contest.settings();
+        let awaits = awaits_nominations(contest);
         Self {
             title: contest.title.clone(),
             method: contest.method.into(),
             seats: contest.seats,
             min: contest.min,
-            max: contest.max,
+            max: if awaits && takes_all(contest) { 0 } else { contest.max },
             allow_blank: contest.allow_blank,
             max_score: contest.max_score,
             thresholds: ThresholdsModel {
@@ -163,7 +164,7 @@ impl ContestModel {
             earlier_stages: earlier_stages.map(Into::into),
             tie_order: (!tie_order.is_empty()).then(|| contest.options.iter().map(|option| option.name.clone()).collect()),
             withdrawn: contest.withdrawn.clone(),
-            options: contest.options.iter().map(OptionModel::from).collect(),
+            options: contest.options.iter().filter(|option| !is_kept_place(&option.name)).map(OptionModel::from).collect(),
             required_majority: question.majority.map(Into::into),
             motion: question.is_motion.then_some(true),
             text: Some(question.text.clone()).filter(|text| !text.is_empty()),
@@ -172,7 +173,7 @@ impl ContestModel {
             presentations: question.presentations.iter().map(Into::into).collect(),
             by_head: question.is_by_head.then_some(true),
             audience,
-            nominated: None,
+            nominated: awaits.then_some(true),
         }
     }
 

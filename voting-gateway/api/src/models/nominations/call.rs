@@ -20,7 +20,8 @@ pub struct NominationCall {
     /// The questions that candidates are wanted for. Default: all that are marked `nominated`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub posts: Option<Vec<CalledPost>>,
-    /// Whether members may propose motions. Default: only if there are no posts, or the draft keeps a place for motions.
+    /// Whether members may propose motions. By default they may if the draft keeps a place for motions, if an earlier call let them,
+    /// or in a meeting without posts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub motions: Option<bool>,
     /// The rules. Default: every member may propose and stand, and nobody needs supporters.

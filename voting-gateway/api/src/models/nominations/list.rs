@@ -19,6 +19,9 @@ pub struct NominationList {
     pub meeting: bool,
     /// Whether it has been announced. A member's code then also opens `/vote/{id}`.
     pub announced: bool,
+    /// When voting opens, if that is fixed, or when the meeting begins.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
     /// Whether the caller runs it.
     pub managed: bool,
     /// How far nominations have come.
@@ -44,6 +47,9 @@ pub struct NominationList {
     /// For the office: when the call was last mailed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mailed_at: Option<String>,
+    /// For the office: the number of that mailing. `GET /elections/{id}/mailings/{number}` has its progress, but no list has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mailing: Option<u32>,
     /// When nominations were closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed_at: Option<String>,
@@ -53,6 +59,30 @@ pub struct NominationList {
     /// Present if closing left an election without a question. It then needs no vote, and cannot be announced as it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nothing_to_vote_on: Option<bool>,
+}
+
+/// The calls for nominations in which a member can still propose or support.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct OpenCalls {
+    /// The calls, in the order of their deadlines.
+    pub calls: Vec<OpenCall>,
+}
+
+/// A call for nominations that is open.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct OpenCall {
+    /// The id of the election or the meeting.
+    pub election: String,
+    /// Its title.
+    pub title: String,
+    /// Whether it is a meeting.
+    pub meeting: bool,
+    /// The next deadline: that for proposals, or else that for support.
+    pub deadline: String,
 }
 
 /// How far nominations have come.

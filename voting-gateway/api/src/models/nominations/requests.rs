@@ -27,7 +27,7 @@ pub struct NewNomination {
     /// The motion's wording, or the statement of somebody who proposes themselves.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// For the office: the label of the member who proposed it on paper.
+    /// For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proposer: Option<String>,
 }

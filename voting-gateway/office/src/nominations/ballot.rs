@@ -1,0 +1,271 @@
+//! A charter in a form in which questions and candidates can come and go.
+//!
+//! A charter refers to options and questions by index, in many places. Here each carries what belongs to it.
+
+use voting_api::{is_kept_place, kept_places, takes_all};
+use voting_core::election::{Charter, Contest, ContestOption, ContestTexts, Presentation, Question};
+use voting_core::ids::Digest;
+use voting_core::text::tidied;
+
+use crate::mail::template::Language;
+
+const UNTRANSLATED: ContestOption = ContestOption { name: String::new(), description: String::new() };
+
+pub(super) struct Ballot {
+    /// Its contests and questions are stale.
+    charter: Charter,
+    /// The language of the charter's own texts.
+    language: Language,
+    pub(super) sheets: Vec<Sheet>,
+}
+
+/// One question.
+#[derive(Clone)]
+pub(super) struct Sheet {
+    /// Without anything that names options.
+    contest: Contest,
+    question: Question,
+    /// One for each translation of the charter.
+    texts: Vec<ContestTexts>,
+    /// `None` if voters may choose all options, however many there are.
+    max: Option<u16>,
+    lines: Vec<Line>,
+    /// Whether it keeps places for nominees.
+    pub(super) awaits: bool,
+}
+
+/// One option.
+#[derive(Clone)]
+struct Line {
+    option: ContestOption,
+    /// One for each translation of the charter, as far as there are any.
+    translated: Vec<ContestOption>,
+    photo: Option<Digest>,
+    statement: Option<Digest>,
+    is_withdrawn: bool,
+    is_reopen: bool,
+}
+
+/// Words something in a given language.
+type Words<'a> = &'a dyn Fn(Language) -> String;
+
+impl Ballot {
+    /// `usual` is the language of a charter that does not state one.
+    pub(super) fn of(charter: &Charter, usual: Language) -> Self {
+        let language = charter.terms.languages().and_then(|all| Language::of(&all.original)).unwrap_or(usual);
+        let sheets = charter.definition.contests.iter().enumerate().map(|(at, contest)| Sheet::of(charter, at, contest)).collect();
+        Self { charter: charter.clone(), language, sheets }
+    }
+
+    /// Returns the place of the question on candidates that has this title.
+    pub(super) fn post(&self, title: &str) -> Option<usize> {
+        self.sheets.iter().position(|sheet| !sheet.question.is_motion && sheet.title() == title)
+    }
+
+    /// Returns the place that is kept for members' motions, and adds one at the end if there is none.
+    pub(super) fn place_for_motions(&mut self) -> usize {
+        if let Some(at) = self.sheets.iter().position(Sheet::is_place_for_motions) {
+            return at;
+        }
+        let contest = Contest::motion(self.language.text("result-nominations-motions"), ["", ""]);
+        let (question, texts) = (Question { is_motion: true, ..Question::default() }, Vec::new());
+        self.sheets.push(Sheet { contest, question, texts, max: Some(1), lines: Vec::new(), awaits: true });
+        self.sheets.len() - 1
+    }
+
+    /// Puts a motion before the place for motions, with that place's rules.
+    pub(super) fn add_motion(&mut self, title: &str, wording: &str) {
+        let at = self.place_for_motions();
+        let answer = |id: &str| {
+            let translate = |language: Option<Language>| language.map_or(UNTRANSLATED, |language| named(language.text(id)));
+            Line { translated: self.translations().into_iter().map(translate).collect(), ..Line::new(self.language.text(id)) }
+        };
+        let place = self.sheets[at].clone();
+        let motion = Sheet {
+            contest: Contest { title: title.to_owned(), ..place.contest },
+            question: Question { text: wording.to_owned(), attachments: Vec::new(), ..place.question },
+            texts: Vec::new(),
+            max: Some(1),
+            lines: vec![answer("result-for"), answer("result-against")],
+            awaits: false,
+        };
+        self.sheets.insert(at, motion);
+    }
+
+    /// Adds a paragraph to the description.
+    pub(super) fn describe(&mut self, words: Words<'_>) {
+        append(&mut self.charter.definition.description, &words(self.language));
+        let (translations, original) = (self.translations(), self.language);
+        let Some(mut languages) = self.charter.terms.languages().cloned() else { return };
+        // Where a translation has no text, the original applies.
+        for (translation, language) in languages.translations.iter_mut().zip(translations) {
+            if !translation.description.is_empty() {
+                append(&mut translation.description, &words(language.unwrap_or(original)));
+            }
+        }
+        self.charter.terms = self.charter.terms.clone().with_languages(Some(languages));
+    }
+
+    /// Adds a paragraph to the text of a question.
+    pub(super) fn annotate(&mut self, at: usize, words: Words<'_>) {
+        let (translations, original) = (self.translations(), self.language);
+        let sheet = &mut self.sheets[at];
+        let had_text = !sheet.question.text.is_empty();
+        append(&mut sheet.question.text, &words(original));
+        for (texts, language) in sheet.texts.iter_mut().zip(translations) {
+            if !had_text || !texts.text.is_empty() {
+                append(&mut texts.text, &words(language.unwrap_or(original)));
+            }
+        }
+    }
+
+    /// The language of each translation, if the server can write in it.
+    fn translations(&self) -> Vec<Option<Language>> {
+        let all = self.charter.terms.languages().into_iter().flat_map(|languages| &languages.translations);
+        all.map(|translation| Language::of(&translation.language)).collect()
+    }
+
+    pub(super) fn into_charter(self) -> Charter {
+        let Charter { mut definition, terms } = self.charter;
+        let mut languages = terms.languages().cloned();
+        for (at, translation) in languages.iter_mut().flat_map(|all| &mut all.translations).enumerate() {
+            translation.contests = self.sheets.iter().map(|sheet| sheet.translation(at)).collect();
+        }
+        definition.contests = self.sheets.iter().map(Sheet::contest).collect();
+        let mut questions: Vec<Question> = self.sheets.iter().map(Sheet::question).collect();
+        // A vote has all the audiences of its meeting. An election has those that its questions need, in that order.
+        let audiences =
+            if terms.vote().is_some() { terms.audiences().to_vec() } else { renumber(&mut questions, terms.audiences()) };
+        Charter { definition, terms: terms.with_questions(audiences, questions).with_languages(languages) }
+    }
+}
+
+impl Sheet {
+    fn of(charter: &Charter, at: usize, contest: &Contest) -> Self {
+        let question = charter.terms.question(at);
+        let translations = charter.terms.languages().into_iter().flat_map(|languages| &languages.translations);
+        let texts: Vec<ContestTexts> = translations.map(|all| all.contests.get(at).cloned().unwrap_or_default()).collect();
+        let mut lines = Vec::new();
+        for (index, option) in (0_u16..).zip(&contest.options).filter(|(_, option)| !is_kept_place(&option.name)) {
+            let shown = question.presentations.iter().find(|shown| shown.option == index);
+            lines.push(Line {
+                option: option.clone(),
+                translated: texts.iter().map(|own| own.options.get(usize::from(index)).cloned().unwrap_or(UNTRANSLATED)).collect(),
+                photo: shown.and_then(|shown| shown.photo),
+                statement: shown.and_then(|shown| shown.statement),
+                is_withdrawn: contest.withdrawn.contains(&index),
+                is_reopen: question.reopen == Some(index),
+            });
+        }
+        let (max, awaits) = ((!takes_all(contest)).then_some(contest.max), lines.len() < contest.options.len());
+        Self { contest: contest.clone(), question: question.clone(), texts, max, lines, awaits }
+    }
+
+    pub(super) fn title(&self) -> &str {
+        &self.contest.title
+    }
+
+    pub(super) const fn seats(&self) -> u16 {
+        self.contest.seats
+    }
+
+    pub(super) const fn is_motion(&self) -> bool {
+        self.question.is_motion && !self.awaits
+    }
+
+    pub(super) const fn is_place_for_motions(&self) -> bool {
+        self.question.is_motion && self.awaits
+    }
+
+    /// Returns the names of those who can be elected.
+    pub(super) fn candidates(&self) -> Vec<String> {
+        self.lines.iter().filter(|line| !line.is_withdrawn && !line.is_reopen).map(|line| line.option.name.clone()).collect()
+    }
+
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.lines.iter().any(|line| line.option.name == name)
+    }
+
+    /// Adds a candidate, or changes the files of one who is there. *Re-open nominations* stays last.
+    pub(super) fn put(&mut self, name: &str, photo: Option<Digest>, statement: Option<Digest>) {
+        if !self.has(name) {
+            let at = self.lines.len() - usize::from(self.lines.last().is_some_and(|line| line.is_reopen));
+            self.lines.insert(at, Line::new(name.to_owned()));
+        }
+        for line in self.lines.iter_mut().filter(|line| line.option.name == name) {
+            (line.photo, line.statement) = (photo, statement);
+        }
+    }
+
+    pub(super) fn remove(&mut self, is_removed: impl Fn(&str) -> bool) {
+        self.lines.retain(|line| !is_removed(&line.option.name));
+    }
+
+    /// Ends the wait for nominees. A ledger takes no more seats than options.
+    pub(super) fn finish(&mut self) {
+        let candidates = u16::try_from(self.candidates().len()).unwrap_or(u16::MAX);
+        self.contest.seats = self.contest.seats.min(candidates.max(1));
+        self.awaits = false;
+    }
+
+    fn kept_places(&self) -> Vec<String> {
+        let least = self.contest.seats.max(self.contest.min).max(self.max.unwrap_or_default());
+        if self.awaits { kept_places(self.lines.len(), least) } else { Vec::new() }
+    }
+
+    /// Returns the indexes of the options for which `holds`.
+    fn indexes(&self, holds: fn(&Line) -> bool) -> Vec<u16> {
+        (0_u16..).zip(&self.lines).filter(|(_, line)| holds(line)).map(|(index, _)| index).collect()
+    }
+
+    fn contest(&self) -> Contest {
+        let options: Vec<_> =
+            self.lines.iter().map(|line| line.option.clone()).chain(self.kept_places().into_iter().map(named)).collect();
+        let all = u16::try_from(options.len()).unwrap_or(u16::MAX);
+        let max = self.max.unwrap_or(all).min(all);
+        let withdrawn = self.indexes(|line| line.is_withdrawn);
+        Contest { min: self.contest.min.min(max), max, withdrawn, options, ..self.contest.clone() }
+    }
+
+    fn question(&self) -> Question {
+        let presented = (0_u16..).zip(&self.lines).filter(|(_, line)| line.photo.or(line.statement).is_some());
+        let presentations = presented.map(|(option, line)| Presentation { option, photo: line.photo, statement: line.statement });
+        let reopen = self.indexes(|line| line.is_reopen).pop();
+        Question { reopen, presentations: presentations.collect(), ..self.question.clone() }
+    }
+
+    fn translation(&self, at: usize) -> ContestTexts {
+        let mut options: Vec<_> = self.lines.iter().map(|line| line.translated.get(at).cloned().unwrap_or(UNTRANSLATED)).collect();
+        options.resize(self.lines.len() + self.kept_places().len(), UNTRANSLATED);
+        ContestTexts { options, ..self.texts.get(at).cloned().unwrap_or_default() }
+    }
+}
+
+impl Line {
+    const fn new(name: String) -> Self {
+        Self { option: named(name), translated: Vec::new(), photo: None, statement: None, is_withdrawn: false, is_reopen: false }
+    }
+}
+
+const fn named(name: String) -> ContestOption {
+    ContestOption { name, description: String::new() }
+}
+
+fn append(text: &mut String, paragraph: &str) {
+    if !text.is_empty() {
+        text.push_str("\n\n");
+    }
+    text.push_str(&tidied(paragraph));
+}
+
+/// Numbers the audiences in the order in which the questions first name them, and returns their names.
+fn renumber(questions: &mut [Question], names: &[String]) -> Vec<String> {
+    let mut used: Vec<u8> = Vec::new();
+    for audience in questions.iter_mut().filter_map(|question| question.audience.as_mut()) {
+        if !used.contains(audience) {
+            used.push(*audience);
+        }
+        *audience = used.iter().position(|known| *known == *audience).unwrap_or_default() as u8;
+    }
+    used.into_iter().filter_map(|index| names.get(usize::from(index)).cloned()).collect()
+}

@@ -1,0 +1,113 @@
+//! Describes nominations to the office, a member or a nominee. Only the office learns who supports what.
+
+use voting_api::{
+    NominationCall, NominationList, NominationNeeds, NominationParty, NominationPost, Nominator, OwnPart, SupportObstacle,
+};
+use voting_core::time::Timestamp;
+
+use super::book::{Actor, Book, Nomination, Nominee, Post, Signed, Slate};
+use super::support::Tally;
+
+/// Fills in all that the book alone says. `call.posts` and `posts` stay empty.
+pub(super) fn list(book: &Book, actor: &Actor, now: Timestamp) -> NominationList {
+    let (call, tally) = (&book.call, Tally::of(book));
+    let mut list = NominationList::default();
+    list.election = book.election.to_string();
+    list.managed = actor.is_office;
+    list.stage = book.stage(now);
+    list.call = call_model(book);
+    list.extended = call.is_extended();
+    list.for_candidates = call.posts.first().map(|post| needs(book, actor, Some(post.number), now));
+    list.for_motions = call.takes_motions.then(|| needs(book, actor, None, now));
+    let shown = book.nominations.iter().filter(|known| tally.shows(actor, known));
+    list.nominations = shown.map(|known| nomination(&tally, known, actor, now)).collect();
+    let outsider = actor.outsider.and_then(|number| book.find(number)).map(|own| own.name.clone());
+    list.me = actor.member.as_ref().map(|member| member.name.clone()).or(outsider).map(|name| {
+        let mut me = Nominator::default();
+        (me.name, me.member) = (name, actor.member.is_some());
+        me
+    });
+    list.closed_at = call.closing.as_ref().map(|closing| closing.at.to_string());
+    list.record_hash = call.closing.as_ref().map(|closing| closing.hash.to_string());
+    list
+}
+
+fn call_model(book: &Book) -> NominationCall {
+    let (call, mut model) = (&book.call, NominationCall::until(book.call.deadline.to_string()));
+    model.support_deadline = (call.support_deadline != call.deadline).then(|| call.support_deadline.to_string());
+    model.message = Some(call.message.clone()).filter(|message| !message.is_empty());
+    model.motions = Some(call.takes_motions);
+    model.rules = Some(call.rules.clone());
+    model.motion_rules = call.motion_rules.clone();
+    model
+}
+
+pub(super) fn post(post: &Post, slate: Slate, shows_outcome: bool) -> NominationPost {
+    let mut model = NominationPost::default();
+    (model.number, model.title, model.vote) = (post.number, post.title.clone(), post.vote.map(|vote| vote.to_string()));
+    (model.seats, model.candidates, model.outcome) = (slate.seats, slate.candidates, shows_outcome.then_some(slate.outcome));
+    model
+}
+
+/// Returns the actor without the powers of the office.
+fn privately(actor: &Actor) -> Actor {
+    Actor { is_office: false, ..actor.clone() }
+}
+
+fn needs(book: &Book, actor: &Actor, post: Option<u16>, now: Timestamp) -> NominationNeeds {
+    let mut needs = NominationNeeds::default();
+    (needs.supporters, needs.word_limit) = (book.call.needed_for(post), book.call.word_limit(post));
+    needs.may_propose = book.check_may_propose(&privately(actor), post, now).is_ok();
+    needs.may_stand =
+        post.is_some() && actor.member.as_ref().is_some_and(|member| member.is_in(book.call.rules.may_stand.as_deref()));
+    needs
+}
+
+pub(super) fn nomination(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp) -> voting_api::Nomination {
+    let mut model = voting_api::Nomination::default();
+    (model.number, model.post, model.status) = (known.number, known.post, tally.status(known));
+    (model.name, model.text, model.photo) = (known.name.clone(), known.text.clone(), known.photo.map(|hash| hash.to_string()));
+    (model.revision, model.proposed_at, model.support) = (known.revision, known.proposed_at.to_string(), tally.count(known));
+    model.mine = own_part(tally, known, &privately(actor), now);
+    if actor.is_office || model.mine.nominee || model.mine.proposer {
+        model.reason = known.refusal().map(str::to_owned);
+    }
+    let proposer = known.proposer.as_ref().filter(|proposer| proposer.erased.is_none() && (actor.is_office || model.mine.nominee));
+    model.proposer = proposer.map(|proposer| party(proposer, actor.is_office, None));
+    if actor.is_office {
+        model.nominee = known.nominee.as_ref().map(nominee);
+        model.supporters =
+            Some(tally.judged(known).into_iter().map(|(support, obstacle)| party(&support.by, true, obstacle)).collect());
+    }
+    model
+}
+
+fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp) -> OwnPart {
+    let (book, mut mine) = (tally.book, OwnPart::default());
+    (mine.proposer, mine.nominee, mine.supports) = (actor.is_proposer(known), actor.is_nominee(known), actor.supports(known));
+    if let Some(member) = actor.member.as_ref().filter(|_| book.call.needed_for(known.post) > 0) {
+        let own = tally.judged(known).into_iter().find(|(support, _)| support.by.is(&member.label));
+        mine.obstacle = own.map_or_else(|| tally.obstacle_to(known, member), |(_, obstacle)| obstacle);
+        let could_give = known.is_alive() && mine.obstacle.is_none();
+        mine.may_support = (mine.supports || could_give) && book.check_may_support(actor, known, now).is_ok();
+    }
+    mine.may_accept = mine.nominee && !known.has_consent() && book.check_may_answer(actor, known, true, now).is_ok();
+    mine.may_edit = (mine.nominee || mine.proposer) && book.check_may_edit(actor, known, now).is_ok();
+    mine.may_withdraw = mine.proposer && !known.is_withdrawn && book.check_may_withdraw(actor, known).is_ok();
+    mine
+}
+
+fn party(signed: &Signed, shows_label: bool, uncounted: Option<SupportObstacle>) -> NominationParty {
+    let mut party = NominationParty::default();
+    (party.name, party.label) = (signed.name.clone(), shows_label.then(|| signed.label.clone()));
+    (party.at, party.on_paper, party.uncounted) = (Some(signed.at.to_string()), signed.on_paper, uncounted);
+    party
+}
+
+fn nominee(nominee: &Nominee) -> NominationParty {
+    let mut party = NominationParty::default();
+    (party.name, party.label, party.email) = (nominee.name.clone(), nominee.label.clone(), nominee.email.clone());
+    party.at = nominee.answer.map(|answer| answer.at.to_string());
+    party.on_paper = nominee.answer.is_some_and(|answer| answer.on_paper);
+    party
+}

@@ -1,0 +1,302 @@
+//! Members nominate candidates and motions, and the office admits them.
+
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use reqwest::Method;
+use serde_json::{Value, from_value, json};
+use voting_api::{NewNomination, NominationDecision, NominationStatus, NominationSupport, NomineeConsent, RollSource};
+use voting_client::office::{Election, MemberImport};
+use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
+use voting_core::seams::{Condition, KeyClass};
+use voting_gateway::backup::{self, Metadata, Options};
+use voting_gateway::mail::Post;
+
+use crate::support::mailing::{PUBLIC_URL, until};
+use crate::support::{Gateway, PATIENCE, roomy};
+
+const DEADLINE: &str = "2098-01-01T00:00:00Z";
+/// Members 1 to 8. Ben and Cem have one employer, and Hal has no email address.
+const NAMES: [&str; 8] = ["Ada", "Ben", "Cem", "Dee", "Eli", "Fay", "Gus", "Hal"];
+
+struct Club {
+    gateway: Gateway,
+    admin: String,
+    office: Office,
+}
+
+impl Club {
+    async fn start() -> Self {
+        let gateway = Gateway::with_post_on(
+            roomy(),
+            |_| {},
+            |backend| Post::to_outbox(PUBLIC_URL.to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock)),
+        )
+        .await;
+        let admin = gateway.login("admin").await;
+        let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
+        let mut list = "Member no;Name;Email;Employer\n".to_owned();
+        for (number, name) in (1..).zip(NAMES) {
+            let email = if name == "Hal" { String::new() } else { format!("{}@example.org", name.to_lowercase()) };
+            writeln!(list, "{number};{name} Lee;{email};{}", if name == "Cem" { "Ben" } else { name }).unwrap();
+        }
+        office.members().import(&MemberImport::new(list).group_by(["Employer"])).await.unwrap();
+        Self { gateway, admin, office }
+    }
+
+    fn client(&self) -> Client {
+        Client::new(self.gateway.url("")).unwrap()
+    }
+
+    /// Creates a draft that waits for a chair, with all members on its roll, and calls for nominations.
+    async fn call(&self, draft: Draft, rules: Value) -> Election {
+        let chair = Question::choose_one("Chair", Vec::<String>::new()).nominated();
+        let election = self.office.create(draft.question(chair).open_ballots()).await.unwrap().with_patience(PATIENCE);
+        election.fill_roll(&RollSource::members([])).await.unwrap();
+        election.nominations().call(&from_value(json!({"deadline": DEADLINE, "rules": rules})).unwrap()).await.unwrap();
+        election
+    }
+
+    async fn member(&self, election: &Election, name: &str) -> Nominations {
+        self.client().nominations_by_link(&link_of(election, name).await).await.unwrap()
+    }
+
+    async fn stand(&self, election: &Election, name: &str) -> u32 {
+        self.member(election, name).await.propose(&NewNomination::for_post(1)).await.unwrap().number
+    }
+
+    async fn ask(&self, method: Method, path: &str, body: Option<Value>) -> Value {
+        let (status, answer) = self.gateway.ask(method, path, Some(&self.admin), body).await;
+        assert!(status < 300, "{path}: {answer}");
+        answer
+    }
+
+    async fn get(&self, path: &str) -> Value {
+        self.ask(Method::GET, path, None).await
+    }
+
+    /// Waits for a mail, and returns its text.
+    async fn mail(&self, to: &str, subject: &str) -> String {
+        let find = async || {
+            let outbox = self.get("/outbox").await;
+            let is_it = |mail: &&Value| mail["to"] == to && mail["subject"].as_str().unwrap().contains(subject);
+            outbox["mails"].as_array().unwrap().iter().find(is_it).map(|mail| mail["id"].as_str().unwrap().to_owned())
+        };
+        let id = until(subject, find).await;
+        self.get(&format!("/outbox/{id}")).await["text"].as_str().unwrap().to_owned()
+    }
+}
+
+async fn link_of(election: &Election, name: &str) -> String {
+    election.invitations().await.unwrap().into_iter().find(|invitation| invitation.name.starts_with(name)).unwrap().link
+}
+
+fn link_in(mail: &str) -> &str {
+    mail.split_whitespace().find(|word| word.contains("/nominations#")).unwrap_or_else(|| panic!("{mail}"))
+}
+
+fn names(contest: &Value) -> Vec<&str> {
+    contest["options"].as_array().unwrap().iter().map(|option| option["name"].as_str().unwrap()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn members_nominate_with_the_link_that_they_then_vote_with() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 2, "supporters_differ_in": "Employer"})).await;
+    let (office, path) = (election.nominations(), format!("/elections/{}", election.id()));
+    office.mail().await.unwrap();
+    let call = club.mail("ben@example.org", "call for nominations").await;
+    let letters = office.letters().await.unwrap();
+    assert!(letters.len() == 1 && letters[0].name == "Hal Lee" && letters[0].text.contains(&letters[0].code), "{letters:?}");
+
+    let ben = club.client().nominations_by_link(link_in(&call)).await.unwrap();
+    assert!(ben.find_members("example.org").await.unwrap().members.is_empty(), "it searches names only");
+    let found = ben.find_members("ada").await.unwrap().members;
+    let new = from_value(json!({"post": 1, "member": found[0].id})).unwrap();
+    assert_eq!(ben.propose(&new).await.unwrap().status, NominationStatus::Proposed);
+    let cem = club.member(&election, "Cem").await;
+    assert!(cem.show().await.unwrap().nominations.is_empty(), "Ada has not agreed");
+
+    let request = club.mail("ada@example.org", "will you stand?").await;
+    let ada = club.client().nominations_by_link(link_in(&request)).await.unwrap();
+    ada.answer(1, &NomineeConsent::new(true)).await.unwrap();
+    ada.reword(1, &from_value(json!({"text": "I will listen."})).unwrap()).await.unwrap();
+    assert!(ada.set_photo(1, b"no picture".to_vec()).await.is_err());
+    let picture = include_bytes!("photos/grey.jpg").to_vec();
+    assert!(cem.set_photo(1, picture.clone()).await.unwrap_err().has_code("nomination_not_allowed"));
+    let photo = ada.set_photo(1, picture).await.unwrap().photo.unwrap();
+    let seen = cem.support(1, &NominationSupport::new(true)).await.unwrap();
+    assert_eq!((seen.support, seen.supporters, seen.proposer), (1, None, None), "Ben has the same employer");
+    assert!(cem.decide(1, &NominationDecision::admit()).await.is_err());
+    assert!(office.decide(1, &NominationDecision::admit()).await.unwrap_err().has_code("nomination_incomplete"));
+    let on_paper = from_value(json!({"given": true, "label": letters[0].label})).unwrap();
+    assert_eq!(office.support(1, &on_paper).await.unwrap().status, NominationStatus::Ready);
+    office.decide(1, &NominationDecision::admit()).await.unwrap();
+    let dee = club.stand(&election, "Dee").await;
+    office.decide(dee, &NominationDecision::refuse("A member for less than a year")).await.unwrap();
+    assert!(club.mail("dee@example.org", "not been admitted").await.contains("A member for less than a year"));
+
+    let draft = club.get(&path).await;
+    assert_eq!(names(&draft["contests"][0]), ["Ada Lee"]);
+    assert!(draft.to_string().contains(&photo) && !draft.to_string().contains("place kept"), "{draft}");
+    assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
+    assert!(office.close().await.unwrap_err().has_code("nominations_open"));
+    let hash = office.close_early().await.unwrap().record_hash.unwrap();
+    assert!(cem.support(1, &NominationSupport::new(false)).await.unwrap_err().has_code("nominations_over"));
+    assert!(cem.record().await.is_err());
+
+    election.publish_now().await.unwrap();
+    assert_eq!(club.get(&path).await["nominations_hash"], hash);
+    let mut record = office.record().await.unwrap();
+    assert!(office.is_record(&record).await.unwrap());
+    record.entries.pop();
+    assert!(!office.is_record(&record).await.unwrap());
+    club.ask(Method::POST, &format!("{path}/open"), Some(json!({}))).await;
+    club.client().with_link(link_in(&call)).await.unwrap().cast([Choice::one("Ada Lee")]).await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_question_without_candidates_cannot_be_announced() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    election.nominations().call_off().await.unwrap();
+    assert!(election.nominations().show().await.unwrap_err().has_code("no_nominations"));
+    assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
+    let draft = club.get(&format!("/elections/{}", election.id())).await;
+    assert!(names(&draft["contests"][0]).is_empty() && draft["contests"][0]["nominated"] == true, "{draft}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_edit_keeps_the_admitted_and_then_the_hash() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let (office, path) = (election.nominations(), format!("/elections/{}", election.id()));
+    office.decide(club.stand(&election, "Ada").await, &NominationDecision::admit()).await.unwrap();
+    let edit = async |title: &str, name: &str| {
+        let mut new = crate::support::new_election();
+        (new["candidates"], new["contests"]) =
+            (Value::Null, json!([{"title": title, "method": "plurality", "options": [{"name": name}]}]));
+        club.gateway.ask(Method::PUT, &path, Some(&club.admin), Some(new)).await.1
+    };
+    assert_eq!(edit("President", "Ada Lee").await["code"], "nominations_open");
+    assert_eq!(edit("Chair", "Zoe").await["code"], "nominations_open");
+    assert_eq!(edit("Chair", "Ada Lee").await["contests"][0]["nominated"], true);
+    let hash = office.close_early().await.unwrap().record_hash.unwrap();
+    assert_eq!(edit("President", "Ada Lee").await["nominations_hash"], hash);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_outsider_has_a_link_that_opens_only_their_nomination() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board").members_only(), json!({"outsiders": true})).await;
+    club.stand(&election, "Ada").await;
+    let new = from_value(json!({"post": 1, "email": "zoe@example.net", "name": "Zoe Park"})).unwrap();
+    let number = club.member(&election, "Ben").await.propose(&new).await.unwrap().number;
+    let request = club.mail("zoe@example.net", "will you stand?").await;
+    let zoe = club.client().nominations_by_link(link_in(&request)).await.unwrap();
+    assert_eq!(zoe.answer(number, &NomineeConsent::new(true)).await.unwrap().status, NominationStatus::Ready);
+    assert_eq!(zoe.show().await.unwrap().nominations.len(), 1);
+    assert!(zoe.find_members("ada").await.is_err() && zoe.propose(&NewNomination::for_post(1)).await.is_err());
+
+    let token = election.nominations().nominee_link(number).await.unwrap().token;
+    let path = format!("/elections/{}", election.id());
+    assert!(club.gateway.get(&path, Some(&token)).await.0 >= 400);
+    let mistyped = format!("{}{}", &token[..token.len() - 1], if token.ends_with('0') { '1' } else { '0' });
+    assert!(club.gateway.get(&format!("{path}/nominations"), Some(&mistyped)).await.0 >= 400);
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn support_at_two_gateways_at_once_is_neither_lost_nor_counted_twice() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 6, "exclusive_support": true})).await;
+    let numbers = [club.stand(&election, "Ada").await, club.stand(&election, "Ben").await];
+    let another = club.gateway.another(|_| {}).await;
+    let mut attempts = Vec::new();
+    for name in &NAMES[2..] {
+        let link = link_of(&election, name).await;
+        for (address, number) in [club.gateway.address, another.address].into_iter().zip(numbers) {
+            attempts.push((Client::new(format!("http://{address}")).unwrap().nominations_by_link(&link).await.unwrap(), number));
+        }
+    }
+    let mut running = tokio::task::JoinSet::new();
+    for (member, number) in attempts {
+        running.spawn(async move { member.support(number, &NominationSupport::new(true)).await });
+    }
+    let refusals: Vec<_> = running.join_all().await.into_iter().filter_map(Result::err).collect();
+    assert!(refusals.len() == 6 && refusals.iter().all(|refusal| refusal.has_code("support_refused")), "{refusals:?}");
+    let shown = election.nominations().show().await.unwrap().nominations;
+    assert_eq!(shown.iter().map(|nomination| nomination.support).sum::<u32>(), 6);
+    another.stop().await;
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_admitted_motion_joins_the_agenda_and_the_chair_declares_the_unopposed() {
+    let club = Club::start().await;
+    let id = club.ask(Method::POST, "/meetings", Some(json!({"title": "Annual meeting"}))).await["id"].as_str().unwrap().to_owned();
+    let (meeting, path) = (club.office.meeting(id.parse().unwrap()), format!("/meetings/{id}"));
+    let (roll, office) = (meeting.roll(), meeting.nominations());
+    roll.fill_roll(&RollSource::members([])).await.unwrap();
+    let post = async |route: &str, body: Value| club.gateway.post(&format!("{path}/{route}"), Some(&club.admin), body).await;
+    let chair = json!({"contests": [{"title": "Chair", "method": "plurality", "options": [], "nominated": true}], "secret": false});
+    let chair = post("votes", chair).await.1["id"].as_str().unwrap().to_owned();
+    office.call(&from_value(json!({"deadline": DEADLINE, "motions": true, "rules": {"too_few": "elect"}})).unwrap()).await.unwrap();
+    assert_eq!(post("announce", json!({})).await.0, 200);
+
+    let motion = NewNomination::motion("Dues", "The dues rise by ten pounds.");
+    let number = club.member(&roll, "Ben").await.propose(&motion).await.unwrap().number;
+    for admitted in [number, number, club.stand(&roll, "Ada").await] {
+        office.decide(admitted, &NominationDecision::admit()).await.unwrap();
+    }
+    let shown = club.get(&path).await;
+    assert!(shown["votes"].as_array().unwrap().len() == 2 && shown["votes"][1]["title"] == "Dues", "{shown}");
+    assert!(!shown.to_string().contains("place kept"), "{shown}");
+
+    assert_eq!(post("open", json!({})).await.0, 200);
+    let unopposed = json!({"subject": chair, "by": "unopposed", "elected": ["Ada Lee"]});
+    assert_eq!(post("decisions", unopposed.clone()).await.1["code"], "nominations_open");
+    office.close_early().await.unwrap();
+    assert!(office.is_record(&office.record().await.unwrap()).await.unwrap());
+    let (status, decision) = post("decisions", unopposed).await;
+    assert!(status < 300, "{decision}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_restores_the_record_and_erasures_remove_it() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 1})).await;
+    let (office, number) = (election.nominations(), club.stand(&election, "Ada").await);
+    club.member(&election, "Ben").await.support(number, &NominationSupport::new(true)).await.unwrap();
+    office.decide(number, &NominationDecision::admit()).await.unwrap();
+    office.close_early().await.unwrap();
+    let record = office.record().await.unwrap();
+
+    let (backend, folder) = (club.gateway.state.backend(), tempfile::tempdir().unwrap());
+    let (store, file, genesis) = (backend.store.as_ref(), folder.path().join("backup"), backend.genesis.digest());
+    let stored = async || store.list("nominations", KeyClass::Account, "", None, 10).await.unwrap();
+    let metadata = Metadata { network: backend.genesis.network.clone(), genesis, created_at: backend.clock.now(), height: None };
+    backup::create(store, &metadata, [], &file, false).await.unwrap();
+    for (key, _) in stored().await {
+        store.delete(key, Condition::Any).await.unwrap();
+    }
+    backup::restore(store, &file, genesis, Options { overwrite: false, dry_run: false }).await.unwrap();
+    assert_eq!(office.record().await.unwrap(), record);
+
+    club.office.members().erase_full("ben@example.org").await.unwrap();
+    let without = office.record().await.unwrap();
+    assert!(json!(record).to_string().contains("Ben Lee") && !json!(without).to_string().contains("Ben Lee"));
+    assert!(office.is_record(&without).await.unwrap());
+
+    election.publish_now().await.unwrap();
+    for step in ["open", "close"] {
+        club.ask(Method::POST, &format!("/elections/{}/{step}", election.id()), Some(json!({}))).await;
+    }
+    election.erase_full().await.unwrap();
+    assert!(stored().await.is_empty() && office.record().await.is_err());
+    club.gateway.stop().await;
+}

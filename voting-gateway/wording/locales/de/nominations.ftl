@@ -1,0 +1,96 @@
+mail-nominations-subject = { $title }: Aufruf zu Vorschlägen
+mail-nominations-heading = { $title }
+mail-nominations-button = Zu den Vorschlägen
+mail-nominations-text =
+    Guten Tag { $name },
+
+    Für „{ $title }“ können Sie jetzt Vorschläge einreichen.
+
+    { $call }
+
+    { $link }
+
+    Falls der Link nicht funktioniert, öffnen Sie { $code_page } und geben Sie diesen Zugangscode ein:
+    { $access_code }
+
+    Mit demselben Link und Code stimmen Sie später ab. Geben Sie beides nicht weiter: Wer sie kennt, kann an Ihrer Stelle handeln.
+
+    { $contact }
+
+    { $organiser }
+
+mail-nominations-posts = Wir suchen Kandidatinnen und Kandidaten für: { $posts }.
+mail-nominations-motions = Mitglieder können Anträge stellen.
+mail-nominations-supporters = Jeweils nötige Unterstützungen, einschließlich der vorschlagenden Person: { $number }.
+mail-nominations-deadline = Reichen Sie Ihre Vorschläge bis { $time } ein.
+mail-nominations-support-deadline = Annehmen oder unterstützen können Sie einen Vorschlag bis { $time }.
+
+mail-nomination-consent-subject = { $title }: Möchten Sie kandidieren?
+mail-nomination-consent-heading = { $title }
+mail-nomination-consent-button = Annehmen oder ablehnen
+mail-nomination-consent-text =
+    Guten Tag { $name },
+
+    Sie wurden bei „{ $title }“ für „{ $post }“ vorgeschlagen. { $proposer }
+
+    Bitte teilen Sie uns bis { $time } mit, ob Sie kandidieren. Wenn Sie annehmen, können Sie einen Text und ein Foto hinzufügen, die mit Ihrem Namen veröffentlicht werden. Vorher wird der Vorschlag den Mitgliedern nicht angezeigt.
+
+    { $link }
+
+    Falls der Link nicht funktioniert, öffnen Sie { $code_page } und geben Sie diesen Zugangscode ein:
+    { $access_code }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-admitted-subject = { $title }: Der Vorschlag ist zugelassen
+mail-nomination-admitted-heading = { $title }
+mail-nomination-admitted-button = Zu den Vorschlägen
+mail-nomination-admitted-text =
+    Guten Tag { $name },
+
+    Dieser Vorschlag für „{ $title }“ wurde zugelassen:
+
+    { $nomination }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-refused-subject = { $title }: Der Vorschlag ist nicht zugelassen
+mail-nomination-refused-heading = { $title }
+mail-nomination-refused-button = Zu den Vorschlägen
+mail-nomination-refused-text =
+    Guten Tag { $name },
+
+    Dieser Vorschlag für „{ $title }“ wurde nicht zugelassen:
+
+    { $nomination }
+
+    Die Begründung lautet: { $reason }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-proposer = Der Vorschlag kommt von { $name }.
+mail-nomination-of-candidate = { $name }, für „{ $post }“
+mail-nomination-of-motion = Der Antrag „{ $name }“
+mail-nomination-own-link = Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link kennt, kann an Ihrer Stelle antworten.
+
+result-nominations-motions = Anträge von Mitgliedern
+result-nominations-elected = Für „{ $post }“ ohne Gegenkandidatur und ohne Abstimmung gewählt: { $names }.
+result-nominations-vacancies = Für die { $seats } Sitze gibt es zu wenige Kandidaturen. Die übrigen Sitze bleiben unbesetzt.
+result-nominations-nobody = Für „{ $post }“ gibt es keine Kandidatur. Das Amt bleibt unbesetzt.
+result-nominations-cancelled = Es gibt keine Kandidatur.
