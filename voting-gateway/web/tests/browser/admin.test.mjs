@@ -55,19 +55,20 @@ test.describe('setting up', () => {
     await heading(page, 'Questions');
     await page.getByText('In this browser only').waitFor();
     await page.getByLabel('The question').fill('Who chairs?');
-    await page.getByLabel('Option 1', { exact: true }).fill('Ada');
+    await page.getByLabel('Candidate 1', { exact: true }).fill('Ada');
     await page.keyboard.press('Enter');
     await page.keyboard.type('Grace');
-    await button(page, 'Move option 2 up').click();
-    await button(page, 'Remove option 3').click();
+    await page.keyboard.press('Enter');
+    await button(page, 'Move candidate 2 up').click();
+    await button(page, 'Remove candidate 3').click();
     await button(page, 'Add a question').click();
-    await page.getByLabel('The question').nth(1).fill('Which of these?');
-    await page.getByLabel('Kind of vote').nth(1).selectOption('score');
+    await page.getByLabel('The question').fill('Which of these?');
+    await page.getByLabel('Kind of vote').selectOption('score');
     await page.getByText('gives each option points').waitFor();
     const second = page.getByRole('region', { name: 'Question 2' });
     for (const [number, name] of [[1, 'Tea'], [2, 'Coffee']]) await second.getByLabel(`Option ${number}`, { exact: true }).fill(name);
     await second.getByLabel('Highest score').fill('3');
-    await second.getByText('Give points from 0 to 3').waitFor();
+    await page.getByRole('region', { name: 'Preview' }).getByText('Give points from 0 to 3').waitFor();
     await button(page, 'Save and continue').click();
     await heading(page, 'Dates');
     await page.waitForURL(/\/app\/admin\/[0-9a-f]+\/edit\?step=dates/);
@@ -144,22 +145,22 @@ test.describe('setting up', () => {
     assert.deepEqual(faults, []);
   });
 
-  test('makes an option of each line that is pasted', async () => {
+  test('makes a candidate of each line that is pasted', async () => {
     const { page } = office;
     await page.goto('/app/admin/new?step=questions');
     const paste = (number, text) =>
-      page.getByLabel(`Option ${number}`, { exact: true }).evaluate((field, pasted) => {
+      page.getByLabel(`Candidate ${number}`, { exact: true }).evaluate((field, pasted) => {
         const clipboardData = new DataTransfer();
         clipboardData.setData('text', pasted);
         return field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
       }, text);
-    const names = () => page.getByLabel(/^Option \d+$/).evaluateAll((fields) => fields.map(({ value }) => value));
+    const names = () => page.getByLabel(/^Candidate \d+$/).evaluateAll((fields) => fields.map(({ value }) => value));
     assert.equal(await paste(1, 'Ada\n'), true, 'one line is pasted by the browser');
     await paste(1, '• Ada Lovelace\r\n\r\n• Grace Hopper\tCompilers\r\n• Mary\r\n');
-    await page.getByLabel('Option 3', { exact: true }).waitFor();
+    await page.getByLabel('Candidate 3', { exact: true }).waitFor();
     assert.deepEqual(await names(), ['Ada Lovelace', 'Grace Hopper', 'Mary']);
-    assert.equal(await page.getByLabel('Note on option 2').inputValue(), 'Compilers');
-    assert.equal(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')), 'Option 3');
+    assert.equal(await page.getByLabel('Note on candidate 2').inputValue(), 'Compilers');
+    assert.equal(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')), 'Candidate 3');
     await page.keyboard.type(' Somerville');
     assert.equal((await names())[2], 'Mary Somerville');
   });
@@ -263,18 +264,21 @@ test.describe('setting up', () => {
     await heading(page, 'Questions');
     await tabTo(page, 'The question');
     await page.keyboard.type('Which?');
-    await tabTo(page, 'Option 1');
+    await tabTo(page, 'Candidate 1');
     await page.keyboard.type('One');
     await page.keyboard.press('Enter');
-    assert.equal(await focus(), 'Option 2');
+    assert.equal(await focus(), 'Candidate 2');
     await page.keyboard.type('Two');
-    await tabTo(page, 'Move option 2 up');
     await page.keyboard.press('Enter');
-    assert.equal(await focus(), 'Move option 1 up', 'the focus moves with the option');
-    assert.equal(await page.getByLabel('Option 1', { exact: true }).inputValue(), 'Two');
-    await tabTo(page, 'Remove option 3');
+    assert.equal(await focus(), 'Candidate 3');
+    await page.getByLabel('Candidate 2', { exact: true }).focus();
+    await tabTo(page, 'Move candidate 2 up');
     await page.keyboard.press('Enter');
-    assert.equal(await focus(), 'Option 2', 'the focus goes to a neighbour');
+    assert.equal(await focus(), 'Move candidate 1 up', 'the focus moves with the candidate');
+    assert.equal(await page.getByLabel('Candidate 1', { exact: true }).inputValue(), 'Two');
+    await tabTo(page, 'Remove candidate 3');
+    await page.keyboard.press('Enter');
+    assert.equal(await focus(), 'Candidate 2', 'the focus goes to a neighbour');
     await tabTo(page, 'Save and continue');
     await page.keyboard.press('Enter');
     await heading(page, 'Dates');

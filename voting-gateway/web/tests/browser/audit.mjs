@@ -29,6 +29,8 @@ async function violationsIn({ theme, runOnly }) {
   if (theme) document.documentElement.dataset.theme = theme;
   const still = new CSSStyleSheet();
   still.replaceSync('*, ::before, ::after { transition: none !important; animation-duration: 0s !important; animation-delay: 0s !important }');
+  // axe takes whatever happens to be scrolled behind a sticky bar for too small a target.
+  still.insertRule('.wizard-foot { position: static !important }');
   document.adoptedStyleSheets.push(still);
   const { violations } = await window.axe.run(document, { runOnly, resultTypes: ['violations'] });
   document.adoptedStyleSheets.pop();

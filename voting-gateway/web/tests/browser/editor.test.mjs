@@ -1,11 +1,13 @@
 // Setting up what statutes ask for in the editor, and starting a run-off.
 import assert from 'node:assert/strict';
+import { expect } from '@playwright/test';
 import { audit } from './audit.mjs';
 import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, runVoting, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
+const DESKTOP = { width: 1280, height: 800 };
 const PHONE = { width: 360, height: 740 };
 const PDF = Buffer.from('%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF\n');
 const NAMES = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hana', 'Ivo', 'Jo', 'Kim', 'Lou'];
@@ -73,12 +75,12 @@ async function importMembers() {
 
 async function writeSeat(seat) {
   await seat.getByLabel('The question').fill('Youth seat');
-  await seat.getByLabel('Option 1', { exact: true }).fill('Ann');
-  await seat.getByLabel('Option 2', { exact: true }).fill('Ben');
+  await seat.getByLabel('Candidate 1', { exact: true }).fill('Ann');
+  await seat.getByLabel('Candidate 2', { exact: true }).fill('Ben');
   assert.equal(await seat.getByText(/Re-open|Attach|Who may answer/).count(), 0, 'nobody meets these unasked');
   await seat.getByText('More: groups').click();
   await seat.getByLabel('Offer “Re-open nominations”').check();
-  await press('Add photos or statements', seat);
+  for (const number of [1, 2]) await press(`Details of candidate ${number}`, seat);
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 200, height: 200 } });
   await pick('Add a photo: Ann', seat, { name: 'ann.png', mimeType: 'image/png', buffer });
   await seat.getByRole('button', { name: 'Remove the photo: Ann' }).waitFor();
@@ -86,7 +88,7 @@ async function writeSeat(seat) {
   await page.getByRole('dialog').getByLabel('Statement').fill('More training for beginners.');
   await press('Save the statement');
   await seat.getByRole('button', { name: 'Edit the statement: Ben' }).waitFor();
-  await press('Move option 1 down', seat);
+  await press('Move candidate 1 down', seat);
 }
 
 async function writeMotion(motion) {
@@ -108,7 +110,6 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await importMembers();
   await page.goto('/app/admin/new');
   await page.getByLabel('Title').fill('General meeting');
-  assert.equal(await page.getByRole('radio').count(), 5, 'the first screen has no new choice');
   await toStep('Questions');
   await writeSeat(region('Question 1'));
   await press('Add a question');
@@ -118,6 +119,7 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await toStep('Checklist');
   await page.getByRole('button', { name: /^Fix it in Questions: Question 2: The title is too long/ }).click();
   await page.locator('[id="contests[1].title"]:focus').fill('Boathouse');
+  await page.getByRole('button', { name: /^Edit question 1/ }).click();
   await press('Choose who may answer', region('Question 1'));
 
   const [seat, motion] = [region('1. Youth seat'), region('2. Boathouse')];
@@ -146,11 +148,11 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await press('Move question 1 down');
   await toStep('Checklist');
   for (const text of [
-    'Documents: Contract',
+    'Contract',
+    'The club buys the boathouse',
     'except 1 person',
     'Section: Youth',
-    'Photos: Ann',
-    'Statements: Ben',
+    'More training for beginners.',
     'Counted by head',
     'stays vacant',
     'The paper ballot counts',
@@ -158,10 +160,9 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
     await sees(text);
   await sees('Question 2: Only 3 voters may answer');
   await sees('more than three quarters');
+  await region('2. Youth seat').getByRole('img', { name: 'Photo of Ann' }).waitFor();
   await page.getByText('Try the ballot').click();
-  await sees('The club buys the boathouse');
   await page.getByLabel('Abstain').waitFor();
-  await page.getByRole('img', { name: 'Photo of Ann' }).waitFor();
   await check('the checklist');
 
   const id = draftId();
@@ -202,6 +203,44 @@ test('the editor sets up a youth seat, a motion and paper, and keeps it all atta
   await press('Save and count');
   await region('2. Youth seat').getByRole('button', { name: 'Change' }).waitFor();
   assert.equal((await office.api('GET', `/elections/${draftId()}`)).contests[1].audience.name, 'Section: Youth, Adults');
+  assert.deepEqual(faults, []);
+});
+
+test('with 200 voters and five questions, each step shows its main action and fits three screens', async () => {
+  const options = NAMES.slice(0, 6).map((name) => ({ name }));
+  const contests = [
+    { title: 'Board', method: 'plurality', seats: 4, max: 4, options },
+    { title: 'Chair', method: 'instant-runoff', options },
+    { title: 'Youth seat', method: 'plurality', options, by_head: true },
+    ...['Boathouse', 'Dues'].map((title) => ({ title, motion: true, text: 'The club buys the boathouse from Dan. '.repeat(5).trim() })),
+  ];
+  const voters = Array.from({ length: 200 }, (_, at) => ({ email: `member${at}@example.org` }));
+  const id = await office.draft('Long evening', { candidates: undefined, contests, secrecy: 'secret' }, voters);
+  await page.setViewportSize(DESKTOP);
+  await page.goto(`/app/admin/${id}/edit`);
+  const lastToLoad = {
+    Questions: 'Add photos',
+    Dates: 'By hand',
+    Voters: 'Voters 1 to 200',
+    Rules: 'Voting again',
+    Checklist: 'Everything is ready',
+    Basics: 'Description',
+  };
+  for (const [step, text] of Object.entries(lastToLoad)) {
+    await toStep(step);
+    await sees(text);
+    await expect(page.locator('.wizard-foot .button-primary:visible'), step).toBeInViewport({ ratio: 1 });
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    assert.ok(height <= 3 * DESKTOP.height, `${step} is ${height} pixels long`);
+  }
+
+  await toStep('Questions');
+  await sees('Choose up to 4.', region('Preview'));
+  await page.setViewportSize(PHONE);
+  await press('Preview');
+  await page.getByRole('dialog').getByLabel('Cleo').check();
+  await audit(page, 'the preview on a phone');
+  await page.setViewportSize(DESKTOP);
   assert.deepEqual(faults, []);
 });
 

@@ -45,7 +45,7 @@ test('what only the gateway refuses leads to its field too', async () => {
   await page.goto(`/app/admin/${await draft('Hidden')}/edit?step=questions`);
   await field('contests[0].options[1].name').fill('B\u202Eob');
   await button('Save and continue').click();
-  await page.getByRole('alert').getByText('Question 1: Please check option 2.').waitFor();
+  await page.getByRole('alert').getByText('Question 1: Please check name 2 on the ballot.').waitFor();
   await audit(page, 'a refused field');
   await button('Go to the field').click();
   await focused('contests[0].options[1].name');
@@ -70,8 +70,7 @@ test('the gateway’s limit is stated, and its field is found from another step'
 test('voters get the uploaded files, and nothing that does not have their hash', async ({ browser }) => {
   const id = await draft('Board');
   await page.goto(`/app/admin/${id}/edit?step=questions`);
-  await page.getByText('More: groups, photos, documents').click();
-  await button('Add photos or statements').click();
+  await button('Details of candidate 1').click();
   await pick('Add a photo: Ada', { name: 'ada.heic', mimeType: 'image/heic', buffer: HEIC });
   await page.getByRole('alert').getByText('export it as a JPEG').waitFor();
   await pick('Add a photo: Ada', join(WEB, '../tests/photos/sideways-gps.jpg'));
@@ -80,6 +79,7 @@ test('voters get the uploaded files, and nothing that does not have their hash',
   await page.getByRole('dialog').getByRole('textbox').fill('<b>Read</b> www.ada.example/plan.');
   await button('Save the statement').click();
   await button('Edit the statement: Ada').waitFor();
+  await page.getByText('More: groups, documents').click();
   await pick('Attach a PDF', { name: 'Minutes.pdf', mimeType: 'application/pdf', buffer: PDF });
   await button('Remove: Minutes').waitFor();
   await audit(page, 'the editor with files');

@@ -133,7 +133,7 @@ test(`takes at most ${MAX_PRESSES} presses from an empty server to 500 invitatio
   await follow('Create an election');
   await type({ Title: 'Board 2030' });
   await press(page, 'Continue');
-  await type({ 'The question': 'Who should chair the board?', 'Option 1': 'Ada', 'Option 2': 'Grace' });
+  await type({ 'The question': 'Who should chair the board?', 'Candidate 1': 'Ada', 'Candidate 2': 'Grace' });
   await press(page, 'Save and continue');
   await page.getByRole('radio', { name: 'By hand' }).check();
   for (const step of ['Dates', 'Voters', 'Rules']) {

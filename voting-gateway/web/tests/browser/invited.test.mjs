@@ -56,8 +56,8 @@ test.describe('trustees asked by a link', () => {
     await page.getByLabel('Title').fill('Statutes');
     await button(page, 'Continue').click();
     await page.getByLabel('The question').fill('Do we accept them?');
-    await page.getByLabel('Option 1', { exact: true }).fill('Yes');
-    await page.getByLabel('Option 2', { exact: true }).fill('No');
+    await page.getByLabel('Candidate 1', { exact: true }).fill('Yes');
+    await page.getByLabel('Candidate 2', { exact: true }).fill('No');
     await step(page, 'Voters');
     await page.getByLabel('A list of voters').fill('email\nalice@example.com\nbob@example.com\ncarol@example.com');
     await button(page, 'Add 3 voters').click();

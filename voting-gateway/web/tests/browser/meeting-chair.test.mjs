@@ -105,7 +105,7 @@ test.describe('an annual meeting', () => {
     await chair.keyboard.type('Ada');
     await chair.locator('[id="contests[0].options"] input').nth(1).focus();
     await chair.keyboard.type('Bob');
-    await press(chair, 'Add an option');
+    await press(chair, 'Add a candidate');
     await chair.locator('[id="contests[0].options"] input').nth(2).fill('Cleo');
     await chair.locator('[id="contests[0].majority"]').selectOption('other');
     await chair.getByLabel('Fraction of').selectOption('The members present');

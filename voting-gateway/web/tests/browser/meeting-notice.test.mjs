@@ -144,7 +144,7 @@ test('the organiser plans and announces a meeting', JOURNEY, async () => {
 
   await press(chair, 'Prepare a vote');
   await chair.getByLabel('The question', { exact: true }).fill('Treasurer');
-  await chair.getByLabel('Option 1', { exact: true }).fill('Eva Bjørk');
+  await chair.getByLabel('Candidate 1', { exact: true }).fill('Eva Bjørk');
   await press(chair, 'Add to the agenda');
   await shows(dialog(), 'Eva Bjørk is the only candidate');
   await confirm(chair, 'Keep it as an election');

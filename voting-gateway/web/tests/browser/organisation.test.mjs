@@ -123,8 +123,8 @@ test.describe('a club', () => {
     await page.getByLabel('Title').fill('Board 2026');
     await button(page, 'Continue').click();
     await page.getByLabel('The question').fill('Who chairs?');
-    await page.getByLabel('Option 1', { exact: true }).fill('Ada');
-    await page.getByLabel('Option 2', { exact: true }).fill('Grace');
+    await page.getByLabel('Candidate 1', { exact: true }).fill('Ada');
+    await page.getByLabel('Candidate 2', { exact: true }).fill('Grace');
     await button(page, 'Save and continue').click();
     await page.waitForURL(/step=dates/);
     const id = new URL(page.url()).pathname.split('/')[3];

@@ -299,8 +299,8 @@ test.describe('administration', () => {
     await page.getByLabel('Title').fill('Sealed assembly');
     await button(page, 'Continue').click();
     await page.getByLabel('The question').fill('Who chairs?');
-    await page.getByLabel('Option 1', { exact: true }).fill('Ada');
-    await page.getByLabel('Option 2', { exact: true }).fill('Grace');
+    await page.getByLabel('Candidate 1', { exact: true }).fill('Ada');
+    await page.getByLabel('Candidate 2', { exact: true }).fill('Grace');
     await page.getByLabel('Kind of vote').selectOption('schulze');
     await step(page, 'Rules');
     await page.getByRole('heading', { level: 1, name: 'Rules' }).waitFor();

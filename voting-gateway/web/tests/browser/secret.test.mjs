@@ -87,10 +87,10 @@ async function rankedDraft(page, title, voters) {
   await page.getByLabel('Title').fill(title);
   await button(page, 'Continue').click();
   await page.getByLabel('The question').fill('Who chairs?');
-  await page.getByLabel('Kind of vote').selectOption('instant-runoff');
-  await button(page, 'Add an option').click();
+  await page.getByLabel('What voters do').selectOption('Rank them');
+  await button(page, 'Add a candidate').click();
   for (const [place, name] of ['Ada', 'Grace', 'Mary'].entries())
-    await page.getByLabel(`Option ${place + 1}`, { exact: true }).fill(name);
+    await page.getByLabel(`Candidate ${place + 1}`, { exact: true }).fill(name);
   await page.getByText('could dictate a rare order').waitFor();
   await button(page, 'Save and continue').click();
   await page.waitForURL(/edit\?step=dates/);
@@ -194,7 +194,7 @@ test('says what cannot be secret where it arises, and makes the vote open only w
   await page.getByLabel('Kind of vote').selectOption('score');
   await page.getByLabel('Highest score').fill('100');
   await page.getByText('The ballot is too large to encrypt').waitFor();
-  await page.getByLabel('Most options').fill('2');
+  await page.getByLabel('How many may each voter score?').fill('2');
   await page.getByRole('region', { name: 'Question 1' }).getByText('cannot limit how many options are scored').waitFor();
   await step(page, 'Rules');
   assert.equal(await level(page, 'Secret').isChecked(), true);

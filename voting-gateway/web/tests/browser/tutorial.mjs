@@ -57,8 +57,8 @@ async function setUp(page, you, url, picture) {
   await you.enter('Title', 'Board 2030');
   await you.press('Continue');
   await you.enter('The question', 'Who should chair the board?');
-  await you.enter('Option 1', 'Ada');
-  await you.enter('Option 2', 'Grace');
+  await you.enter('Candidate 1', 'Ada');
+  await you.enter('Candidate 2', 'Grace');
   await picture('question', page, page.getByLabel('The question'));
   await you.press('Save and continue');
   await you.mark('By hand');

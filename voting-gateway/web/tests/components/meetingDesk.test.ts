@@ -133,7 +133,7 @@ it('offers For / Against for a sole candidate, in the editor and on the agenda',
   ] as const) {
     await press('Prepare a vote');
     await fill('The question', post);
-    await fill('Option 1', 'Ada');
+    await fill('Candidate 1', 'Ada');
     await press('Add to the agenda');
     await sees('declare them elected unopposed', await find('dialog', 'Ada is the only candidate'));
     await answer(choice);

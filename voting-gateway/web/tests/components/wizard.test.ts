@@ -25,6 +25,7 @@ import {
   sees,
   signIn,
   stored,
+  toggle,
   toStep,
   user,
   visit,
@@ -35,7 +36,7 @@ beforeEach(() => signIn('admin'));
 const contestOf = async (id: string) => (await stored(id)).contests[0] as Contest;
 
 async function nameOptions(...names: string[]): Promise<void> {
-  for (const [place, name] of names.entries()) await fill(`Option ${place + 1}`, name);
+  for (const [place, name] of names.entries()) await fill(new RegExp(`^(Candidate|Date|List) ${place + 1}$`), name);
 }
 
 it('begins with what is voted on, which brings the rules that people expect', async () => {
@@ -135,7 +136,7 @@ it('shows what the gateway refuses', async () => {
 it('offers what becomes of ties by the kind of options, and refuses majorities out of reach', async () => {
   const id = await draft('Who wins');
   await visit(`/app/admin/${id}/edit?step=questions`);
-  await heading('Questions');
+  await toggle('More rules');
   expect((await field('If there is a tie')).value).toBe('lot');
   await nameOptions('Yes', 'No');
   expect((await field('If there is a tie')).value).toBe('fail');
@@ -172,12 +173,14 @@ it('has ties go by the order of the list, and rankings by the settings of their 
 it('has names stand in an order drawn for each voter, if that is wanted, and never yes and no', async () => {
   const id = await draft('Names drawn');
   await visit(`/app/admin/${id}/edit?step=questions`);
+  await toggle('More rules');
   await choose('Names appear', 'in random order for each voter');
   await saveAndReach('Dates');
   expect((await contestOf(id)).order).toBe('drawn');
   await toStep('Checklist');
-  await sees('Names appear: in random order for each voter');
+  await sees('The names are in random order.');
   await toStep('Questions');
+  await toggle('More rules');
   expect((await field('Names appear')).value).toBe('drawn');
   await nameOptions('Yes', 'No');
   await gone(() => allByLabel('Names appear'));

@@ -92,7 +92,7 @@ function QuestionWords({ contest, place, terms }: { contest: CurrentContest; pla
             {who}
           </Row>
         )}
-        <Row {...at('rules')} label={t('words.instructions')}>
+        <Row {...at(contest.seats > 1 ? 'seats' : 'rules')} label={t('words.instructions')}>
           <Instructions contest={contest} />
         </Row>
         {/* The answers to a motion are always the same. */}

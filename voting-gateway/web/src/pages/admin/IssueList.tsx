@@ -5,19 +5,20 @@ import type { Issue, IssueCode, Step } from './checklist';
 
 /** Returns a function that describes an issue, with its question number if it has one. */
 export function useIssueText(): (issue: Issue) => string {
-  const t = useTranslations('admin.check');
-  return ({ code, value, item, question }) => {
-    const issue = t(`issues.${code}`, { value: value ?? '', item: item ?? '' });
-    return question === undefined ? issue : t('questionIs', { number: question, issue });
+  const t = useTranslations('admin');
+  return ({ code, value = '', item = '', question, noun = 'option' }) => {
+    const word = (form: 'many' | 'label' | 'inline'): string => t(`questions.nouns.${noun}.${form}`, { number: item });
+    const issue = t(`check.issues.${code}`, { value, item, many: word('many'), label: word('label'), inline: word('inline') });
+    return question === undefined ? issue : t('check.questionIs', { number: question, issue });
   };
 }
 
 /** Returns a function that gives a field's error: the text of the first issue with one of the codes. */
 export function useErrorOf(issues: readonly Issue[], question?: number): (...codes: IssueCode[]) => string | undefined {
-  const t = useTranslations('admin.check.issues');
+  const textOf = useIssueText();
   return (...codes) => {
     const found = issues.find((issue) => issue.question === question && codes.includes(issue.code));
-    return found && t(found.code, { value: found.value ?? '', item: found.item ?? '' });
+    return found && textOf({ ...found, question: undefined });
   };
 }
 

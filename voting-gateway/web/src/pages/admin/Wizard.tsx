@@ -1,6 +1,6 @@
 /** The wizard that creates or edits an election. The URL holds the current step. */
-import { useIsMutating, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useQuery } from '@tanstack/react-query';
+import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
@@ -9,6 +9,7 @@ import { networkQuery } from '../../services/network';
 import { announce } from '../../ui/announcer';
 import { toast } from '../../ui/toasts';
 import { Button } from '../../ui/Button';
+import { GuideLink } from '../../ui/GuideLink';
 import { Icon } from '../../ui/Icon';
 import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
@@ -16,7 +17,6 @@ import { AdminProblem } from './AdminProblem';
 import type { StoredElection } from './audience';
 import { isSecrecyLimit, STEPS, type Step } from './checklist';
 import { isChangeable } from './draft';
-import { focusField, useFieldFocus } from './fieldPath';
 import { IssueList } from './IssueList';
 import { getStoredElection } from './service';
 import { LeaveGuard } from './LeaveGuard';
@@ -29,6 +29,8 @@ import { RulesStep } from './steps/RulesStep';
 import { VotersStep } from './steps/VotersStep';
 import type { DefaultTrustees } from './trustees';
 import { useDraft, type DraftState } from './useDraft';
+import { useOpenQuestion } from './useOpenQuestion';
+import { useIsUploading } from './useUnlessUploading';
 import { useWholeMemberList } from './useWholeMemberList';
 import { hasContent, NO_LIST, type VoterList } from './voterList';
 import { WizardSteps } from './WizardSteps';
@@ -74,7 +76,7 @@ export default function Wizard() {
 /** Returns the id of the election to copy, if any. */
 const useTemplate = (): string | null => new URLSearchParams(useSearch()).get('from');
 
-const LEADS = { questions: 'questions.lead', dates: 'dates.lead', voters: 'voters.lead', check: 'check.lead' } as const;
+const LEADS = { dates: 'dates.lead', voters: 'voters.lead', check: 'check.lead' } as const;
 
 interface EditorProps {
   election: StoredElection | null;
@@ -88,7 +90,6 @@ function Editor({ election, template, office }: EditorProps) {
   const [location, navigate] = useLocation();
   const requested = new URLSearchParams(useSearch()).get('step');
   const step = STEPS.find((name) => name === requested) ?? 'basics';
-  useFieldFocus();
   const state = useDraft(election, office, () => toast(t('overtaken.joined')), template);
   /** The gateway's refusal, shown at the step where it can be fixed. */
   const [refused, setRefused] = useState<unknown>(null);
@@ -96,11 +97,16 @@ function Editor({ election, template, office }: EditorProps) {
   // A saved draft shows the issues of all steps, a new one only those of visited steps.
   const [seen, setSeen] = useState<ReadonlySet<Step>>(() => new Set(election ? STEPS : []));
   const { draft, issues } = state;
+  const opened = useOpenQuestion(draft.questions.length);
   const members = useWholeMemberList();
   const problem = state.problem ?? refused;
+  // The main action is always in sight, but the top of the page, which says why it failed, may not be.
+  useEffect(() => {
+    if (state.problem !== null) window.scrollTo(0, 0);
+  }, [state.problem]);
   const waiting = hasContent(list);
   // Leaving the step would lose a file that is on its way.
-  const isUploading = useIsMutating() > 0 && step === 'questions';
+  const isUploading = useIsUploading() && step === 'questions';
 
   const queryOf = (to: Step, field?: string): string => `step=${to}${field ? `&field=${encodeURIComponent(field)}` : ''}`;
   const addressOf = (to: Step, field?: string): string => `${location}?${template ? `from=${template.id}&` : ''}${queryOf(to, field)}`;
@@ -123,7 +129,8 @@ function Editor({ election, template, office }: EditorProps) {
 
   /** Opens the step and the field where something can be fixed, without trying to save. */
   const goToFix = (to: Step, field?: string): void => {
-    if (to === step && field !== undefined) return focusField(field);
+    if (isUploading) return toast(t('wizard.uploading'));
+    if (to === step && field !== undefined) return opened.show(field);
     setRefused(state.problem);
     navigate(addressOf(to, field));
   };
@@ -132,6 +139,7 @@ function Editor({ election, template, office }: EditorProps) {
   const [before, after] = [STEPS[place - 1], STEPS[place + 1]];
   // The steps show the limits of secrecy themselves, with the choices.
   const missing = seen.has(step) ? issues.filter((issue) => issue.step === step && !isSecrecyLimit(issue)) : [];
+  const back = before && <Button onClick={() => void go(before)}>{t('wizard.back')}</Button>;
   const lead = step in LEADS ? t(LEADS[step as keyof typeof LEADS]) : undefined;
   const name = draft.title.trim() || t('wizard.untitled');
   return (
@@ -139,12 +147,16 @@ function Editor({ election, template, office }: EditorProps) {
       key={step}
       title={t(`wizard.steps.${step}`)}
       lead={lead}
-      guide="organiser"
-      back={{ to: '/app/admin', label: t('list.title') }}
+      back={election ? { to: `/app/admin/${election.id}`, label: t('wizard.toOverview') } : { to: '/app/admin/elections', label: t('wizard.toList') }}
       over={
-        <div className="stack">
+        <div className="stack-tight">
           <div className="spread">
-            <p className="wizard-title">{election ? t('wizard.titleEdit', { title: name }) : t('wizard.titleNew')}</p>
+            <div className="row">
+              <p className="wizard-title">{election ? t('wizard.titleEdit', { title: name }) : t('wizard.titleNew')}</p>
+              <p className="small">
+                <GuideLink reader="organiser" />
+              </p>
+            </div>
             <SaveStatus state={state} />
           </div>
           <WizardSteps current={step} issues={issues} seen={seen} onGo={(to) => void go(to)} />
@@ -153,22 +165,23 @@ function Editor({ election, template, office }: EditorProps) {
     >
       <LeaveGuard active={state.isDirty || waiting || isUploading} />
       <ConflictDialog state={state} />
-      {problem !== null && step !== 'check' && <AdminProblem error={problem} current={step} onFix={goToFix} />}
+      {problem !== null && <AdminProblem error={problem} current={step} onFix={goToFix} />}
       {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
-      {step === 'questions' && <QuestionsStep state={state} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />}
+      {step === 'questions' && <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />}
       {step === 'dates' && <DatesStep state={state} />}
       {step === 'voters' && <VotersStep id={election?.id ?? null} state={state} list={list} onList={setList} onGo={(to) => void go(to)} />}
       {step === 'rules' && <RulesStep state={state} />}
-      {step === 'check' && <CheckStep id={election?.id ?? null} state={state} waiting={waiting} onGo={(to, field) => void go(to, field)} onFix={goToFix} />}
-      <div className="wizard-foot">
-        {before && <Button onClick={() => void go(before)}>{t('wizard.back')}</Button>}
-        {after && (
+      {after ? (
+        <div className="wizard-foot">
+          {back}
           <Button variant="primary" large busy={state.busy || members.isPending} onClick={() => void go(after)}>
             {t(state.busy ? 'wizard.saving' : issues.length > 0 ? 'wizard.goOn' : 'wizard.next')}
           </Button>
-        )}
-      </div>
+        </div>
+      ) : (
+        <CheckStep id={election?.id ?? null} state={state} waiting={waiting} back={back} onGo={(to, field) => void go(to, field)} onShow={opened.show} />
+      )}
     </Page>
   );
 }

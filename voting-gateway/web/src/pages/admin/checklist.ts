@@ -8,6 +8,7 @@ import { fillsSeats, MAX_DENOMINATOR, requiredOf } from './majority';
 import { maxOptions, maxSeats, supportedRules } from './methods';
 import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
+import { type Noun, nounOf } from './nouns';
 import { ballotExcesses, rollExcesses, type RollFacts, type SecrecyLimit } from './sealable';
 import { awaitedOf, minBallotsOf, trusteeIssues, type TrusteeIssue } from './trustees';
 
@@ -20,6 +21,7 @@ export type IssueCode =
   | 'descriptionLong'
   | 'noQuestion'
   | 'questionTitle'
+  | 'motionTitle'
   | 'noOption'
   | 'manyOptions'
   | 'sameOption'
@@ -64,6 +66,8 @@ export interface Issue {
   /** The id of the field to correct. */
   field?: string;
   value?: string | number;
+  /** What the question's options are called. */
+  noun?: Noun;
 }
 
 /** An issue whose field is named within its question. */
@@ -101,7 +105,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   const contest = contestOf(draft);
   const names = contest.options.map(({ name }) => name);
   const candidates = optionsOf(draft).filter(({ isReopen }) => !isReopen);
-  if (contest.title === '') add('questionTitle', 'title');
+  if (contest.title === '') add(contest.motion ? 'motionTitle' : 'questionTitle', 'title');
   if (candidates.length === 0) add('noOption', 'options');
   if (names.length > maxOptions(contest.method)) add('manyOptions', 'options', maxOptions(contest.method));
   const distinct = names.map(distinctPart);
@@ -109,7 +113,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   if (twice >= 0) add('sameOption', `options[${twice}].name`, names[twice]);
   // Saving drops an option without a name, and would take these along.
   const nameless = draft.options.findIndex(({ name, photo, statement, isReopen }) => name.trim() === '' && (isReopen || photo !== null || statement !== null));
-  if (nameless >= 0 && !contest.motion) add('optionName', 'options', nameless + 1);
+  if (nameless >= 0 && !contest.motion) found.push({ code: 'optionName', field: 'options', item: nameless + 1 });
   found.push(...textIssues(draft));
   if (candidates.length === 0) return found;
   if (!isWhole(contest.min, 1, contest.max) || !isWhole(contest.max, 1, names.length)) add('limits', 'max', names.length);
@@ -161,7 +165,13 @@ export function draftIssues(draft: Draft, now: number): Issue[] {
   }
   // A ballot's size means nothing while its numbers are wrong.
   const hasSize = !found.some(({ code }) => code === 'limits' || code === 'score');
-  return [...found, ...secrecyIssues(draft).filter(({ code }) => hasSize || code !== 'secretLarge')];
+  const all = [...found, ...secrecyIssues(draft).filter(({ code }) => hasSize || code !== 'secretLarge')];
+  return all.map((issue) => withNoun(issue, draft));
+}
+
+function withNoun(issue: Issue, { questions }: Draft): Issue {
+  const question = issue.question === undefined ? undefined : questions[issue.question - 1];
+  return question ? { ...issue, noun: nounOf(contestOf(question), question.kind) } : issue;
 }
 
 function secrecyIssues(draft: Draft): Issue[] {

@@ -11,9 +11,9 @@ import { usesScores } from 'voting-sdk/ballot/form';
 import { isMotion, defaultTies } from '../elections/answers';
 import { hasTrustees } from '../sealed/sealing';
 import { audienceFrom, audienceToApi, EVERYONE, type StoredElection } from './audience';
-import { kindOf, RULES } from './kinds';
+import { kindOf, RULES, usualMax } from './kinds';
 import { majorityFrom, majorityToApi, USUAL_FRACTION } from './majority';
-import { supportedRules, defaultMax } from './methods';
+import { supportedRules } from './methods';
 import type { AudienceDraft, Draft, Kind, OptionDraft, QuestionDraft } from './model';
 import { applicableSettings, settingsFrom, settingsToApi } from './settings';
 import { atWall, exactly, NEVER, utcOf } from './moment';
@@ -133,11 +133,12 @@ function optionsFrom({ options, withdrawn, reopen, presentations }: Contest): Op
 }
 
 function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft {
-  const { method, options, thresholds } = contest;
+  const { method, options, seats, thresholds } = contest;
+  const kind = kindOf(contest);
   return {
     key: newKey(),
     title: contest.title,
-    kind: kindOf(contest),
+    kind,
     method,
     options: contest.motion ? [newOption(), newOption()] : optionsFrom(contest),
     answers: contest.motion ? optionsFrom(contest) : [],
@@ -147,7 +148,7 @@ function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft 
     isByHead: contest.by_head ?? false,
     seats: nullIfDefault(contest.seats, 1),
     min: nullIfDefault(contest.min, 1),
-    max: nullIfDefault(contest.max, defaultMax(method, options.length)),
+    max: nullIfDefault(contest.max, usualMax({ kind, method, seats }, options.length)),
     maxScore: usesScores(method) ? nullIfDefault(contest.max_score, 5) : null,
     allowBlank: contest.allow_blank,
     ...majorityFrom(contest),
@@ -253,7 +254,7 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
     options: options.map(({ name, description }) => ({ name, description })),
     seats: takes.seats ? (question.seats ?? 1) : 1,
     min: takes.limits ? (question.min ?? 1) : 1,
-    max: (takes.limits ? question.max : null) ?? defaultMax(method, options.length),
+    max: (takes.limits ? question.max : null) ?? usualMax(question, options.length),
     allow_blank: question.allowBlank,
     max_score: takes.maxScore ? (question.maxScore ?? 5) : 0,
     ...required,

@@ -1,5 +1,4 @@
 /** A field of the wizard has the API's path as its id, such as `contests[0].text`, so that any error can lead to it. */
-import { useEffect } from 'react';
 import { useSearch } from 'wouter';
 
 export const contestField = (place: number, name: string): string => `contests[${place}].${name}`;
@@ -23,11 +22,3 @@ export function focusField(path: string): void {
 
 /** Returns the field that the page's address names. */
 export const useWantedField = (): string | null => new URLSearchParams(useSearch()).get('field');
-
-/** Focuses the field that the address names. Call it outside `Page`, whose own effect focuses the heading. */
-export function useFieldFocus(): void {
-  const path = useWantedField();
-  useEffect(() => {
-    if (path !== null) focusField(path);
-  }, [path]);
-}

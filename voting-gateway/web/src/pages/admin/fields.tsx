@@ -152,17 +152,20 @@ interface FoldProps {
   title: string;
   /** Unfolds it. From then on it stays as the user leaves it. */
   isUsed: boolean;
+  /** Renders its fields while it is folded, so that `focusField` finds them. */
+  isEager?: boolean;
+  id?: string;
   children: ReactNode;
 }
 
-/** Keeps settings that few elections need out of sight. They load only when it is first unfolded. */
-export function Fold({ title, isUsed, children }: FoldProps) {
+/** Keeps settings that few elections need out of sight. Unless it is eager, they load when it is first unfolded. */
+export function Fold({ id, title, isUsed, isEager = false, children }: FoldProps) {
   const [wasOpen, setWasOpen] = useState(isUsed);
   if (isUsed && !wasOpen) setWasOpen(true);
   return (
-    <details className="more" open={wasOpen} onToggle={() => setWasOpen(true)}>
+    <details id={id} className="more" open={wasOpen} onToggle={() => setWasOpen(true)}>
       <summary>{title}</summary>
-      {wasOpen && <div className="stack-wide">{children}</div>}
+      {(wasOpen || isEager) && <div className="stack-wide">{children}</div>}
     </details>
   );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
 import { draftIssues } from './checklist';
-import { asKind, contestOf, draftFromTemplate, newDraft, newOption, newQuestion, toApi } from './draft';
+import { asKind, contestOf, draftFrom, draftFromTemplate, newDraft, newOption, newQuestion, toApi } from './draft';
 import { kindOf } from './kinds';
 import { KINDS, type QuestionDraft } from './model';
 import { optionsIn } from './steps/OptionsEditor';
@@ -22,9 +22,17 @@ describe('what is voted on', () => {
   it('does not hide rules that a kind has not', () => {
     const board = { ...newQuestion(), options: options('Ada', 'Bob', 'Eve') };
     expect(kindOf(contestOf({ ...board, max: 2 }))).toBeNull();
-    expect(kindOf(contestOf({ ...board, seats: 2 }))).toBeNull();
     expect(kindOf(contestOf({ ...board, method: 'approval' }))).toBeNull();
     expect(kindOf(contestOf({ ...board, method: 'dhondt' }))).toBeNull();
+  });
+
+  it('has a voter mark one for each seat, unless another limit was stored', () => {
+    const board = { ...asKind(newQuestion(), 'seats', ANSWERS), seats: 3, options: options('Ada', 'Bob', 'Eve', 'Ivo') };
+    for (const [max, expected] of [[null, 3], [1, 1], [4, 4]] as const) {
+      const stored = { title: '', description: '', contests: [contestOf({ ...board, max })], start_date: '2031-01-01T08:00:00Z', end_date: '2031-01-02T08:00:00Z' } as unknown as Election;
+      const { questions } = draftFrom(stored, 'UTC');
+      expect(questions.map((one) => [one.kind, one.max, contestOf(one).max])).toEqual([['seats', max, expected]]);
+    }
   });
 
   it('fills in the answers of a motion, and never takes away what was typed', () => {

@@ -1,6 +1,7 @@
 /** Presets for common kinds of question, for organisers who do not know the count methods. */
-import type { Contest } from 'voting-sdk/api/types';
+import type { Contest, Method } from 'voting-sdk/api/types';
 import { isMotion } from '../elections/answers';
+import { defaultMax } from './methods';
 import type { Kind, QuestionDraft } from './model';
 
 type Rules = Pick<QuestionDraft, 'method' | 'seats' | 'min' | 'max' | 'maxScore' | 'allowBlank' | 'majority' | 'ties'>;
@@ -11,7 +12,7 @@ export const RULES: Record<Kind, Rules> = {
   motion: { ...DEFAULTS, majority: 'simple', ties: 'fail' },
   formalMotion: { ...DEFAULTS, majority: 'simple', ties: 'fail' },
   post: DEFAULTS,
-  seats: { ...DEFAULTS, seats: 2, max: 2 },
+  seats: { ...DEFAULTS, seats: 2 },
   date: { ...DEFAULTS, method: 'approval' },
   lists: { ...DEFAULTS, method: 'sainte-lague', seats: 5 },
 };
@@ -26,15 +27,25 @@ export const EDITABLE: Record<Kind, { seats: boolean; limits: boolean }> = {
   lists: { seats: true, limits: false },
 };
 
+/** How the presets for people are counted if voters rank them. */
+export const RANKED_BY: Record<'post' | 'seats', Method> = { post: 'instant-runoff', seats: 'scottish-stv' };
+
+export const marksEachSeat = ({ kind, method }: Pick<QuestionDraft, 'kind' | 'method'>): boolean => kind === 'seats' && method === 'plurality';
+
+/** Returns how many of its options a voter may choose, unless the user says otherwise. */
+export const usualMax = (question: Pick<QuestionDraft, 'kind' | 'method' | 'seats'>, options: number): number =>
+  marksEachSeat(question) ? Math.max(1, Math.min(question.seats ?? 1, options)) : defaultMax(question.method, options);
+
 /** Returns the preset that matches a stored contest, or null. */
 export function kindOf({ method, seats, min, max, options, motion }: Pick<Contest, 'method' | 'seats' | 'min' | 'max' | 'options' | 'motion'>): Kind | null {
   if (motion) return 'formalMotion';
   const names = options.map(({ name }) => name);
   if (method === 'sainte-lague') return 'lists';
-  if (method === 'scottish-stv') return seats > 1 ? 'seats' : null;
+  if (method === RANKED_BY.post) return isMotion(names) ? null : 'post';
+  if (method === RANKED_BY.seats) return seats > 1 ? 'seats' : null;
   // Approval also elects people, so recognize dates by their digits.
   if (method === 'approval') return seats === 1 && names.every((name) => /\d/.test(name)) ? 'date' : null;
-  if (method !== 'plurality' || max !== seats) return null;
+  if (method !== 'plurality') return null;
   if (seats > 1) return 'seats';
-  return min !== 1 ? null : isMotion(names) ? 'motion' : 'post';
+  return min !== 1 || max !== 1 ? null : isMotion(names) ? 'motion' : 'post';
 }

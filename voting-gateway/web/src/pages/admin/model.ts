@@ -116,6 +116,3 @@ export interface TrusteeDraft {
 /** The presets for a question, in display order. `kinds.ts` has their rules. */
 export const KINDS = ['motion', 'formalMotion', 'post', 'seats', 'date', 'lists'] as const;
 export type Kind = (typeof KINDS)[number];
-
-/** The presets on the first screen. Its `motion` is a plain question with the options yes and no. */
-export const FIRST_KINDS = KINDS.filter((kind) => kind !== 'formalMotion');

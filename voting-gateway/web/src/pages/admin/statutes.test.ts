@@ -155,7 +155,7 @@ describe('what belongs to an option', () => {
 
   it('is not dropped silently along with its name', () => {
     const options = [option('Ada'), option(' ', { photo: PHOTO })];
-    expect(draftIssues(draft(question({ options })), NOW)).toMatchObject([{ code: 'optionName', value: 2 }]);
+    expect(draftIssues(draft(question({ options })), NOW)).toMatchObject([{ code: 'optionName', item: 2, noun: 'candidate' }]);
   });
 
   it('is not re-open nominations among party lists, nor alone', () => {

@@ -13,13 +13,15 @@ import { AdminProblem } from '../AdminProblem';
 import type { StoredElection } from '../audience';
 import { draftIssues, isSecrecyLimit } from '../checklist';
 import { draftFrom, isSame, newDraft, requestOf, tiesOf } from '../draft';
-import { contestField, focusField } from '../fieldPath';
+import { contestField } from '../fieldPath';
 import { IssueList } from '../IssueList';
 import { LeaveGuard } from '../LeaveGuard';
 import type { Draft, QuestionDraft } from '../model';
 import { getStoredElection } from '../service';
 import { type QuestionsState, QuestionsStep } from '../steps/QuestionsStep';
 import { HasCastingVote, InMeeting } from '../steps/questionFields';
+import { useOpenQuestion } from '../useOpenQuestion';
+import { useUnlessUploading } from '../useUnlessUploading';
 import { canCall } from './agenda';
 import { putForAgainst } from './agendaService';
 import { SoleCandidateDialog, soleCandidateOf, useAnswers } from './before/SoleCandidate';
@@ -113,6 +115,9 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     changeQuestion: (key, changes) =>
       setDraft((now) => ({ ...now, questions: now.questions.map((one) => (one.key === key ? { ...one, ...changes(one) } : one)) })),
   };
+  const opened = useOpenQuestion(draft.questions.length);
+  const unfolded = draft.questions[opened.place];
+  const unlessUploading = useUnlessUploading();
   const voting = { isSecret: draft.secrecy !== 'open', hasPaper };
   const hasSeveral = draft.questions.length > 1;
   const hasTitle = hasSeveral || first.title !== '';
@@ -127,7 +132,8 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     const title = (hasTitle && draft.title.trim()) || undefined;
     // The form has no fields for these rules, but the command line may have set them.
     const rules = { ...votingToApi(voting), revote: draft.revote, ...(hasPaper && draft.paper && { paper: draft.paper }) };
-    if (issues.length > 0) return;
+    const [issue] = issues;
+    if (issue) return opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'rules'));
     const vote = { title, contests: draft.questions.map(contestOf), ...rules, when };
     if (sole.length > 0) setAsked(vote);
     else adding.mutate({ vote, isForAgainst: false });
@@ -135,11 +141,23 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
   // The form shows the limits of secrecy itself.
   const missing = isTried ? issues.filter((issue) => !isSecrecyLimit(issue)) : [];
   return (
-    <div className="stack-wide vote-editor">
+    <div className="stack-wide">
       <LeaveGuard active={!isSame(draft, first)} />
+      {missing.length > 0 && (
+        <IssueList title={t('missing')} issues={missing} current="questions" onFix={(_, field) => field && unlessUploading(() => opened.show(field))} />
+      )}
       <InMeeting value={true}>
         <HasCastingVote value={meeting.rules?.casting_vote ?? false}>
-          <QuestionsStep state={state} isSeen={isTried} />
+          <QuestionsStep state={state} opened={opened} isSeen={isTried}>
+            {unfolded && (
+              <WhoVotes
+                id={contestField(opened.place, 'audience')}
+                meeting={meeting}
+                value={unfolded.audience}
+                onChange={(chosen) => state.changeQuestion(unfolded.key, () => ({ audience: chosen }))}
+              />
+            )}
+          </QuestionsStep>
         </HasCastingVote>
       </InMeeting>
       {hasTitle && (
@@ -150,16 +168,6 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
           onChange={({ target }) => change({ title: target.value })}
         />
       )}
-      {draft.questions.map(({ key, audience }, place) => (
-        <WhoVotes
-          key={key}
-          id={contestField(place, 'audience')}
-          meeting={meeting}
-          number={hasSeveral ? place + 1 : undefined}
-          value={audience}
-          onChange={(chosen) => state.changeQuestion(key, () => ({ audience: chosen }))}
-        />
-      ))}
       <VotingFields
         meeting={meeting}
         value={voting}
@@ -168,16 +176,17 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
           setHasPaper(chosen.hasPaper);
         }}
       />
-      {missing.length > 0 && (
-        <IssueList title={t('missing')} issues={missing} current="questions" onFix={(_, field) => field && focusField(field)} />
-      )}
-      {adding.error && <AdminProblem error={adding.error} />}
-      <div className="row">
-        <Button variant="primary" busy={adding.isPending} onClick={() => add('later')}>
+      <div className="wizard-foot">
+        {adding.error && (
+          <div className="whole-row">
+            <AdminProblem error={adding.error} />
+          </div>
+        )}
+        <Button variant="primary" busy={adding.isPending} onClick={() => unlessUploading(() => add('later'))}>
           {t(stored ? 'save' : 'add')}
         </Button>
         {meeting.phase === 'open' && !stored && (
-          <Button busy={adding.isPending} aria-disabled={!canCall(meeting)} onClick={() => add('now')}>
+          <Button busy={adding.isPending} aria-disabled={!canCall(meeting)} onClick={() => unlessUploading(() => add('now'))}>
             {t('open')}
           </Button>
         )}

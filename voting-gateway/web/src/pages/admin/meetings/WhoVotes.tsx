@@ -16,13 +16,11 @@ const [ALL, NEW] = ['all', 'new'];
 interface WhoVotesProps {
   id: string;
   meeting: Meeting;
-  /** The question's number, if the vote has several. */
-  number?: number;
   value: AudienceDraft;
   onChange: (audience: AudienceDraft) => void;
 }
 
-export function WhoVotes({ id, meeting, number, value, onChange }: WhoVotesProps) {
+export function WhoVotes({ id, meeting, value, onChange }: WhoVotesProps) {
   const t = useTranslations('chair.groups');
   const { data: groups } = useQuery(groupsQuery(meeting));
   const [isNew, setIsNew] = useState(false);
@@ -43,7 +41,7 @@ export function WhoVotes({ id, meeting, number, value, onChange }: WhoVotesProps
     <div className="stack">
       <SelectField
         id={id}
-        label={number === undefined ? t('who') : t('whoOf', { number })}
+        label={t('who')}
         hint={chosen === ALL ? undefined : t('proxies')}
         value={chosen}
         options={[

@@ -31,16 +31,18 @@ export function Audiences(props: AudiencesProps) {
   const isUsed = questions.some(({ audience, isByHead }, place) => isRestricted(audience) || isByHead || isWanted(place));
   return (
     <Fold title={t(props.roll.isWeighted ? 'titleWeighted' : 'title')} isUsed={isUsed}>
-      {questions.map((question, place) => (
-        <QuestionAudience
-          key={question.key}
-          {...props}
-          question={question}
-          place={place}
-          counted={counted?.find(({ contest }) => contest === place)}
-          isWanted={isWanted(place)}
-        />
-      ))}
+      <div className="card checklist">
+        {questions.map((question, place) => (
+          <QuestionAudience
+            key={question.key}
+            {...props}
+            question={question}
+            place={place}
+            counted={counted?.find(({ contest }) => contest === place)}
+            isWanted={isWanted(place)}
+          />
+        ))}
+      </div>
     </Fold>
   );
 }
@@ -66,8 +68,8 @@ function QuestionAudience({ counted, isWanted, ...props }: QuestionAudienceProps
   };
   const issues = counted && roll.onRoll > 0 ? audienceIssues(state.draft, [counted]) : [];
   return (
-    <section id={contestField(place, 'audience')} className="card stack" aria-labelledby={heading}>
-      <div className="stack-tight" aria-live="polite">
+    <section id={contestField(place, 'audience')} className={isOpen ? 'check-line stack' : 'check-line spread'} aria-labelledby={heading}>
+      <div className="audience-words" aria-live="polite">
         <h2 id={heading} className="check-step check-words">
           {place + 1}. {question.title}
         </h2>

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
 import { hasFixedDates } from 'voting-sdk/api/dates';
@@ -10,15 +10,16 @@ import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
 import { BothZones } from '../../../ui/TimeText';
 import { toast } from '../../../ui/toasts';
-import { AdminProblem } from '../AdminProblem';
-import type { Audience } from '../audience';
 import { AudienceWarnings } from '../AudienceWarnings';
-import { publishIssues, STEPS, type Step } from '../checklist';
+import { BallotWords } from '../BallotWords';
+import { publishIssues, type Step } from '../checklist';
+import { ballotOf } from '../draft';
 import { Fold } from '../fields';
 import { IssueList } from '../IssueList';
 import type { Draft } from '../model';
 import { utcOf } from '../moment';
 import { ProxyLimits } from '../ProxyLimits';
+import { stepOfField } from '../refusal';
 import { votersQuery } from '../service';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { thresholdOf, trusteesOf } from '../trustees';
@@ -27,9 +28,9 @@ import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
 import { Visits } from '../Visits';
 import { WeightsWarning } from '../WeightsWarning';
-import { Preview } from './Preview';
+import { AudienceWords, hasOwnTerms } from './AudienceWords';
+import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
-import { QuestionSummary } from './QuestionSummary';
 import { Translations } from './Translations';
 
 interface CheckStepProps {
@@ -38,12 +39,17 @@ interface CheckStepProps {
   /** Whether a list of voters is entered and not added. */
   waiting: boolean;
   onGo: (step: Step, field?: string) => void;
-  /** Opens the step where a refusal can be fixed. */
-  onFix: (step: Step, field?: string) => void;
+  /** Shows a field of this step. */
+  onShow: (field: string) => void;
+  /** The button that leads to the step before. */
+  back: ReactNode;
 }
 
-/** The last step: the summary, the open issues and the publish button. */
-export function CheckStep({ id, state, waiting, onGo, onFix }: CheckStepProps) {
+/** The steps that the ballot's words do not cover. */
+const SETTINGS = ['dates', 'voters', 'rules'] as const;
+
+/** The last step: the open issues, every word that voters will read, the settings and the publish button. */
+export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepProps) {
   const t = useTranslations('admin.check');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
@@ -69,9 +75,25 @@ export function CheckStep({ id, state, waiting, onGo, onFix }: CheckStepProps) {
     },
     onSettled: () => setAsking(false),
   });
+  const changeField = (field: string): void => {
+    const step = stepOfField(field) ?? 'check';
+    if (step === 'check') onShow(field);
+    else onGo(step, field);
+  };
+  const termsOf = (place: number): ReactNode => {
+    const question = draft.questions[place];
+    if (!question || !hasOwnTerms(question)) return null;
+    const name = question.audience.name.trim() || (!state.isDirty && saved?.contests[place]?.audience?.name);
+    return (
+      <>
+        {name && <p className="option-name">{name}</p>}
+        <AudienceWords question={question} voters={audiences?.find(({ contest }) => contest === place)?.voters} />
+      </>
+    );
+  };
   if (roll.isLoading || terms.isLoading || audiences === undefined || invitable === undefined) return null;
   return (
-    <div className="stack-wide">
+    <div className="stack">
       {isReady ? (
         <Notice tone="success" title={t('readyTitle')}>
           <p>{t(hasCeremony ? 'readyBodySealed' : 'readyBody')}</p>
@@ -82,28 +104,31 @@ export function CheckStep({ id, state, waiting, onGo, onFix }: CheckStepProps) {
       )}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
-      <ul className="card checklist">
-        {STEPS.filter((step) => step !== 'check').map((step) => (
-          <CheckLine key={step} step={step} isOpen={issues.some((issue) => issue.step === step)} draft={draft} onRoll={onRoll} audiences={audiences} onGo={onGo} />
-        ))}
-      </ul>
-      <Fold title={t('preview')} isUsed={false}>
-        {draft.questions.map((question) => (
-          <div key={question.key} className="form-wide">
-            <Preview question={question} />
+      <div className="check-columns">
+        <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} />
+        <ul className="card checklist">
+          {SETTINGS.map((step) => (
+            <CheckLine key={step} step={step} isOpen={issues.some((issue) => issue.step === step)} draft={draft} onRoll={onRoll} onGo={onGo} />
+          ))}
+        </ul>
+      </div>
+      <div>
+        <Fold title={t('preview')} isUsed={false}>
+          <div className="phones">
+            {draft.questions.map(({ key }, place) => (
+              <Phone key={key} draft={draft} place={place} />
+            ))}
           </div>
-        ))}
-      </Fold>
-      <Translations state={state} />
-      {state.problem !== null && <AdminProblem error={state.problem} onFix={onFix} />}
-      <div className="stack-tight">
-        <div className="row">
-          {id !== null && reach && <PublishAndInvite id={id} state={state} reach={reach} isReady={isReady} />}
-          <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isReady} onClick={() => setAsking(true)}>
-            {t(hasCeremony ? 'begin' : 'publish')}
-          </Button>
-        </div>
-        {state.isDirty && isReady && <p className="muted small">{t('unsavedFirst')}</p>}
+        </Fold>
+        <Translations state={state} />
+      </div>
+      {state.isDirty && isReady && <p className="muted small">{t('unsavedFirst')}</p>}
+      <div className="wizard-foot">
+        {back}
+        <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isReady} onClick={() => setAsking(true)}>
+          {t(hasCeremony ? 'begin' : 'publish')}
+        </Button>
+        {id !== null && reach && <PublishAndInvite id={id} state={state} reach={reach} isReady={isReady} />}
       </div>
       <Dialog
         open={asking}
@@ -126,10 +151,9 @@ export function CheckStep({ id, state, waiting, onGo, onFix }: CheckStepProps) {
 }
 
 interface SummaryProps {
-  step: Step;
+  step: (typeof SETTINGS)[number];
   draft: Draft;
   onRoll: number;
-  audiences: Audience[];
 }
 
 interface CheckLineProps extends SummaryProps {
@@ -149,7 +173,7 @@ function CheckLine({ step, isOpen, onGo, ...summary }: CheckLineProps) {
           </button>
           <span className="visually-hidden"> ({t(isOpen ? 'check.stepOpen' : 'check.stepDone')})</span>
         </h2>
-        <div className="muted">
+        <div className="muted small">
           <Summary step={step} {...summary} />
         </div>
       </div>
@@ -158,21 +182,10 @@ function CheckLine({ step, isOpen, onGo, ...summary }: CheckLineProps) {
 }
 
 /** Summarizes the input of one step. */
-function Summary({ step, draft, onRoll, audiences }: SummaryProps) {
+function Summary({ step, draft, onRoll }: SummaryProps) {
   const t = useTranslations();
   const [opens, closes] = hasFixedDates(draft) ? [utcOf(draft.opens, draft.zone), utcOf(draft.closes, draft.zone)] : [];
   switch (step) {
-    case 'basics':
-      return <p>{draft.title}</p>;
-    case 'questions':
-      return (
-        <div className="stack-tight">
-          <p>{t('admin.check.summary.questions', { count: draft.questions.length })}</p>
-          {draft.questions.map((question, place) => (
-            <QuestionSummary key={question.key} question={question} voters={audiences.find(({ contest }) => contest === place)?.voters} />
-          ))}
-        </div>
-      );
     case 'dates':
       return (
         <>

@@ -26,7 +26,7 @@ export function MajorityFields({ question, place, errorOf, onChange }: QuestionF
     <div id={contestField(place, 'required_majority')} className="stack">
       <SelectField
         id={contestField(place, 'majority')}
-        label={t(question.kind === 'formalMotion' ? 'motionMajority' : 'majority')}
+        label={t(question.kind === 'formalMotion' || question.kind === 'motion' ? 'motionMajority' : 'majority')}
         hint={isOther ? undefined : meaning}
         error={errorOf('majorityScores', 'majoritySeats')}
         value={question.majority}

@@ -1,14 +1,12 @@
 /** The parts of a question that only some statutes ask for. */
-import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
-import { AttachmentsInput, PhotoInput, StatementInput } from '../../files';
+import { AttachmentsInput } from '../../files';
 import { isRestricted } from '../audience';
-import { optionsOf, withReopen } from '../draft';
+import { withReopen } from '../draft';
 import { contestField } from '../fieldPath';
 import { CheckField, Fold, TextArea } from '../fields';
 import { supportedRules } from '../methods';
-import type { OptionDraft } from '../model';
 import { AudienceWords } from './AudienceWords';
 import type { QuestionFieldsProps, QuestionUpdate } from './questionFields';
 
@@ -22,15 +20,13 @@ interface MoreFieldsProps extends UploadingProps {
   onDuplicate?: () => void;
 }
 
-const isPresented = ({ photo, statement }: OptionDraft): boolean => photo !== null || statement !== null;
-
 export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsProps) {
   const t = useTranslations('admin.statutes');
   const { question, place, onChange } = fields;
   const { kind, options, text, attachments, audience, isByHead } = question;
   const isMotion = kind === 'formalMotion';
   const hasReopen = options.some(({ isReopen }) => isReopen);
-  const hasOwn = hasReopen || options.some(isPresented) || text !== '' || attachments.length > 0;
+  const hasOwn = hasReopen || text !== '' || attachments.length > 0;
   const mayReopen = hasReopen || (supportedRules(question.method).reopen && kind !== 'motion' && kind !== 'date');
   return (
     <Fold
@@ -59,7 +55,6 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
               onChange={(isOn) => onChange({ options: withReopen(options, isOn ? t('reopen.name') : null) })}
             />
           )}
-          <Presentations {...fields} />
           <TextFields {...fields} />
         </>
       )}
@@ -91,39 +86,5 @@ export function TextFields({ question, place, errorOf, onChange, onUpdate }: Upl
         <AttachmentsInput value={question.attachments} onChange={(attachments) => onUpdate(() => ({ attachments }))} />
       </div>
     </div>
-  );
-}
-
-/** Each candidate's photo and statement. */
-function Presentations({ question, place, onUpdate }: UploadingProps) {
-  const t = useTranslations('admin.statutes.presentations');
-  const hasAny = question.options.some(isPresented);
-  const [isWanted, setIsWanted] = useState(hasAny);
-  const named = optionsOf(question);
-  // An option that is being renamed keeps its row.
-  const candidates = question.options.filter((option) => isPresented(option) || (named.includes(option) && !option.isReopen));
-  const set = (key: string, changes: Partial<OptionDraft>): void =>
-    onUpdate(({ options }) => ({ options: options.map((option) => (option.key === key ? { ...option, ...changes } : option)) }));
-  if (!isWanted && !hasAny) {
-    return (
-      <div>
-        <Button onClick={() => setIsWanted(true)}>{t('add')}</Button>
-      </div>
-    );
-  }
-  return (
-    <fieldset id={contestField(place, 'presentations')} className="stack">
-      <legend className="field-legend">{t('title')}</legend>
-      {candidates.length === 0 && <p className="muted">{t('namesFirst')}</p>}
-      {candidates.map(({ key, name, photo, statement }) => (
-        <div key={key} className="stack-tight">
-          <p className="check-words">{name}</p>
-          <div className="row">
-            <PhotoInput value={photo} name={name} onChange={(sha256) => set(key, { photo: sha256 })} />
-            <StatementInput value={statement} name={name} onChange={(sha256) => set(key, { statement: sha256 })} />
-          </div>
-        </div>
-      ))}
-    </fieldset>
   );
 }

@@ -1,12 +1,11 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { act, createElement, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { IntlProvider } from 'use-intl';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { catalogueOf, sectionOf } from '../../../i18n/catalogues';
 import { newDraft, toApi } from '../draft';
-import type { Draft } from '../model';
-import type { DraftState } from '../useDraft';
-import { QuestionsStep } from './QuestionsStep';
+import { type QuestionsState, QuestionsStep } from './QuestionsStep';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 
@@ -23,11 +22,15 @@ vi.mock('voting-sdk/api/counting', async (load) => {
   };
 });
 
+const client = new QueryClient();
+
 /** The step, and the method that it would send to the API. */
 function Wizard() {
   const [draft, setDraft] = useState(() => newDraft('UTC', 0));
-  const state: Partial<DraftState> = { draft, issues: [], change: (part: Partial<Draft>) => setDraft({ ...draft, ...part }) };
-  return createElement('div', { 'data-method': toApi(draft).contests?.[0]?.method }, createElement(QuestionsStep, { state: state as DraftState, isSeen: false, onGo: () => undefined }));
+  const changeQuestion: QuestionsState['changeQuestion'] = (_, changes) => setDraft({ ...draft, questions: draft.questions.map((one) => ({ ...one, ...changes(one) })) });
+  const state = { draft, issues: [], change: vi.fn(), changeQuestion };
+  const step = createElement(QuestionsStep, { state, opened: { place: 0, open: vi.fn(), show: vi.fn() }, isSeen: false });
+  return createElement('div', { 'data-method': toApi(draft).contests?.[0]?.method }, createElement(QueryClientProvider, { client }, step));
 }
 
 it.each(['en', 'de'] as const)('a method without translations can be chosen, and shows its generated texts: %s', async (locale) => {
@@ -37,6 +40,7 @@ it.each(['en', 'de'] as const)('a method without translations can be chosen, and
   const root = createRoot(box);
   onTestFinished(() => act(() => root.unmount()));
   await act(async () => root.render(createElement(IntlProvider, { locale, messages, onError, timeZone: 'UTC', children: createElement(Wizard) })));
+  await act(() => vi.dynamicImportSettled());
 
   for (const [method, title, hint] of [
     ['novel', 'Novel count', 'A voter ranks options in a new way.'],

@@ -21,7 +21,7 @@ export function Translations({ state: { draft, change } }: { state: DraftState }
   const without = (language: string): Translation[] => translations.filter((other) => other.language !== language);
   const set = (next: Translation[]): void => change({ languages: { original, translations: next } });
   return (
-    <Fold title={t('title')} isUsed={translations.length > 0}>
+    <Fold id="languages" title={t('title')} isUsed={false} isEager>
       <p>{t('hint')}</p>
       <SelectField
         label={t('original')}

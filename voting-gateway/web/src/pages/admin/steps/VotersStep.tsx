@@ -1,11 +1,13 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
+import { memberSummaryQuery } from '../../../services/members';
 import { Button } from '../../../ui/Button';
 import { formatNumber } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { Notice } from '../../../ui/Notice';
 import { toast } from '../../../ui/toasts';
 import { rollIssues, type Step } from '../checklist';
+import { Fold } from '../fields';
 import { FillRoll } from '../FillRoll';
 import { ListImport } from '../list/ListImport';
 import type { Upload } from '../list/upload';
@@ -15,7 +17,7 @@ import { SecrecyLimits } from '../SecrecyLimits';
 import { addVoters, importProgress, previewVoters } from '../service';
 import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
-import type { VoterList } from '../voterList';
+import { hasContent, type VoterList } from '../voterList';
 import { WeightsWarning } from '../WeightsWarning';
 import { Audiences } from './Audiences';
 
@@ -44,11 +46,11 @@ export function VotersStep({ id, state, list, onList, onGo }: VotersStepProps) {
   return (
     <div className="stack-wide">
       <FillRoll id={id} />
-      <AddList id={id} list={list} onList={onList} />
+      <FurtherList id={id} list={list} onList={onList} />
       <Audiences id={id} state={state} roll={roll} />
       <SecrecyLimits issues={rollIssues(draft, roll)} change={change} />
       <WeightsWarning id={id} />
-      <section className="stack" aria-labelledby="roll">
+      <section className="stack roll-window" aria-labelledby="roll">
         <h2 id="roll" className="h3">
           {t('voters.rollTitle')}
         </h2>
@@ -59,7 +61,26 @@ export function VotersStep({ id, state, list, onList, onGo }: VotersStepProps) {
   );
 }
 
-export function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (list: VoterList) => void }) {
+interface AddListProps {
+  id: string;
+  list: VoterList;
+  onList: (list: VoterList) => void;
+}
+
+/** An organisation that keeps a member list rarely needs another, so the form is folded for it. */
+function FurtherList(props: AddListProps) {
+  const t = useTranslations('admin.voters');
+  const summary = useQuery(memberSummaryQuery);
+  if (summary.isLoading) return null;
+  if (!summary.data?.total) return <AddList {...props} />;
+  return (
+    <Fold title={t('further')} isUsed={hasContent(props.list)}>
+      <AddList {...props} />
+    </Fold>
+  );
+}
+
+export function AddList({ id, list, onList }: AddListProps) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
   const send = async (upload: Upload): Promise<void> => {
