@@ -11,8 +11,9 @@ use crate::problem::Problem;
 
 /// The paths below which one runs an election or a meeting, or votes in it.
 const ALLOWED_PATHS: [&str; 3] = ["/elections/", "/meetings/", "/votes/"];
-/// The exceptions there. Like a new election, a copy would have no mark, and somebody might take it for real work.
-const REFUSED: [&str; 2] = ["startPractice", "copyMeeting"];
+/// The exceptions there. Like a new election, a copy would have no mark, and somebody might take it for real work. A small
+/// photo can take hundreds of megabytes to decode.
+const REFUSED: [&str; 3] = ["startPractice", "copyMeeting", "setNomineePhoto"];
 /// The other operations that may change something.
 const ALLOWED: [&str; 7] = ["enterPractice", "simulateVoters", "enterByLink", "refresh", "signOut", "logout", "logoutEverywhere"];
 /// It works even when the practice is full.

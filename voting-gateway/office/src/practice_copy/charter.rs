@@ -1,5 +1,6 @@
 //! Marks a charter as a practice, and fits its fixed numbers to the invented roll.
 
+use voting_api::is_kept_place;
 use voting_core::election::{Charter, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
 use voting_core::entry::Procedure;
 
@@ -25,6 +26,18 @@ fn marked_title(title: &str, language: Language) -> String {
         }
     }
     marked
+}
+
+/// Gives the places that are kept for nominees to invented ones. The nominations' hash stays behind with their record, which names
+/// real members.
+pub(super) fn without_nominations(Charter { mut definition, terms }: Charter, language: Language) -> Charter {
+    for contest in &mut definition.contests {
+        let places = contest.options.iter_mut().filter(|option| is_kept_place(&option.name));
+        for (number, option) in (1_u32..).zip(places) {
+            option.name = language.say("practice-nominee", &[("number", number.to_string().as_str())]);
+        }
+    }
+    Charter { definition, terms: terms.with_nominations(None) }
 }
 
 /// The sizes of the real roll and of the invented one.
@@ -65,6 +78,10 @@ impl Sizes {
 
 #[cfg(test)]
 mod tests {
+    use voting_api::{NO_END, NO_START};
+    use voting_core::crypto::SigningKey;
+    use voting_core::election::{Contest, CountMethodId, ElectionDefinition, ResultVisibility, RevoteRule, Secrecy, Timing};
+    use voting_core::ids::ElectionId;
     use voting_core::text::check_line;
 
     use super::*;
@@ -76,6 +93,28 @@ mod tests {
             let marked = marked_title(&title, Language::GERMAN);
             assert!(marked.starts_with("PROBELAUF") && check_line(&marked, MAX_TITLE_BYTES).is_ok(), "{marked}");
         }
+    }
+
+    #[test]
+    fn a_ballot_that_waits_for_nominations_gets_invented_nominees() {
+        let names = std::iter::once("Ada".to_owned()).chain(voting_api::kept_places(1, 2));
+        let definition = ElectionDefinition {
+            id: ElectionId([1; 16]),
+            title: "Board".to_owned(),
+            description: String::new(),
+            contests: vec![Contest::new("Chair", CountMethodId::Plurality, names)],
+            opens_at: NO_START,
+            closes_at: NO_END,
+            timing: Timing::Officer,
+            revote: RevoteRule::FirstCounts,
+            secrecy: Secrecy::Open,
+            results: ResultVisibility::AfterClose,
+            registrar: SigningKey::from_seed([1; 32]).public(),
+            created_by: "Office".to_owned(),
+        };
+        let filled = without_nominations(definition.into(), Language::ENGLISH).definition;
+        let names: Vec<_> = filled.contests[0].options.iter().map(|option| option.name.as_str()).collect();
+        assert_eq!(names, ["Ada", "Invented nominee 1", "Invented nominee 2"]);
     }
 
     #[test]

@@ -8,10 +8,10 @@ use voting_core::election::{Charter, ElectionDefinition, Secrecy, Terms, Timing}
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
 
-use super::charter::{Sizes, marked};
+use super::charter::{Sizes, marked, without_nominations};
 use super::voters::{Shape, audiences};
-use crate::elections::Elections;
 use crate::elections::custody::is_server_alone;
+use crate::elections::{Elections, current_charter};
 use crate::files::Files;
 use crate::ledger::Ledgers;
 use crate::mail::Mail;
@@ -69,12 +69,14 @@ impl<'a> Services<'a> {
             let with_files = [std::slice::from_ref(original), votes.as_slice()].concat();
             let has_all_files = self.files.copy_from(real.files, &with_files, MAX_FILE_BYTES).await?;
             let id = self.rolls.keyring().new_id(PartitionId::MAIN)?;
-            let charter = marked(self.charter_like(original, id, sizes), language.unwrap_or(mail_settings.language));
+            let language = language.unwrap_or(mail_settings.language);
+            let charter = marked(without_nominations(self.charter_like(original, id, sizes), language), language);
             self.create(charter, &voters).await?;
             self.mail.set_mail_settings(id, mail_settings).await?;
             let procedure = original.proceedings().procedure();
             if original.is_meeting() {
-                self.meetings.copy_agenda(original, votes, id, sizes.procedure(procedure)).await?;
+                let adapt = move |vote: Charter| without_nominations(vote, language);
+                self.meetings.copy_agenda(original, votes, id, sizes.procedure(procedure), &adapt).await?;
             }
 
             let (definition, terms) = (original.definition(), original.terms());
@@ -112,9 +114,9 @@ impl<'a> Services<'a> {
         Ok(self.organisation.set_logo(logo.as_ref()).await?)
     }
 
-    /// Starts from the whole charter, and removes what would make the organiser wait: dates and trustees.
+    /// Starts from the whole charter as it stands, and removes what would make the organiser wait: dates and trustees.
     fn charter_like(&self, original: &ElectionState, id: ElectionId, sizes: Sizes) -> Charter {
-        let Charter { definition, terms } = original.charter();
+        let Charter { definition, terms } = current_charter(original);
         let secrecy =
             if definition.secrecy == Secrecy::Open { Secrecy::Open } else { self.elections.invitations(id).server_alone() };
         let definition = ElectionDefinition {
@@ -127,8 +129,7 @@ impl<'a> Services<'a> {
             created_by: self.office.to_owned(),
             ..definition
         };
-        // The record of the nominations names real members, so it stays behind.
-        Charter { definition, terms: sizes.terms(terms.with_key_terms_of(&Terms::default()).with_nominations(None)) }
+        Charter { definition, terms: sizes.terms(terms.with_key_terms_of(&Terms::default())) }
     }
 
     async fn create(&self, charter: Charter, voters: &[Voter]) -> Result<(), Problem> {

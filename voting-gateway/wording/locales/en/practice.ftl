@@ -1,5 +1,7 @@
 # The title of a practice's copy of an election or a meeting.
 practice-title = PRACTICE: { $title }
+# It takes a place on the ballot that is kept for nominees.
+practice-nominee = Invented nominee { $number }
 
 # The banner on every page of a practice.
 practice-name = Practice

@@ -1,4 +1,5 @@
 practice-title = SIMULACRO: { $title }
+practice-nominee = Candidatura ficticia { $number }
 
 practice-name = Simulacro
 practice-banner = Aquí nada cuenta y ningún miembro recibe correos.

@@ -1,4 +1,5 @@
 practice-title = ESSAI : { $title }
+practice-nominee = Candidature fictive { $number }
 
 practice-name = Essai
 practice-banner = Rien ne compte ici, et aucun membre ne reçoit d’e-mail.

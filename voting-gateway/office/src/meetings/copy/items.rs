@@ -13,15 +13,23 @@ use crate::jobs;
 use crate::meetings::service::Meetings;
 use crate::problem::Problem;
 
+/// Changes the charter of each vote that is copied.
+pub(crate) type Adaptation<'a> = dyn Fn(Charter) -> Charter + Sync + 'a;
+
 impl Meetings {
     /// Sets up the items one after the other, which gives them their order.
-    pub(super) async fn copy_items(&self, items: &[Item], meeting: ElectionId) -> Result<Vec<CopyNote>, Problem> {
+    pub(super) async fn copy_items(
+        &self,
+        items: &[Item],
+        meeting: ElectionId,
+        adapt: &Adaptation<'_>,
+    ) -> Result<Vec<CopyNote>, Problem> {
         let mut notes = Vec::new();
         for item in items {
             let id = id_in(meeting, item.id());
             let (title, found) = match item {
                 Item::Topic(topic) => (&topic.title, self.copy_topic(topic, meeting, id).await?),
-                Item::Vote(vote) => (&vote.definition().title, self.copy_vote(vote, meeting, id).await?),
+                Item::Vote(vote) => (&vote.definition().title, self.copy_vote(vote, meeting, id, adapt).await?),
             };
             notes.extend(
                 found
@@ -48,8 +56,14 @@ impl Meetings {
         Ok(notes)
     }
 
-    async fn copy_vote(&self, earlier: &ElectionState, meeting: ElectionId, id: ItemId) -> Result<Vec<CopyNote>, Problem> {
-        let (Charter { definition, terms }, mut notes) = (current_charter(earlier), Vec::new());
+    async fn copy_vote(
+        &self,
+        earlier: &ElectionState,
+        meeting: ElectionId,
+        id: ItemId,
+        adapt: &Adaptation<'_>,
+    ) -> Result<Vec<CopyNote>, Problem> {
+        let (Charter { definition, terms }, mut notes) = (adapt(current_charter(earlier)), Vec::new());
         if !earlier.vote().is_some_and(VoteState::is_prepared) {
             let message = format!("“{}” was edited during the earlier meeting. Check its wording.", definition.title);
             notes.push(CopyNote::new(CopyNoteKind::Reworded, message));

@@ -81,7 +81,7 @@ impl Meetings {
             let announced = Announced::of(earlier, self.ledgers.votes_of(earlier));
             let place = place.map_or(announced.place.as_str(), str::trim);
             self.copy_place_and_rules(earlier.proceedings().procedure(), id, place).await?;
-            let on_items = self.copy_items(&announced.items, id).await?;
+            let on_items = self.copy_items(&announced.items, id, &std::convert::identity::<Charter>).await?;
             copied.notes = self.copy_roll(earlier, id, member_list).await?;
             let copy = self.current(id)?;
             copied.notes.extend(self.notes_on_groups(earlier, &announced, &copy).await?);

@@ -8,6 +8,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::announced::Announced;
+use super::items::Adaptation;
 use crate::meetings::service::Meetings;
 use crate::problem::Problem;
 
@@ -19,10 +20,11 @@ impl Meetings {
         votes: Vec<Arc<ElectionState>>,
         id: ElectionId,
         procedure: Procedure,
+        adapt: &Adaptation<'_>,
     ) -> Result<(), Problem> {
         let announced = Announced::of(original, votes);
         self.copy_place_and_rules(procedure, id, &announced.place).await?;
-        self.copy_items(&announced.items, id).await.map(drop)
+        self.copy_items(&announced.items, id, adapt).await.map(drop)
     }
 
     /// Removes the files that this gateway does not have from a charter.
