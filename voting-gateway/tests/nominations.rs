@@ -157,6 +157,22 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_who_has_lost_the_call_gets_it_again() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    assert!(election.mail_link("2").await.unwrap_err().has_code("wrong_phase"), "nobody has been mailed yet");
+    election.nominations().mail().await.unwrap();
+    election.mail_link("2").await.unwrap();
+    club.client().request_links("ben@example.org").await.unwrap();
+    let calls = async || {
+        let outbox = club.get("/outbox").await;
+        let is_call = |mail: &&Value| mail["to"] == "ben@example.org" && mail["subject"].as_str().unwrap().contains("nominations");
+        (outbox["mails"].as_array().unwrap().iter().filter(is_call).count() == 3).then_some(())
+    };
+    until("the call, and twice again", calls).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_question_without_candidates_cannot_be_announced() {
     let club = Club::start().await;
     let election = club.call(Draft::new("Board"), json!({})).await;

@@ -128,15 +128,15 @@ impl Helpdesk {
 
     /// Says how a voter's link can get to them.
     pub(super) async fn way_to(&self, election: &ElectionState, voter: &Voter) -> Result<CardLink, Problem> {
-        let can_send = self.mail.can_send().await?;
+        let (can_send, has_called) = (self.mail.can_send().await?, self.mail.call_of_draft(election).await?.is_some());
         Ok(match election.phase() {
             _ if voter.key.is_some() => CardLink::OwnKey,
             Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled => CardLink::Over,
             _ if election.frozen_roll().is_some() => CardLink::Frozen,
-            Phase::Draft | Phase::Ready => CardLink::NotAnnounced,
+            Phase::Draft | Phase::Ready if !has_called => CardLink::NotAnnounced,
             _ if !can_send => CardLink::NoMailServer,
             _ if voter.mail_address().is_none() => CardLink::NoAddress,
-            Phase::Scheduled | Phase::Open => CardLink::Mailable,
+            Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open => CardLink::Mailable,
         })
     }
 

@@ -1,7 +1,8 @@
 //! Sends a voter's invitation again, at anybody's request.
 //!
 //! The mail goes only to the address on the roll, and the caller never learns whether there is one. An organiser who has mailed
-//! no links may want voters to sign in instead, so nothing is sent for such an election.
+//! no links may want voters to sign in instead, so nothing is sent for such an election. A draft has no invitation yet, but
+//! its call for nominations has the same link, so that is sent instead.
 
 use std::sync::Arc;
 
@@ -11,7 +12,7 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
-use super::queue::Mailing;
+use super::queue::{Mailing, MailingState};
 use super::service::Mail;
 use super::template::Kind;
 use super::{Letter, compose};
@@ -29,6 +30,9 @@ const fn takes_votes(phase: Phase) -> bool {
 impl Mail {
     /// Checks that an election's links can be sent again. The answer depends on no voter.
     pub async fn check_can_resend(&self, election: &ElectionState) -> Result<(), Problem> {
+        if self.call_of_draft(election).await?.is_some() && self.can_send().await? {
+            return Ok(());
+        }
         if !takes_votes(election.phase()) {
             return Err(Problem::new(Code::WrongPhase, format!("the election is {}", election.phase())));
         }
@@ -39,6 +43,14 @@ impl Mail {
     /// Whether the organiser has mailed invitations. Until then, no mail that others can cause may have a member's link.
     pub(crate) async fn has_mailed_links(&self, election: ElectionId) -> Result<bool, StoreError> {
         Ok(self.last_invitation(election).await?.is_some())
+    }
+
+    /// Returns the call for nominations that a draft's members were mailed, unless it was stopped.
+    pub(crate) async fn call_of_draft(&self, election: &ElectionState) -> Result<Option<Mailing>, StoreError> {
+        if !matches!(election.phase(), Phase::Draft | Phase::Ready) {
+            return Ok(None);
+        }
+        Ok(self.last_call(election.id()).await?.filter(|call| call.state != MailingState::Stopped))
     }
 
     /// Queues the invitation for the voters at this address. It works in the background, or its duration would give them away.
@@ -91,14 +103,18 @@ impl Mail {
         let has_link =
             |voter: &Voter| voter.key.is_none() && voter.mail_address().is_some() && (is_ordered || voter.undeliverable.is_none());
         let voter = self.rolls.voter(election, label).await?.filter(has_link);
-        let (words, language, reply_to) = match self.last_invitation(election).await? {
+        let (Some(voter), Some(election)) = (voter, self.ledgers.chains().election(election)) else { return Ok(None) };
+        let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
+        if let Some(call) = self.call_of_draft(&election).await? {
+            let letter = self.call_letter((&election, &secret), &voter, &call.words, call.language, false).await?;
+            return Ok(Some(Letter { reply_to: letter.reply_to.clone().or(call.reply_to), ..letter }));
+        }
+        let (words, language, reply_to) = match self.last_invitation(election.id()).await? {
+            _ if !takes_votes(election.phase()) => return Ok(None),
             Some(invitation) => (Some(invitation.words), invitation.language, invitation.reply_to),
-            None if is_ordered => (None, self.mail_settings(election).await?.language, None),
+            None if is_ordered => (None, self.mail_settings(election.id()).await?.language, None),
             None => return Ok(None),
         };
-        let election = self.ledgers.chains().election(election).filter(|election| takes_votes(election.phase()));
-        let (Some(voter), Some(election)) = (voter, election) else { return Ok(None) };
-        let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
         let letter = compose::letter(self, (&election, &secret), &voter, Kind::Invitation, words.as_ref(), language).await?;
         Ok(Some(Letter { reply_to: letter.reply_to.clone().or(reply_to), ..letter }))
     }
