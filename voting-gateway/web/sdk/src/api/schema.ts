@@ -396,7 +396,8 @@ export interface paths {
         /**
          * Sign in with a voting link
          * @description Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
-         *     replaced. Voters whose keys were generated offline send a key proof instead.
+         *     replaced. Voters whose keys were generated offline send a key proof instead. An election that replaces another also takes
+         *     that one's codes.
          */
         post: operations["enterByLink"];
         delete?: never;
@@ -454,6 +455,28 @@ export interface paths {
         put?: never;
         /** Sign out everywhere */
         post: operations["logoutEverywhere"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/auth/lost-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send all of a voter's links again
+         * @description For somebody who has lost their code, and need not know the election. Mails the invitation of each current election and
+         *     meeting that has this address on its roll, and whose invitations were mailed. The response is the same if there is none.
+         *     It works three times for an address, and then once in four hours.
+         */
+        post: operations["resendAllLinks"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1032,6 +1055,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/corrections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Correct a typo
+         * @description For those who run an election, a meeting or one of its votes, from the announcement until voting closes. The correction is
+         *     public, and stands beside the original words. Ballots stay valid, so a change of meaning needs a replacement instead. Nobody
+         *     is mailed: see `POST /elections/{id}/mailings/news`. Repeating the request changes nothing.
+         */
+        post: operations["correctWording"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/credentials": {
         parameters: {
             query?: never;
@@ -1337,8 +1382,8 @@ export interface paths {
          * Hand out one voter's link
          * @description For those who run the election or meeting, such as at its door. Returns the access code and the link that the voter already
          *     has, to show or to print. Whoever sees them can vote in that voter's place, so each call is in the audit log, under
-         *     an id that does not name the voter. It is refused with `own_key` if their key was made offline, and with `roll_frozen`
-         *     once the roll is frozen. It also takes the label of a meeting's representative.
+         *     an id that does not name the voter, and on the voter's card. It is refused with `own_key` if their key was made offline, and
+         *     with `roll_frozen` once the roll is frozen. It also takes the label of a meeting's representative.
          */
         post: operations["handOutLink"];
         delete?: never;
@@ -1418,6 +1463,28 @@ export interface paths {
          *     also has its notice and its calendar entry, whatever the text.
          */
         post: operations["sendMailing"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/mailings/news": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Tell the voters of a correction or a cancellation
+         * @description For those who run the election or meeting. Mails everybody who has an address, with the standard text and without a voting
+         *     link. It lists all corrections so far, or gives the reason for the cancellation. Once a replacement is announced, send its
+         *     invitation instead.
+         */
+        post: operations["tellVoters"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1633,6 +1700,282 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/nominations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose a candidate or a motion
+         * @description For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
+         *     accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
+         */
+        post: operations["proposeNomination"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close nominations
+         * @description For those who run the election, once the deadlines have passed and every nomination that is `ready` is decided. It applies
+         *     the rule for too few candidates, and puts the record's hash into the charter. It cannot be undone. After a failure, repeat it.
+         */
+        post: operations["closeNominations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/letters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the call for nominations as letters
+         * @description For those who run the election. Paged. There is one for each member whom mail does not reach, or for everybody if the server
+         *     sends no mail. Keep them secret: anyone with a member's link can nominate and vote in their place.
+         */
+        get: operations["listNominationLetters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mail the call for nominations
+         * @description For those who run the election. Each member gets it in their language, with the link that they will vote with. A repetition
+         *     reaches only those who have missed it, unless the call has changed.
+         */
+        post: operations["mailNominationCall"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/members": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find a member to propose
+         * @description For members who may propose, and those who run the election. It searches names only, and shows no address.
+         */
+        get: operations["findNominees"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the record of nominations
+         * @description For those who run the election, once nominations are closed. Its hash is the `nominations_hash` of the election, or of the
+         *     meeting's votes. It names supporters and refused nominees, and is erased with the election.
+         */
+        get: operations["getNominationRecord"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Change a nomination's words
+         * @description For its nominee, the proposer of a motion, and those who run the election. Any change to a motion voids its support.
+         */
+        put: operations["rewordNomination"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/consent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Accept or decline a nomination
+         * @description For its nominee. Those who run the election record an answer that came on paper.
+         */
+        put: operations["answerNomination"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Admit or refuse a nomination
+         * @description For those who run the election, until nominations are closed. Admitting puts a candidate on the ballot, with statement and
+         *     photo, and makes a motion a question or a vote. The nominee and the proposer get a mail.
+         */
+        post: operations["decideNomination"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hand out a nominee's link
+         * @description For those who run the election, if the nominee is no member. Whoever has the link can answer in their place.
+         */
+        post: operations["handOutNomineeLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a nominee's photo
+         * @description For whoever sees the nomination.
+         */
+        get: operations["getNomineePhoto"];
+        /**
+         * Set a nominee's photo
+         * @description For the nominee, five times a minute, and for those who run the election. The body is a JPEG, PNG or WebP picture of up to
+         *     20 MB, whatever its content type. It is stored as a small JPEG without metadata.
+         */
+        put: operations["setNomineePhoto"];
+        post?: never;
+        /**
+         * Remove a nominee's photo
+         * @description For the nominee, and for those who run the election.
+         */
+        delete: operations["removeNomineePhoto"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/support": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Support a nomination, or stop supporting it
+         * @description For members, until it is admitted. Those who run the election record support that came on paper. It is safe to repeat.
+         */
+        put: operations["supportNomination"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/nominations/{number}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Withdraw a nomination
+         * @description For its proposer until the nominee has answered, and for those who run the election. It cannot be undone, but the same
+         *     can be proposed again.
+         */
+        post: operations["withdrawNomination"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/open": {
         parameters: {
             query?: never;
@@ -1819,6 +2162,39 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/practice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get one's own practice of an election
+         * @description For those who run the election or meeting. Responds with `no_practice` if the caller has none.
+         */
+        get: operations["findPractice"];
+        put?: never;
+        /**
+         * Start a practice
+         * @description For those who run the election or meeting, in any phase. Starts a second gateway in memory, at `/practice/ID` below this
+         *     one, and opens a marked copy with invented voters there. That gateway has this API, but its own genesis, accounts and
+         *     outbox. It takes only the changes that run its elections and meetings. Nothing is written to the real ledger.
+         *
+         *     The practice replaces the caller's earlier one of this election. It ends after four hours, or when this gateway stops. A
+         *     gateway holds four at a time, and no other gateway of its network knows them.
+         */
+        post: operations["startPractice"];
+        /**
+         * End one's own practice of an election
+         * @description For those who run the election or meeting. It also succeeds if the caller has none.
+         */
+        delete: operations["endPractice"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/prolong": {
         parameters: {
             query?: never;
@@ -1903,8 +2279,8 @@ export interface paths {
          * @description For those who run the election. Fixes the definition and the roll. If it has other trustees than the server, the first call starts the key
          *     ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
          *     publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
-         *     `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll` or
-         *     `invalid_definition`.
+         *     `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll`,
+         *     `nominations_open`, `too_few_candidates` or `invalid_definition`. Publishing a replacement cancels the election that it replaces.
          */
         post: operations["publishElection"];
         delete?: never;
@@ -1954,6 +2330,32 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/replacement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set up a replacement
+         * @description For those who run the election, from its announcement until it is counted, and after its cancellation. Returns a draft with
+         *     the same questions, corrected and without withdrawn candidates, and the same rules, roll, groups, team, visibility and mail
+         *     settings. It gets a key of its own, for which invited trustees must send theirs again. `replaces.notes` lists what needs
+         *     attention.
+         *
+         *     Publishing the draft cancels the earlier election, whose ballots then do not count. Its links and access codes admit the
+         *     same voters to the new one. An election has one replacement: repeating the request returns it, until it is deleted.
+         */
+        post: operations["createReplacement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/results": {
         parameters: {
             query?: never;
@@ -1973,6 +2375,28 @@ export interface paths {
         get: operations["getResults"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/roll/add": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add one member to a roll
+         * @description For those who run the election. Copies the member from the member list. Once the election is announced, it makes a request
+         *     for late voters instead, which a second person must approve. If invitations were mailed, the approval also mails this
+         *     member's. A member who is on the roll, or in a request that waits, is not added again.
+         */
+        post: operations["addMemberToRoll"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2363,6 +2787,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/voters/{label}/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mail one voter their link
+         * @description For those who run the election, from its announcement to its end. Queues the invitation for this voter alone, even if
+         *     their address has failed before. Their card shows what becomes of it. One voter gets at most five such mails an hour.
+         */
+        post: operations["mailLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/withdrawals": {
         parameters: {
             query?: never;
@@ -2521,7 +2966,8 @@ export interface paths {
         /**
          * Get the default mail templates
          * @description For everyone who is signed in. Returns each template with its placeholders. Those who run an election can name it as
-         *     `election`: after a restore that may have lost ballots, its reminder says so.
+         *     `election`: after a restore that may have lost ballots, its reminder says so, and the invitation of a replacement asks voters
+         *     to vote again.
          */
         get: operations["getMailWords"];
         put?: never;
@@ -3567,7 +4013,8 @@ export interface paths {
         put?: never;
         /**
          * Import the member list
-         * @description For administrators. The file replaces the whole list, atomically. If any line is invalid, nothing changes. No roll changes.
+         * @description For administrators. The file replaces the whole list, atomically, including members who were added or changed on their own.
+         *     If any line is invalid, nothing changes. No roll changes.
          */
         post: operations["importMembers"];
         /**
@@ -3652,6 +4099,59 @@ export interface paths {
          * @description For organisers and administrators.
          */
         get: operations["getMemberSummary"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/members/{label}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get one member
+         * @description For organisers and administrators. The label is the member number, or the e-mail address of a member who has none.
+         */
+        get: operations["getMember"];
+        /**
+         * Add or replace one member
+         * @description For administrators. The details are checked like a line of an import, and replace all that the list says about the member.
+         *     A request that changes nothing writes nothing, so it is safe to repeat. Changes to different members never undo each other.
+         *     Another `number` renumbers the member, and rolls go on knowing them by the old one. No roll changes. The next import
+         *     replaces the whole list, this member included.
+         */
+        put: operations["putMember"];
+        post?: never;
+        /**
+         * Remove one member
+         * @description For administrators. Rolls keep their copies. To clear the server's files of the member too, erase them instead.
+         */
+        delete: operations["removeMember"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/members/{label}/card": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a member's card
+         * @description For organisers and administrators. For each current election and meeting that the caller runs, it says whether the person
+         *     is on its roll, what was sent to them, and who has seen their code. It also takes a former member number, an address that
+         *     only one member has, or the label of a voter who is in no member list.
+         */
+        get: operations["getMemberCard"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3859,6 +4359,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/nominations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the calls for nominations that are open to the caller
+         * @description For everyone who is signed in. Lists the drafts and meetings that have the caller on their roll, until the last deadline.
+         */
+        get: operations["listOpenCalls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/organisation": {
         parameters: {
             query?: never;
@@ -3917,8 +4437,8 @@ export interface paths {
         get: operations["getLogo"];
         /**
          * Set the logo
-         * @description For administrators. The body is a PNG, JPEG or WebP picture, whatever its content type. It is laid on white, scaled down
-         *     to fit 960 by 320 pixels, and stored as a JPEG.
+         * @description For administrators. The body is a PNG, JPEG or WebP picture, whatever its content type. It is scaled down to fit 960 by
+         *     320 pixels, and stored as a JPEG. What is transparent becomes white, or dark if the logo is white.
          */
         put: operations["setLogo"];
         post?: never;
@@ -4077,6 +4597,72 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/practice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Describe this practice
+         * @description Only within a practice, for its organisers.
+         */
+        get: operations["getPractice"];
+        put?: never;
+        post?: never;
+        /**
+         * End this practice
+         * @description Only within a practice, for its organisers. Everything in it is gone.
+         */
+        delete: operations["leavePractice"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/practice/sign-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in to this practice
+         * @description Only within a practice. Its key signs in as either of two invented administrators. A real gateway responds with
+         *     `no_practice`.
+         */
+        post: operations["enterPractice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/practice/simulation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Let the simulated voters take part
+         * @description Only within a practice, for its organisers. All invented voters but one check in to the meeting, and vote in whatever is
+         *     open, now or later. The response comes once they have done so, or after 25 seconds. Nobody votes twice.
+         */
+        post: operations["simulateVoters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/retention": {
         parameters: {
             query?: never;
@@ -4094,6 +4680,27 @@ export interface paths {
          * @description For administrators. It also applies to elections that have already finished, but erases none in the first 24 hours.
          */
         put: operations["setRetention"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/today": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what needs the caller
+         * @description For organisers and administrators. Covers the elections and meetings that the caller runs: requests to approve, mail that
+         *     has not arrived, and steps that wait for a person. Administrators also get the server's troubles.
+         */
+        get: operations["getToday"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -4648,6 +5255,19 @@ export interface components {
             voters: number;
         };
         /**
+         * CalledPost
+         * @description A question that candidates are wanted for.
+         */
+        CalledPost: {
+            /**
+             * Format: uint16
+             * @description The index of the question, from 0.
+             */
+            question: number;
+            /** @description In a meeting, the id of the vote. */
+            vote?: string;
+        };
+        /**
          * Cancel
          * @description A request to cancel an election.
          */
@@ -4710,6 +5330,105 @@ export interface components {
              * @description The direct sum from the ballots: weighted votes, scores or first preferences.
              */
             votes: number;
+        };
+        /**
+         * CardElection
+         * @description Where a person stands in one election or meeting. Exactly one of `voter` and `missing` is present.
+         */
+        CardElection: {
+            /** @description The id of the election or meeting. */
+            id: string;
+            /** @description Whether it is a meeting. */
+            is_meeting: boolean;
+            /** @description How they can be added, if they are not on its roll. */
+            missing?: components["schemas"]["CardMissing"] & unknown;
+            /** @description draft, ready, scheduled, open, closed, tallied, published or cancelled. */
+            phase: string;
+            /** @description Its title. */
+            title: string;
+            /** @description Their entry on its roll. */
+            voter?: components["schemas"]["CardVoter"] & unknown;
+        };
+        /**
+         * CardEvent
+         * @description Something that was done to get a voter's link to them, or a mail that they were sent.
+         */
+        CardEvent: {
+            /** @description When it happened, or when a mail reached its state. */
+            at: string;
+            /** @description The organiser who did it. */
+            by?: string;
+            /** @description The address of a mail. */
+            email?: string;
+            /** @description What it was. */
+            kind: components["schemas"]["CardEventKind"] & unknown;
+            /** @description Why a mail was refused, came back, or is delayed. */
+            reason?: string;
+            /** @description The state of a mail: `sent`, `refused`, `waiting`, or the reason for skipping the voter, as a mailing gives it. */
+            state?: string;
+        };
+        /**
+         * @description What an event on a member's card is.
+         * @enum {string}
+         */
+        CardEventKind: "invitation" | "reminder" | "correction" | "result" | "link-sent" | "link-requested" | "code-shown" | "letter-printed" | "link-replaced" | "other";
+        /**
+         * @description How a voter's link can get to them. The first that applies is given.
+         * @enum {string}
+         */
+        CardLink: "own-key" | "over" | "frozen" | "not-announced" | "no-mail-server" | "no-address" | "mailable";
+        /**
+         * CardMissing
+         * @description How somebody who is not on a roll can be added to it.
+         */
+        CardMissing: {
+            /** @description The person who made that request. */
+            asked_by?: string;
+            /** @description Whether anybody can still be added. */
+            can_be_added: boolean;
+            /** @description Whether that takes a public reason, and a second organiser's approval. */
+            needs_approval: boolean;
+            /**
+             * Format: uint32
+             * @description The number of the request for late voters that names them, and waits for approval.
+             */
+            request?: number;
+        };
+        /**
+         * CardVoter
+         * @description A person's entry on a roll, and what was done to get their link to them.
+         */
+        CardVoter: {
+            /** @description What the audit log calls them in this election. Omitted if the election's secret is gone. */
+            audit_id?: string;
+            /** @description The address that this election's mail goes to. */
+            email?: string;
+            /** @description Whether a device of theirs has a certified key. */
+            has_key: boolean;
+            /** @description Whether every question is for a group that they are not in. */
+            has_no_question: boolean;
+            /** @description Whether a ballot was cast for them, online or on paper. Omitted until voting opens, after a cancellation, and for a meeting. */
+            has_voted?: boolean;
+            /** @description The mails to them, and each time that their code was handed out or replaced. The newest comes first. */
+            history: components["schemas"]["CardEvent"][];
+            /** @description Whether the organisers have marked a letter with their current code as sent. */
+            is_letter_out: boolean;
+            /** @description Whether they are checked in. Only for a meeting that is open. */
+            is_present?: boolean;
+            /** @description Their label on this roll. It differs from the member list's if their number has changed since. */
+            label: string;
+            /** @description The language of their mails and their letter. */
+            language?: string;
+            /** @description How their link can get to them. */
+            link: components["schemas"]["CardLink"] & unknown;
+            /** @description Their name on this roll. */
+            name: string;
+            /** @description The addresses that the member list has otherwise: `email`, `postal` or both. */
+            outdated: components["schemas"]["FactCorrection"][];
+            /** @description The address that this election's letter goes to, with line breaks. */
+            postal?: string;
+            /** @description Why mail does not reach them. */
+            undeliverable?: string;
         };
         /**
          * CastBallot
@@ -5010,6 +5729,14 @@ export interface components {
             publish?: boolean;
         };
         /**
+         * CloseNominations
+         * @description The end of nominations. Every nomination that is `ready` must have been decided.
+         */
+        CloseNominations: {
+            /** @description Closes them although a deadline has not passed. The record shows that. */
+            early?: boolean;
+        };
+        /**
          * ColourShades
          * @description The organisation's colour, adjusted to one theme so that contrast meets WCAG AA. Each is `#rrggbb`.
          */
@@ -5101,6 +5828,11 @@ export interface components {
             min: number;
             /** @description Present if this is a motion. The first option is then for it, the second is against it, and a blank ballot abstains. */
             motion?: boolean;
+            /**
+             * @description Present while it waits for nominations. `options` has the candidates so far, and `max` is 0 if voters may choose them all.
+             *     With `motion`, it only keeps a place for members' motions.
+             */
+            nominated?: boolean;
             /** @description The options. Ballots refer to them by index, from 0. */
             options: components["schemas"]["OptionModel"][];
             /** @description The order in which voters see the options. Ballots and results always use the indexes in `options`. */
@@ -5296,6 +6028,38 @@ export interface components {
             state: components["schemas"]["CopyState"] & unknown;
             /** @description Whether ballots stay pending until they are in the copy. */
             waits: boolean;
+        };
+        /**
+         * CorrectionModel
+         * @description The correction of a typo. The original words stay, and ballots are bound to them.
+         */
+        CorrectionModel: {
+            /** @description When it was made. */
+            at: string;
+            /** @description How that differs from the wording before it. Long passages that stay are shortened with `…`. */
+            changes: components["schemas"]["TextRun"][];
+            /** @description The whole text as it should read. */
+            corrected: string;
+            /** @description Whether voting had begun, so that ballots may have been cast before it. */
+            during_voting: boolean;
+            /** @description The id of the election, meeting or vote that has the typo. */
+            election_id: string;
+            /** @description The organiser's explanation. It may be empty. */
+            note: string;
+            /**
+             * Format: uint16
+             * @description The index of its option, from 0.
+             */
+            option?: number;
+            /** @description Which kind of text it corrects. */
+            place: components["schemas"]["WordingPlace"] & unknown;
+            /**
+             * Format: uint16
+             * @description The index of that text's question, from 0.
+             */
+            question?: number;
+            /** @description The title of that vote, if the correction is listed with its meeting. */
+            vote?: string;
         };
         /**
          * CountedRanking
@@ -5598,6 +6362,8 @@ export interface components {
             contests: components["schemas"]["ContestModel"][];
             /** @description Digest of the chain and the definition. Open ballots are bound to it. */
             context: string;
+            /** @description The corrections of typos, the oldest first. A meeting also lists those of its votes. Show them wherever you show the wording. */
+            corrections?: components["schemas"]["CorrectionModel"][];
             /** @description Name of the office that created the election. */
             created_by: string;
             /** @description Description. */
@@ -5647,6 +6413,8 @@ export interface components {
              * @description The weight of the caller's vote, if they are on the roll.
              */
             my_weight?: number;
+            /** @description The salted hash of the record of the nominations that led to the options, in hex. Ballots are bound to it. */
+            nominations_hash?: string;
             /** @description When it was opened. */
             opened_at?: string;
             /** @description Present if the election allows paper ballots: which ballot counts if somebody votes both ways. */
@@ -5661,6 +6429,15 @@ export interface components {
             reason?: string;
             /** @description The key that certifies voters' keys. A client needs it to compute `context`. */
             registrar: string;
+            /**
+             * @description The id of the newest election that has been announced in this one's place, if the caller may see it. `POST /auth/link` takes
+             *     this election's access codes for that one too.
+             */
+            replaced_by?: string;
+            /** @description The id of the draft that is to replace this election. Only for those who run both. */
+            replacement_draft?: string;
+            /** @description Present if this election replaces another, or will once it is announced. */
+            replaces?: components["schemas"]["ReplacedElection"] & unknown;
             /** @description The restores of the server from a backup while this election was unfinished, the oldest first. Omitted if there are none. */
             restores?: components["schemas"]["RestoreModel"][];
             /** @description The people who may see results before they are published: voters, public or after-close. */
@@ -5735,6 +6512,8 @@ export interface components {
             managed: boolean;
             /** @description The election's phase. */
             phase: string;
+            /** @description The id of the newest election that has been announced in this one's place, if that is in the list too. */
+            replaced_by?: string;
             /**
              * Format: uint64
              * @description Number of voters on the roll.
@@ -5760,6 +6539,11 @@ export interface components {
              */
             voted: number;
         };
+        /**
+         * @description What a mailing tells the voters about their election.
+         * @enum {string}
+         */
+        ElectionNews: "corrected" | "cancelled";
         /**
          * ElectionProofModel
          * @description Proof of an election's state, certified by a quorum of the authorities.
@@ -6150,6 +6934,28 @@ export interface components {
             email: string;
         };
         /**
+         * FoundMember
+         * @description A member who can be proposed.
+         */
+        FoundMember: {
+            /** @description Their member number or a short code, if another member has the same name. */
+            distinction?: string;
+            /** @description An id for this election. It says nothing about them. */
+            id: string;
+            /** @description Their name. */
+            name: string;
+        };
+        /**
+         * FoundMembers
+         * @description The members whose names match a search of at least two letters. It lists up to ten.
+         */
+        FoundMembers: {
+            /** @description The members, in order of name. */
+            members: components["schemas"]["FoundMember"][];
+            /** @description Whether there are more. */
+            more: boolean;
+        };
+        /**
          * Fraction
          * @description A share of the roll.
          */
@@ -6237,6 +7043,8 @@ export interface components {
          * @description The voter whose link is to be handed out.
          */
         HandOutLink: {
+            /** @description Whether it is for a letter to this voter, and not to be shown. The audit log and their card say which. Default: false. */
+            for_letter?: boolean;
             /** @description Their number or address on the roll. */
             label: string;
         };
@@ -7431,6 +8239,8 @@ export interface components {
             number: number;
             /** @description `planned`, `going`, `stopped` or `done`. */
             state: string;
+            /** @description Present in a correction that tells of a typo or of the cancellation. It has no voting link. */
+            tells?: components["schemas"]["ElectionNews"] & unknown;
             /** @description The reason why sending is stalled. A mailing that is `going` resumes by itself. */
             trouble?: string;
         };
@@ -7532,6 +8342,8 @@ export interface components {
             can_be_secret: boolean;
             /** @description When it was closed. */
             closed_at?: string;
+            /** @description The corrections of typos: its own, and then those of its votes. Show them wherever you show the wording. */
+            corrections?: components["schemas"]["CorrectionModel"][];
             /** @description The id of the vote that was called last. */
             current?: string;
             /** @description Description. */
@@ -7801,11 +8613,26 @@ export interface components {
             warning?: components["schemas"]["SecrecyWarning"] & unknown;
         };
         /**
+         * MemberCard
+         * @description Where one person stands in the elections and meetings that the caller runs. It has no access code, and never says how they
+         *     voted.
+         */
+        MemberCard: {
+            /** @description The open elections and meetings first, then the announced ones, then drafts that have voters. */
+            elections: components["schemas"]["CardElection"][];
+            /** @description Their label in the member list, or else on a roll. */
+            label: string;
+            /** @description Their entry in the member list. Omitted for a voter who is only on a roll. */
+            member?: components["schemas"]["MemberRecord"] & unknown;
+            /** @description Name. It may be empty. */
+            name: string;
+        };
+        /**
          * MemberChanges
          * @description How a new member list differs from the one before it.
          */
         MemberChanges: {
-            /** @description Those whose details or groups differ. */
+            /** @description Those whose details or groups differ. The fact `number` says that the file has a number which they had before. */
             changed: components["schemas"]["ChangedMembers"] & unknown;
             /** @description The new list's groups. */
             columns: components["schemas"]["GroupColumn"][];
@@ -7822,6 +8649,37 @@ export interface components {
              * @description Number of members on the new list.
              */
             total: number;
+            /**
+             * @description Those of `changed` and `left` who were added or edited on their own since the last import. This import undoes that.
+             *     Omitted if there are none.
+             */
+            undone?: components["schemas"]["ChangedMembers"] & unknown;
+        };
+        /**
+         * MemberDetails
+         * @description All that the member list says about a member. It replaces what was there, so an omitted field is cleared.
+         */
+        MemberDetails: {
+            /** @description E-mail address. Default: the label in the path, if that is an address. */
+            email?: string;
+            /**
+             * @description The groups that the member is in. A column or a value that the list lacks is added to it.
+             * @default []
+             */
+            groups: components["schemas"]["MemberGroup"][];
+            /** @description The member's language, such as `de`. */
+            language?: string;
+            /** @description Name. */
+            name?: string;
+            /**
+             * @description The member number. Default: the label in the path, unless that is an e-mail address. If it is empty, the member is known
+             *     by their address.
+             */
+            number?: string;
+            /** @description Postal address, with line breaks. */
+            postal?: string;
+            /** @description Weight of their ballot, as a decimal number such as `12.5`. Default: 1. */
+            weight?: string;
         };
         /**
          * MemberErased
@@ -7921,6 +8779,34 @@ export interface components {
             next?: string;
         };
         /**
+         * MemberRecord
+         * @description A member of the member list.
+         */
+        MemberRecord: {
+            /** @description When they were last added or changed on their own. Omitted if an import has come since. */
+            edited_at?: string;
+            /** @description E-mail address, if they have one. */
+            email?: string;
+            /** @description The labels that they had before, the latest first. Rolls that were filled then still know them by these. */
+            former_labels: string[];
+            /** @description The groups that the member is in. */
+            groups: components["schemas"]["MemberGroup"][];
+            /** @description What identifies the member: their number, or else their e-mail address. */
+            label: string;
+            /** @description The member's language. */
+            language?: string;
+            /** @description Name. It may be empty. */
+            name: string;
+            /** @description The member number, if they have one. */
+            number?: string;
+            /** @description Postal address, with line breaks. */
+            postal?: string;
+            /** @description Changes whenever the member's details or groups do. Send it as `If-Match`, in quotes, to overwrite nobody else's change. */
+            version: string;
+            /** @description Weight of their ballot, as a decimal number such as `12.5`. */
+            weight: string;
+        };
+        /**
          * MemberReview
          * @description How a file was read, and what importing it as the member list would change.
          */
@@ -7929,6 +8815,23 @@ export interface components {
             changes?: components["schemas"]["MemberChanges"] & unknown;
             /** @description How the file was read. */
             reading: components["schemas"]["ListReading"] & unknown;
+        };
+        /**
+         * MemberSaved
+         * @description The outcome of adding or replacing a member.
+         */
+        MemberSaved: {
+            /** @description Whether the request changed the list. */
+            has_changed: boolean;
+            /** @description Whether the list did not have them before. */
+            is_new: boolean;
+            /** @description The member as they are now. */
+            member: components["schemas"]["MemberRecord"] & unknown;
+            /**
+             * @description The caller's current elections and meetings that still have an address which this request has changed. No roll changes by
+             *     itself: correct the voter there.
+             */
+            outdated_rolls: components["schemas"]["OutdatedRoll"][];
         };
         /**
          * MemberStep
@@ -7949,14 +8852,14 @@ export interface components {
         MemberSummary: {
             /** @description The columns that make groups. */
             columns: components["schemas"]["GroupColumn"][];
-            /** @description When the list was imported. Omitted if there is none. */
+            /** @description When the list was imported, or got its first member without an import. Omitted if there is none. */
             imported_at?: string;
             /**
              * Format: uint64
              * @description Number of members.
              */
             total: number;
-            /** @description Changes with every import. It is `none` if there is no list. */
+            /** @description Changes whenever the list does. It is `none` if there is no list. */
             version: string;
         };
         /**
@@ -8267,6 +9170,11 @@ export interface components {
              *     abstains. Without `options`, they are For and Against.
              */
             motion?: boolean;
+            /**
+             * @description Whether its candidates are to come from nominations. It then needs no options yet, and cannot be put to the vote. With
+             *     `motion`, it only keeps a place in an election for members' motions, which get its rules.
+             */
+            nominated?: boolean;
             /** @description The options. */
             options: components["schemas"]["OptionModel"][];
             /** @description The order in which voters see the options. Default: `listed`. */
@@ -8322,6 +9230,28 @@ export interface components {
             secret_key?: string;
             /** @description Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off. */
             wait?: boolean;
+        };
+        /**
+         * NewCorrection
+         * @description A request to correct a typo.
+         */
+        NewCorrection: {
+            /** @description The whole text as it should read. */
+            corrected: string;
+            /** @description An explanation. It is public. */
+            note?: string;
+            /**
+             * Format: uint16
+             * @description The index of its option, from 0, if it is an option's name or description.
+             */
+            option?: number;
+            /** @description Which kind of text has the typo. */
+            place: components["schemas"]["WordingPlace"] & unknown;
+            /**
+             * Format: uint16
+             * @description The index of its question, from 0. A title and a description have none.
+             */
+            question?: number;
         };
         /**
          * NewCredential
@@ -8534,6 +9464,31 @@ export interface components {
             trustees?: components["schemas"]["NewSealing"] & unknown;
         };
         /**
+         * NewNomination
+         * @description A proposal of a candidate or a motion.
+         *
+         *     The candidate is the proposer, unless `member`, `label` or `email` names somebody else. Whoever proposes themselves has accepted.
+         */
+        NewNomination: {
+            /** @description The address of a candidate who is no member. The office may leave it empty. */
+            email?: string;
+            /** @description For the office: the candidate's label on the roll. */
+            label?: string;
+            /** @description The `id` of a member who was found by name. */
+            member?: string;
+            /** @description The motion's title, or the name of a candidate whose name is not on the roll. */
+            name?: string;
+            /**
+             * Format: uint16
+             * @description The number of the post. Without it, this is a motion.
+             */
+            post?: number;
+            /** @description For the office: the label of the member who proposed it on paper. It is empty if nobody did, as with a committee's candidate. */
+            proposer?: string;
+            /** @description The motion's wording, or the statement of somebody who proposes themselves. */
+            text?: string;
+        };
+        /**
          * NewPasskey
          * @description A passkey to add.
          */
@@ -8568,6 +9523,19 @@ export interface components {
             roles: components["schemas"]["Role"][];
         };
         /**
+         * NewPractice
+         * @description A request for a practice.
+         */
+        NewPractice: {
+            /** @description The language of the word that marks the copy's title, such as `de`. By default it is that of the original's mails. */
+            language?: string;
+            /**
+             * Format: uint32
+             * @description The number of invented voters, from 4 to 60. The default is 24.
+             */
+            voters?: number;
+        };
+        /**
          * NewProxy
          * @description A written proxy, or its revocation.
          */
@@ -8584,6 +9552,18 @@ export interface components {
         NewProxyChair: {
             /** @description The number or address of a member, or the label of a representative. Without it, nobody does. */
             holder?: string;
+        };
+        /**
+         * NewReplacement
+         * @description A request to replace an election.
+         */
+        NewReplacement: {
+            /** @description Let no old link or access code into the replacement, such as when they have reached the wrong people. */
+            new_links?: boolean;
+            /** @description The public reason with which the election will be cancelled. It is needed unless that has happened already. */
+            reason?: string;
+            /** @description Cancel the election now. Otherwise it goes on until its replacement is announced. */
+            stop?: boolean;
         };
         /**
          * NewRepresentative
@@ -8758,6 +9738,374 @@ export interface components {
             reason: string;
         };
         /**
+         * NewsMailing
+         * @description A request to tell the voters of a correction or a cancellation.
+         */
+        NewsMailing: {
+            /** @description What to tell them. */
+            tells: components["schemas"]["ElectionNews"] & unknown;
+        };
+        /**
+         * Nomination
+         * @description A candidate or a motion that somebody has proposed.
+         */
+        Nomination: {
+            /** @description The caller's part in it. */
+            mine: components["schemas"]["OwnPart"] & unknown;
+            /** @description The candidate's name on the ballot, or the motion's title. */
+            name: string;
+            /** @description For the office: who stands. Their `at` is the time of their answer. */
+            nominee?: components["schemas"]["NominationParty"] & unknown;
+            /**
+             * Format: uint32
+             * @description Its number, from 1.
+             */
+            number: number;
+            /** @description The SHA-256 of the candidate's photo, if there is one. */
+            photo?: string;
+            /**
+             * Format: uint16
+             * @description The number of the post. Omitted for a motion.
+             */
+            post?: number;
+            /** @description When it was proposed. */
+            proposed_at: string;
+            /** @description Who proposed it. Only the office and the nominee see that. */
+            proposer?: components["schemas"]["NominationParty"] & unknown;
+            /** @description The reason for a refusal. Only the office, the nominee and the proposer see it. */
+            reason?: string;
+            /**
+             * Format: uint32
+             * @description It rises whenever the name, the text or the photo changes.
+             */
+            revision: number;
+            /** @description How far it has come. */
+            status: components["schemas"]["NominationStatus"] & unknown;
+            /**
+             * Format: uint32
+             * @description The number of supporters who count.
+             */
+            support: number;
+            /** @description For the office: the supporters, oldest first. */
+            supporters?: components["schemas"]["NominationParty"][];
+            /** @description The candidate's statement, or the motion's wording. It may be empty. */
+            text: string;
+        };
+        /**
+         * NominationCall
+         * @description A call for nominations. Only the deadline is needed.
+         */
+        NominationCall: {
+            /** @description The last moment to propose, RFC 3339. */
+            deadline: string;
+            /** @description The organiser's own words to the members, up to 2,000 bytes. */
+            message?: string;
+            /** @description The rules for motions, if they differ. They replace `rules` whole. */
+            motion_rules?: components["schemas"]["NominationRules"] & unknown;
+            /**
+             * @description Whether members may propose motions. By default they may if the draft keeps a place for motions, if an earlier call let them,
+             *     or in a meeting without posts.
+             */
+            motions?: boolean;
+            /** @description The questions that candidates are wanted for. Default: all that are marked `nominated`. */
+            posts?: components["schemas"]["CalledPost"][];
+            /** @description The rules. Default: every member may propose and stand, and nobody needs supporters. */
+            rules?: components["schemas"]["NominationRules"] & unknown;
+            /** @description The last moment to accept, to support, and to hand in a statement or a photo. Default: the deadline. */
+            support_deadline?: string;
+        };
+        /**
+         * NominationDecision
+         * @description The office's decision. It can be changed until nominations are closed.
+         */
+        NominationDecision: {
+            /** @description Whether it goes on the ballot. That needs the nominee's consent and enough supporters. */
+            admitted: boolean;
+            /** @description Why it is refused, up to 1,000 bytes. The nominee and the proposer are told. */
+            reason?: string;
+            /**
+             * Format: uint32
+             * @description The `revision` that was examined. If it has changed since, the response is `changed_meanwhile`.
+             */
+            revision?: number;
+        };
+        /**
+         * NominationEntry
+         * @description One fact in the record of nominations. It has either a `salt` and a `text`, or is `erased`.
+         */
+        NominationEntry: {
+            /** @description The hash that it had before it was erased. */
+            erased?: string;
+            /** @description Its salt: 32 bytes in hexadecimal. */
+            salt?: string;
+            /** @description The fact, in English. */
+            text?: string;
+        };
+        /**
+         * NominationLetter
+         * @description The call for nominations as a letter to one member, in their language.
+         */
+        NominationLetter: {
+            /** @description Their access code. */
+            code: string;
+            /** @description The member's label on the roll. */
+            label: string;
+            /** @description Their name. */
+            name: string;
+            /** @description Their postal address, with line breaks. */
+            postal?: string;
+            /** @description The heading. */
+            subject: string;
+            /** @description The whole letter as plain text, with the link and the code. */
+            text: string;
+            /** @description Their link. Omitted if the gateway has no public URL configured. */
+            url?: string;
+        };
+        /**
+         * NominationLetters
+         * @description A page of letters for the members whom mail does not reach.
+         */
+        NominationLetters: {
+            /** @description The letters, in order of name. */
+            letters: components["schemas"]["NominationLetter"][];
+            /** @description The `after` of the next page. */
+            next?: string;
+        };
+        /**
+         * NominationList
+         * @description The nominations of an election or a meeting. It has all that a member needs, who cannot read the draft itself.
+         */
+        NominationList: {
+            /** @description Whether it has been announced. A member's code then also opens `/vote/{id}`. */
+            announced: boolean;
+            /** @description The call. Its `posts` and `motions` are always present, so the office can change it and send it back. */
+            call: components["schemas"]["NominationCall"] & unknown;
+            /** @description When nominations were closed. */
+            closed_at?: string;
+            /** @description The id of the election or the meeting. */
+            election: string;
+            /** @description Whether the deadline was moved after it had passed. */
+            extended: boolean;
+            /** @description What a candidate needs. Present if there are posts. */
+            for_candidates?: components["schemas"]["NominationNeeds"] & unknown;
+            /** @description What a motion needs. Present if members may propose motions. */
+            for_motions?: components["schemas"]["NominationNeeds"] & unknown;
+            /** @description For the office: when the call was last mailed. */
+            mailed_at?: string;
+            /**
+             * Format: uint32
+             * @description For the office: the number of that mailing. `GET /elections/{id}/mailings/{number}` has its progress, but no list has it.
+             */
+            mailing?: number;
+            /** @description Whether the caller runs it. */
+            managed: boolean;
+            /** @description The caller, if they are a member or a nominee. */
+            me?: components["schemas"]["Nominator"] & unknown;
+            /** @description Whether it is a meeting. */
+            meeting: boolean;
+            /**
+             * @description The nominations, oldest first. A member sees their own, those that they support, and all that are `collecting`, `ready` or
+             *     `admitted`. A nominee who is no member sees only their own.
+             */
+            nominations: components["schemas"]["Nomination"][];
+            /** @description Present if closing left an election without a question. It then needs no vote, and cannot be announced as it is. */
+            nothing_to_vote_on?: boolean;
+            /** @description When voting opens, if that is fixed, or when the meeting begins. */
+            opens_at?: string;
+            /** @description The organiser's name. */
+            organiser: string;
+            /** @description The questions that candidates are wanted for. */
+            posts: components["schemas"]["NominationPost"][];
+            /** @description The hash of the record, once they are closed. */
+            record_hash?: string;
+            /** @description How far nominations have come. */
+            stage: components["schemas"]["NominationStage"] & unknown;
+            /** @description Its title. */
+            title: string;
+        };
+        /**
+         * NominationNeeds
+         * @description What a nomination needs, worked out from the rules.
+         */
+        NominationNeeds: {
+            /** @description Whether the caller may propose one now, as a member. */
+            may_propose: boolean;
+            /** @description Whether the caller belongs to those who may stand. It is false for motions. */
+            may_stand: boolean;
+            /**
+             * Format: uint32
+             * @description The number of supporters.
+             */
+            supporters: number;
+            /**
+             * Format: uint32
+             * @description The most words in its statement or wording. White space separates words.
+             */
+            word_limit: number;
+        };
+        /**
+         * NominationParty
+         * @description A proposer, nominee or supporter.
+         */
+        NominationParty: {
+            /** @description When they acted, or when the office recorded it. */
+            at?: string;
+            /** @description For the office: the address of a nominee who is no member. */
+            email?: string;
+            /** @description For the office: a member's label on the roll. */
+            label?: string;
+            /** @description Their name. It may be empty. */
+            name: string;
+            /** @description Whether the office recorded it for them. */
+            on_paper: boolean;
+            /** @description Why a supporter does not count. */
+            uncounted?: components["schemas"]["SupportObstacle"] & unknown;
+        };
+        /**
+         * NominationPost
+         * @description A question that candidates are wanted for.
+         */
+        NominationPost: {
+            /** @description The names on the ballot, with any that the organiser has entered. Without *re-open nominations*. */
+            candidates: string[];
+            /**
+             * Format: uint16
+             * @description Its number in the call, from 1. It never changes.
+             */
+            number: number;
+            /** @description What closing did with it. The office also sees, until then, what closing now would do. */
+            outcome?: components["schemas"]["PostOutcome"] & unknown;
+            /**
+             * Format: uint16
+             * @description The number of seats.
+             */
+            seats: number;
+            /** @description The question. */
+            title: string;
+            /** @description In a meeting, the id of the vote. */
+            vote?: string;
+        };
+        /**
+         * NominationRecord
+         * @description Who proposed, accepted and supported what, and what the office decided. It names people, so only the office gets it.
+         *
+         *     Each entry has a salt and a hash of its own. Erasing a member thus removes their entries, and the rest can still be checked.
+         */
+        NominationRecord: {
+            /** @description The id of the election or the meeting. */
+            election: string;
+            /** @description The entries: the call, and then each nomination with its proposer and its supporters. */
+            entries: components["schemas"]["NominationEntry"][];
+            /** @description The salt of the whole record: 32 bytes in hexadecimal. */
+            salt: string;
+        };
+        /**
+         * NominationRules
+         * @description Who may take part in nominations, and what a nomination needs. Groups are those of the member list.
+         */
+        NominationRules: {
+            /** @description Whether somebody who stands for a post may support other candidates. Default: true. */
+            candidates_may_support?: boolean;
+            /** @description Whether a member may support only one nomination for each post, or only one motion. Default: false. */
+            exclusive_support?: boolean;
+            /** @description The groups that may propose. Default: everyone on the roll. */
+            may_propose?: components["schemas"]["MemberGroup"][];
+            /** @description The groups that may stand. Default: everyone on the roll. */
+            may_stand?: components["schemas"]["MemberGroup"][];
+            /** @description The groups that may support. Default: everyone on the roll. */
+            may_support?: components["schemas"]["MemberGroup"][];
+            /** @description Whether people who are not on the roll may stand. Default: false. */
+            outsiders?: boolean;
+            /** @description The same as a share, in place of `supporters`. */
+            supporter_share?: components["schemas"]["SupporterShare"] & unknown;
+            /**
+             * Format: uint32
+             * @description How many members must support a nomination. Its proposer is the first, and its nominee never counts, so a proposer and a
+             *     seconder are 2. Default: 0.
+             */
+            supporters?: number;
+            /**
+             * @description A group column of the member list, such as `Employer`. Supporters who share a value in it count once, and those without a
+             *     value do not count.
+             */
+            supporters_differ_in?: string;
+            /** @description What happens to a post that has no more candidates than seats. Default: `vote`. */
+            too_few?: components["schemas"]["TooFewCandidates"] & unknown;
+            /**
+             * Format: uint32
+             * @description The most words in a statement or a motion, up to 3,000. Default: 300 for a statement, and 1,000 for a motion.
+             */
+            word_limit?: number;
+        };
+        /**
+         * @description How far nominations have come.
+         * @enum {string}
+         */
+        NominationStage: "proposing" | "supporting" | "deciding" | "closed";
+        /**
+         * @description How far a nomination has come.
+         * @enum {string}
+         */
+        NominationStatus: "proposed" | "collecting" | "ready" | "admitted" | "refused" | "declined" | "withdrawn" | "lapsed";
+        /**
+         * NominationSupport
+         * @description A member's support, or its withdrawal.
+         */
+        NominationSupport: {
+            /** @description Whether they support it. */
+            given: boolean;
+            /** @description For the office: the label of the member who did so on paper. */
+            label?: string;
+            /**
+             * Format: uint32
+             * @description The `revision` that they read. If it has been reworded since, the response is `changed_meanwhile`.
+             */
+            revision?: number;
+        };
+        /**
+         * NominationWords
+         * @description New words for a nomination. What is omitted stays.
+         *
+         *     Any change to a motion voids its support, and so does a nominee's change of their name. Once it is admitted, only the office can
+         *     change a candidate, and nobody a motion.
+         */
+        NominationWords: {
+            /** @description The candidate's name on the ballot, or the motion's title. */
+            name?: string;
+            /** @description The candidate's statement, or the motion's wording. */
+            text?: string;
+        };
+        /**
+         * Nominator
+         * @description The member or nominee who is calling.
+         */
+        Nominator: {
+            /** @description Whether they are on the roll. */
+            member: boolean;
+            /** @description Their name. It may be empty. */
+            name: string;
+        };
+        /**
+         * NomineeConsent
+         * @description A nominee's answer. Declining takes an admitted candidate off the ballot.
+         */
+        NomineeConsent: {
+            /** @description Whether they stand, and agree that their name, statement and photo are published. */
+            accepted: boolean;
+            /** @description For the office: the answer came on paper. */
+            on_paper?: boolean;
+        };
+        /**
+         * NomineeLink
+         * @description The access of a nominee who is no member.
+         */
+        NomineeLink: {
+            /** @description Their bearer token. */
+            token: string;
+            /** @description Their link. Omitted if the gateway has no public URL configured. */
+            url?: string;
+        };
+        /**
          * NoticeCandidate
          * @description A candidate or an option.
          */
@@ -8837,6 +10185,28 @@ export interface components {
             name: string;
             /** @description Its tag, such as `fr`. */
             tag: string;
+        };
+        /**
+         * OpenCall
+         * @description A call for nominations that is open.
+         */
+        OpenCall: {
+            /** @description The next deadline: that for proposals, or else that for support. */
+            deadline: string;
+            /** @description The id of the election or the meeting. */
+            election: string;
+            /** @description Whether it is a meeting. */
+            meeting: boolean;
+            /** @description Its title. */
+            title: string;
+        };
+        /**
+         * OpenCalls
+         * @description The calls for nominations in which a member can still propose or support.
+         */
+        OpenCalls: {
+            /** @description The calls, in the order of their deadlines. */
+            calls: components["schemas"]["OpenCall"][];
         };
         /**
          * OpenTie
@@ -8934,7 +10304,7 @@ export interface components {
         };
         /**
          * OrganisationLogo
-         * @description The stored logo, a JPEG on white.
+         * @description The stored logo, a JPEG without transparency.
          */
         OrganisationLogo: {
             /**
@@ -9051,6 +10421,42 @@ export interface components {
             text: string;
             /** @description Address of the recipient. */
             to: string;
+        };
+        /**
+         * OutdatedRoll
+         * @description A roll that has a member's old address.
+         */
+        OutdatedRoll: {
+            /** @description The id of the election or meeting. */
+            election: string;
+            /** @description The addresses that differ: `email`, `postal` or both. */
+            facts: components["schemas"]["FactCorrection"][];
+            /** @description The member's label on that roll. */
+            label: string;
+            /** @description Its title. */
+            title: string;
+        };
+        /**
+         * OwnPart
+         * @description The caller's part in a nomination, and what they can do now.
+         */
+        OwnPart: {
+            /** @description Whether they can accept it. A nominee can decline until nominations are closed. */
+            may_accept: boolean;
+            /** @description Whether they can change its words or its photo. */
+            may_edit: boolean;
+            /** @description Whether they can give their support, or take it back. */
+            may_support: boolean;
+            /** @description Whether they can take it back as its proposer. */
+            may_withdraw: boolean;
+            /** @description Whether they are its nominee. */
+            nominee: boolean;
+            /** @description The rule that keeps them from supporting it, or their support from counting. */
+            obstacle?: components["schemas"]["SupportObstacle"] & unknown;
+            /** @description Whether they proposed it. */
+            proposer: boolean;
+            /** @description Whether they support it. */
+            supports: boolean;
         };
         /**
          * PairsModel
@@ -9415,6 +10821,67 @@ export interface components {
             v: 1;
         };
         /**
+         * @description What closing nominations does with a post.
+         * @enum {string}
+         */
+        PostOutcome: "contested" | "uncontested" | "unopposed" | "vacant" | "must-extend";
+        /**
+         * @description A way in which a practice differs from its original.
+         * @enum {string}
+         */
+        PracticeDifference: "trustees" | "dates" | "weights" | "groups" | "thresholds" | "files" | "other";
+        /**
+         * PracticeModel
+         * @description A running practice. Its key and links open nothing outside it.
+         */
+        PracticeModel: {
+            /** @description How the copy differs from the original, apart from its title and its voters. */
+            differences: components["schemas"]["PracticeDifference"][];
+            /** @description The id of the copy. */
+            election: string;
+            /** @description When it ends by itself. */
+            ends_at: string;
+            /** @description The digest of its own genesis. */
+            genesis: string;
+            /** @description Its id. Its API and its pages are at `/practice/ID`, below the real gateway. */
+            id: string;
+            /** @description Whether that is a meeting. */
+            is_meeting: boolean;
+            /** @description Whether the simulated voters have been told to take part. */
+            is_simulating: boolean;
+            /** @description The secret with which one signs in to the practice as its organiser. */
+            key: string;
+            /** @description The link that does so in a browser. */
+            organiser_link: string;
+            /** @description The id of the real election or meeting. */
+            original: string;
+            /** @description The copy's title, which marks it as a practice. */
+            title: string;
+            /** @description That address in full. */
+            url: string;
+            /** @description That voter's link, for the organiser's own phone. */
+            voter_link: string;
+            /** @description The name of that one. */
+            voter_name: string;
+            /**
+             * Format: uint32
+             * @description The number of invented voters. One of them is left to the organiser, and the others are simulated.
+             */
+            voters: number;
+        };
+        /**
+         * PracticeSignIn
+         * @description A request to sign in to a practice.
+         */
+        PracticeSignIn: {
+            /** @description With `cli`, the refresh token is in the response instead of a cookie. */
+            client?: string;
+            /** @description The practice's `key`. */
+            key: string;
+            /** @description Whether to sign in as its second organiser, for the steps that take two people. */
+            second?: boolean;
+        };
+        /**
          * @description Whether a member attends.
          * @enum {string}
          */
@@ -9447,7 +10914,7 @@ export interface components {
             detail: string;
             /** @description The errors in individual lines of an uploaded list. */
             errors?: components["schemas"]["LineError"][];
-            /** @description The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition` and `invalid_organisation`. */
+            /** @description The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member` and `invalid_organisation`. */
             field?: string;
             /**
              * Format: uint64
@@ -9656,7 +11123,7 @@ export interface components {
             name: string;
             /** @description Sample values. */
             samples: string[];
-            /** @description Its values, the most frequent first. Empty if it has more than 50, or the request had no window. */
+            /** @description Its values, the most frequent first. Empty if it has more than 50. Without a window, only a status column has them. */
             values: components["schemas"]["ValueCount"][];
         };
         /**
@@ -9763,6 +11230,30 @@ export interface components {
             /** @description The candidates who stand again. `all` without a `contest` repeats the whole vote, unless it offers a run-off. */
             keep: components["schemas"]["RunOffKeep"] & unknown;
         };
+        /**
+         * ReplacedElection
+         * @description The election that another one replaces.
+         */
+        ReplacedElection: {
+            /** @description Its id. Omitted if the caller may not see it. */
+            id?: string;
+            /** @description What to do or to know before announcing the replacement. Empty unless that is a draft. */
+            notes: components["schemas"]["ReplacementNote"][];
+            /** @description Why it was cancelled. Omitted until then, and for outsiders if only the replacement is public. */
+            reason?: string;
+            /**
+             * @description Whether somebody may have seen how that voting stood: its ballots were open, the trustees had begun to unlock them, or its paper
+             *     ballots could be counted.
+             */
+            result_may_be_known: boolean;
+            /** @description Whether voting had begun in it, or in one that it replaced. Voters must then vote again. */
+            was_open: boolean;
+        };
+        /**
+         * @description Something that the organiser of a replacement should know before announcing it.
+         * @enum {string}
+         */
+        ReplacementNote: "counted" | "still-running" | "changed-since" | "own-keys" | "frozen" | "paper" | "proxies" | "new-links";
         /**
          * Representative
          * @description Somebody who may hold proxies in a meeting, and has no vote of their own.
@@ -9962,6 +11453,16 @@ export interface components {
          */
         Role: "voter" | "admin" | "organiser" | "trustee" | "auditor" | "observer";
         /**
+         * RollAddition
+         * @description A member of the member list who is to be added to a roll.
+         */
+        RollAddition: {
+            /** @description Their member number or e-mail address. */
+            member: string;
+            /** @description Why they were not on the roll. It is needed once the election is announced. It becomes public, so leave their name out. */
+            reason?: string;
+        };
+        /**
          * RollEntry
          * @description A member's entry on one roll.
          */
@@ -10102,6 +11603,9 @@ export interface components {
         /**
          * RowFilter
          * @description Selects rows by one column. It does not apply to a sheet without that column.
+         *
+         *     Two filters say which statuses may vote: one keeps those that may, and one leaves out the others. A status that neither names
+         *     gets the warning `statuses_unanswered`.
          */
         RowFilter: {
             /** @description The column's name, or its number from 1. */
@@ -10247,7 +11751,7 @@ export interface components {
             due: components["schemas"]["DueModel"][];
             /**
              * Format: uint8
-             * @description The version of the format that clients and verifiers must understand: 1 or 2.
+             * @description The version of the format that clients and verifiers must understand, from 1.
              */
             format: number;
             /** @description Who could read the ballots. */
@@ -10690,6 +12194,37 @@ export interface components {
             v: 1;
         };
         /**
+         * @description A rule that stands against somebody's support.
+         * @enum {string}
+         */
+        SupportObstacle: "not-entitled" | "own-nomination" | "candidate" | "supports-another" | "same-group";
+        /**
+         * SupporterShare
+         * @description A share of the members who may support, rounded up. It is worked out from the roll whenever the call is saved.
+         */
+        SupporterShare: {
+            /**
+             * Format: uint32
+             * @description The fewest supporters, however small the roll is.
+             */
+            at_least?: number;
+            /**
+             * Format: uint32
+             * @description The number that is always enough.
+             */
+            at_most?: number;
+            /**
+             * Format: uint32
+             * @description The 20 in one twentieth.
+             */
+            denominator: number;
+            /**
+             * Format: uint32
+             * @description The 1 in one twentieth.
+             */
+            numerator: number;
+        };
+        /**
          * Team
          * @description The people who run an election, apart from administrators.
          */
@@ -10814,6 +12349,49 @@ export interface components {
          */
         TimingRule: "fixed" | "officer";
         /**
+         * Today
+         * @description What needs the caller, and what is under way without them.
+         */
+        Today: {
+            /** @description What needs the caller, the most urgent first. */
+            needs: components["schemas"]["TodayItem"][];
+            /** @description Elections and meetings that are running or being prepared. Each appears at most once. */
+            under_way: components["schemas"]["TodayItem"][];
+        };
+        /**
+         * TodayItem
+         * @description One thing to do, or one election that is under way.
+         */
+        TodayItem: {
+            /** @description When voting opens or closes, the meeting begins, or the data is erased. Omitted if no time is set. */
+            at?: string;
+            /**
+             * Format: uint64
+             * @description How many requests, nominations, letters or voters it is about. For `voting`, how many have voted online.
+             */
+            count?: number;
+            /** @description The election or meeting. Omitted for a trouble of the server. */
+            election_id?: string;
+            /** @description What it is. Later versions may add kinds. */
+            kind: components["schemas"]["TodayKind"] & unknown;
+            /** @description Whether it is a meeting. */
+            meeting: boolean;
+            /**
+             * Format: uint64
+             * @description For `voting`, the number of voters on the roll.
+             */
+            roll_size?: number;
+            /** @description Its title. */
+            title?: string;
+            /** @description For `server-trouble`: `copy`, `disk`, `clock` or `certificate`. */
+            trouble?: string;
+        };
+        /**
+         * @description The kinds of item, the most urgent first.
+         * @enum {string}
+         */
+        TodayKind: "server-trouble" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "draft" | "other";
+        /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.
          */
@@ -10854,6 +12432,11 @@ export interface components {
          * @enum {string}
          */
         TokenScope: "read" | "drafts" | "rolls" | "links" | "mail" | "run" | "audit" | "members";
+        /**
+         * @description What happens to a post that has no more candidates than seats.
+         * @enum {string}
+         */
+        TooFewCandidates: "vote" | "extend" | "elect";
         /**
          * TranslatedContest
          * @description A contest's texts in one language.
@@ -11591,6 +13174,11 @@ export interface components {
             /** @description The requests, oldest first. */
             requests: components["schemas"]["WithdrawalRequest"][];
         };
+        /**
+         * @description A kind of text in an election.
+         * @enum {string}
+         */
+        WordingPlace: "title" | "description" | "question" | "question-text" | "option" | "option-description" | "other";
     };
     responses: {
         /** @description The request is not understood. */
@@ -12685,6 +14273,42 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    resendAllLinks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["ResendLink"];
+            };
+        };
+        responses: {
+            /** @description The link is on its way, if the address is on the roll. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -13853,6 +15477,49 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    correctWording: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewCorrection"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Election"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     addCredentials: {
         parameters: {
             query?: never;
@@ -14825,6 +16492,49 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    tellVoters: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewsMailing"];
+            };
+        };
+        responses: {
+            /** @description It is on the queue. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MailingModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     previewMail: {
         parameters: {
             query?: never;
@@ -15236,6 +16946,603 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    proposeNomination: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewNomination"];
+            };
+        };
+        responses: {
+            /** @description Made. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    closeNominations: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["CloseNominations"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listNominationLetters: {
+        parameters: {
+            query?: {
+                after?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationLetters"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    mailNominationCall: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    findNominees: {
+        parameters: {
+            query?: {
+                /** @description At least two letters of a name. */
+                search?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["FoundMembers"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getNominationRecord: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationRecord"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    rewordNomination: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NominationWords"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    answerNomination: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NomineeConsent"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    decideNomination: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NominationDecision"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    handOutNomineeLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NomineeLink"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getNomineePhoto: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The photo. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    setNomineePhoto: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    removeNomineePhoto: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    supportNomination: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NominationSupport"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    withdrawNomination: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Nomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     openElection: {
         parameters: {
             query?: never;
@@ -15601,6 +17908,116 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    findPractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PracticeModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    startPractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewPractice"];
+            };
+        };
+        responses: {
+            /** @description Its copy is open. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PracticeModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    endPractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     prolongElection: {
         parameters: {
             query?: never;
@@ -15874,6 +18291,60 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    createReplacement: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description `respond-async` lets a slow request become a job. */
+                Prefer?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewReplacement"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Election"];
+                };
+            };
+            /** @description The request goes on as a job. Only after `Prefer: respond-async`. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Job"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     getResults: {
         parameters: {
             query?: {
@@ -15895,6 +18366,49 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["ElectionResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    addMemberToRoll: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["RollAddition"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["CardElection"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -16909,6 +19423,46 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["VotingLink"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    mailLink: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["CardEvent"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -19900,6 +22454,164 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MemberRecord"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    putMember: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description The member's `version`, in quotes: the request fails with 412 if they have changed since. With `"none"`, it only adds a
+                 *     member, and fails with 409 `member_exists` if the label is taken.
+                 */
+                "If-Match"?: string;
+            };
+            path: {
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["MemberDetails"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MemberSaved"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    removeMember: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The member's `version`, in quotes. The request fails with 412 if they have changed since. */
+                "If-Match"?: string;
+            };
+            path: {
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The list does not have the member now. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getMemberCard: {
+        parameters: {
+            query?: {
+                /** @description Only the election or meeting with this id, in whatever phase it is. */
+                election?: string;
+            };
+            header?: never;
+            path: {
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MemberCard"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     getNetwork: {
         parameters: {
             query?: never;
@@ -20341,6 +23053,40 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["ServerTroubles"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listOpenCalls: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["OpenCalls"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -20873,6 +23619,147 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getPractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PracticeModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    leavePractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    enterPractice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["PracticeSignIn"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Session"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    simulateVoters: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PracticeModel"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     getRetention: {
         parameters: {
             query?: never;
@@ -20927,6 +23814,40 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Retention"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getToday: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Today"];
                 };
             };
             400: components["responses"]["BadRequest"];
