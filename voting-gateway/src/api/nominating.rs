@@ -1,4 +1,4 @@
-//! Routes by which members propose and support, and nominees answer. The office uses them for what came on paper.
+//! Routes by which members support nominations, and nominees answer. The office uses them for what came on paper.
 
 use poem::http::HeaderMap;
 use poem::http::header::CACHE_CONTROL;
@@ -6,20 +6,12 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Binary, Json, Response};
 use poem_openapi::{ApiResponse, OpenApi};
 
-use super::models::{FoundMembers, NewNomination, Nomination, NominationSupport, NominationWords, NomineeConsent};
+use super::models::{FoundMembers, Nomination, NominationSupport, NominationWords, NomineeConsent};
 use crate::audit::note_caller;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct NominatingApi(pub(super) GatewayState);
-
-/// A nomination was made.
-#[derive(ApiResponse)]
-enum ProposeResponse {
-    /// Made.
-    #[oai(status = 201)]
-    Created(Json<Nomination>),
-}
 
 #[derive(ApiResponse)]
 enum PhotoResponse {
@@ -29,7 +21,7 @@ enum PhotoResponse {
 }
 
 /// Keeps what an organiser does as a member out of the audit log, which no erasure reaches.
-fn log_only_if(is_official: bool) {
+pub(super) fn log_only_if(is_official: bool) {
     if !is_official {
         note_caller(None);
     }
@@ -51,17 +43,6 @@ impl NominatingApi {
         let (election, visitor) = self.0.access.visitor(headers, &id).await?;
         let typed = search.0.unwrap_or_default();
         Ok(Json(self.0.nominations.find_members(election.id(), &visitor, &typed).await?))
-    }
-
-    /// Propose a candidate or a motion
-    ///
-    /// For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
-    /// accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
-    #[oai(path = "/elections/:id/nominations", method = "post", operation_id = "proposeNomination")]
-    async fn propose(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewNomination>) -> Result<ProposeResponse, Problem> {
-        let (election, visitor) = self.0.access.acting_visitor(headers, &id).await?;
-        log_only_if(visitor.records(&body.0));
-        Ok(ProposeResponse::Created(Json(Box::pin(self.0.nominations.propose(&election, &visitor, &body.0)).await?)))
     }
 
     /// Change a nomination's words

@@ -1,21 +1,32 @@
-//! Routes that call for nominations, decide on them, and close them.
+//! Routes that call for nominations, take them, decide on them, and close them.
+//!
+//! The API's description has only one `impl` for each path, so all methods of a path must be in the same.
 
 use poem::http::HeaderMap;
-use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use poem_openapi::{ApiResponse, OpenApi};
 
 use super::mail::address_of;
 use super::models::{
-    CloseNominations, Nomination, NominationCall, NominationDecision, NominationLetters, NominationList, NominationRecord,
-    NomineeLink, OpenCalls,
+    CloseNominations, NewNomination, Nomination, NominationCall, NominationDecision, NominationLetters, NominationList,
+    NominationRecord, NomineeLink, OpenCalls,
 };
+use super::nominating::log_only_if;
 use super::session::EmptyResponse;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct NominationsApi(pub(super) GatewayState);
+
+/// A nomination was made.
+#[derive(ApiResponse)]
+enum ProposeResponse {
+    /// Made.
+    #[oai(status = 201)]
+    Created(Json<Nomination>),
+}
 
 #[OpenApi]
 impl NominationsApi {
@@ -72,6 +83,17 @@ impl NominationsApi {
         }
         Box::pin(self.0.nominations.call_off(election.id())).await?;
         Ok(EmptyResponse::NoContent)
+    }
+
+    /// Propose a candidate or a motion
+    ///
+    /// For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
+    /// accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
+    #[oai(path = "/elections/:id/nominations", method = "post", operation_id = "proposeNomination")]
+    async fn propose(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewNomination>) -> Result<ProposeResponse, Problem> {
+        let (election, visitor) = self.0.access.acting_visitor(headers, &id).await?;
+        log_only_if(visitor.records(&body.0));
+        Ok(ProposeResponse::Created(Json(Box::pin(self.0.nominations.propose(&election, &visitor, &body.0)).await?)))
     }
 
     /// Mail the call for nominations
