@@ -303,6 +303,12 @@ async fn a_backup_restores_the_record_and_erasures_remove_it() {
     backup::restore(store, &file, genesis, Options { overwrite: false, dry_run: false }).await.unwrap();
     assert_eq!(office.record().await.unwrap(), record);
 
+    let exported = async |member: &str| club.office.members().export_full(member).await.unwrap().nominations;
+    let (of_ada, of_ben) = (exported("1").await, exported("ben@example.org").await);
+    assert!(of_ada[0].entries[0].contains("Admitted at") && !json!(of_ada).to_string().contains("Ben Lee"), "{of_ada:?}");
+    assert!(of_ben[0].name == "Ada Lee" && of_ben[0].entries.len() == 1 && of_ben[0].entries[0].contains("supported by Ben Lee"));
+    assert!(exported("3").await.is_empty());
+
     club.office.members().erase_full("ben@example.org").await.unwrap();
     let without = office.record().await.unwrap();
     assert!(json!(record).to_string().contains("Ben Lee") && !json!(without).to_string().contains("Ben Lee"));

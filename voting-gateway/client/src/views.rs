@@ -161,6 +161,11 @@ impl Election {
 }
 
 impl Members {
+    /// Like [`Self::export_full`], but returns the deprecated view.
+    pub async fn export(&self, member: impl Into<String>) -> Result<api::MemberExport> {
+        self.export_full(member).await.map(Into::into)
+    }
+
     /// Like [`Self::erase_full`], but returns the deprecated view.
     pub async fn erase(&self, member: impl Into<String>) -> Result<api::MemberErased> {
         self.erase_full(member).await.map(Into::into)

@@ -4,10 +4,10 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
-use voting_api::full::{ErasureStatus, MemberErased};
+use voting_api::full::{ErasureStatus, MemberErased, MemberExport};
 
 use super::mail::mailed_voter;
-use super::models::{MailRecord, MailedVoter, MemberExport, MemberLookup, NewHold, Retention, RollEntry};
+use super::models::{MailRecord, MailedVoter, MemberLookup, NewHold, Retention, RollEntry};
 use crate::accounts::Role;
 use crate::audit::note_about;
 use crate::codes::Code;
@@ -99,16 +99,18 @@ impl ErasureApi {
 
     /// Export one member's data
     ///
-    /// For administrators. Returns their entry in the member list and on every roll, and the records of mails to them.
+    /// For administrators. Returns their entry in the member list and on every roll, the records of mails to them, and their part
+    /// in nominations.
     #[oai(path = "/members/export", method = "post", operation_id = "exportMember")]
     async fn export(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberExport>, Problem> {
         self.0.access.require(headers, Role::Admin).await?.check_confirmed()?;
-        let Dossier { member, listings } = self.0.erasures.dossier(&body.member).await?;
-        let mut rolls = Vec::new();
+        let Dossier { member, listings, nominations } = self.0.erasures.dossier(&body.member).await?;
+        let mut export = MemberExport::default();
+        (export.exported_at, export.member_list, export.nominations) = (self.0.clock.now().to_string(), member, nominations);
         for listing in listings {
-            rolls.push(self.roll_entry(listing).await?);
+            export.rolls.push(self.roll_entry(listing).await?);
         }
-        Ok(Json(MemberExport { exported_at: self.0.clock.now().to_string(), member_list: member, rolls }))
+        Ok(Json(export))
     }
 
     /// Erase one member from the member list

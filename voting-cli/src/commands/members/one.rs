@@ -9,7 +9,8 @@ use crate::output::{Output, sanitize};
 
 /// Print what the server stores about one member, as JSON (administrators).
 ///
-/// It has their entry in the member list and on every roll, and the records of mails to them. It never says how they voted.
+/// It has their entry in the member list and on every roll, the records of mails to them, and their part in nominations. It never
+/// says how they voted.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -35,7 +36,7 @@ pub(super) struct EraseArgs {
 }
 
 pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) -> Result<()> {
-    let export = members.export(args.member).await?;
+    let export = members.export_full(args.member).await?;
     out.result(&export, || format!("{:#}", serde_json::json!(export)))
 }
 

@@ -99,6 +99,8 @@ pub struct MemberLookup {
 }
 
 /// What the server stores about one member. It never says how they voted.
+///
+/// Deprecated: use [`full::MemberExport`](crate::full::MemberExport), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]

@@ -1,8 +1,8 @@
 //! Erasing personal data, holds, the retention period, and one member's data.
 
 use http::Method;
-use voting_api::full::{ErasureStatus, MemberErased};
-use voting_api::{MemberExport, MemberLookup, NewHold, Retention};
+use voting_api::full::{ErasureStatus, MemberErased, MemberExport};
+use voting_api::{MemberLookup, NewHold, Retention};
 
 use super::{Election, Members, Office};
 use crate::error::Result;
@@ -43,7 +43,7 @@ impl Office {
 
 impl Members {
     /// Returns what the server stores about the member with this number or address.
-    pub async fn export(&self, member: impl Into<String>) -> Result<MemberExport> {
+    pub async fn export_full(&self, member: impl Into<String>) -> Result<MemberExport> {
         self.client.request(Method::POST, "/members/export").json(&MemberLookup { member: member.into() }).patient().fetch().await
     }
 

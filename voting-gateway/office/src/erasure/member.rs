@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use voting_api::full::MemberErased;
-use voting_api::{MemberItem, Remainder};
+use voting_api::{MemberItem, MemberNomination, Remainder};
 use voting_core::state::ElectionState;
 
 use super::service::Erasures;
@@ -21,6 +21,7 @@ use crate::roll::{Voter, typed_label};
 pub struct Dossier {
     pub member: Option<MemberItem>,
     pub listings: Vec<Listing>,
+    pub nominations: Vec<MemberNomination>,
 }
 
 /// A member's entry on one roll, with the mails to them.
@@ -39,10 +40,14 @@ impl Erasures {
             None => (None, BTreeSet::from([label])),
         };
         let listings = self.listings(&labels).await?;
-        if member.is_none() && listings.is_empty() {
+        let mut parts = Vec::new();
+        for (election, label) in self.labels_in_calls(&labels).await? {
+            parts.extend(nominations::of_member(self.store.as_ref(), &election, &label).await?);
+        }
+        if member.is_none() && listings.is_empty() && parts.is_empty() {
             return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
         }
-        Ok(Dossier { member, listings })
+        Ok(Dossier { member, listings, nominations: parts })
     }
 
     /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.
@@ -64,18 +69,24 @@ impl Erasures {
     /// Erases what somebody has proposed, stood for and supported, except in elections that are on hold.
     async fn erase_nominations(&self, labels: &BTreeSet<String>) -> Result<(), Problem> {
         let store = self.store.as_ref();
-        for id in nominations::called(store, None).await? {
-            let Some(election) = self.ledgers.chains().election(id) else { continue };
-            if matches!(storage::stage(store, id).await?, Stage::Held(_)) {
-                continue;
-            }
-            let mut known_as = labels.clone();
-            known_as.extend(self.voter_among(&election, labels).await?.map(|voter| voter.label));
-            for label in &known_as {
-                nominations::erase_member(store, id, label).await?;
+        for (election, label) in self.labels_in_calls(labels).await? {
+            if !matches!(storage::stage(store, election.id()).await?, Stage::Held(_)) {
+                nominations::erase_member(store, election.id(), &label).await?;
             }
         }
         Ok(())
+    }
+
+    /// Returns each election that has nominations, with each label that they may have for this person, who may have left its roll.
+    async fn labels_in_calls(&self, labels: &BTreeSet<String>) -> Result<Vec<(Arc<ElectionState>, String)>, Problem> {
+        let mut found = Vec::new();
+        for id in nominations::called(self.store.as_ref(), None).await? {
+            let Some(election) = self.ledgers.chains().election(id) else { continue };
+            let mut known_as = labels.clone();
+            known_as.extend(self.voter_among(&election, labels).await?.map(|voter| voter.label));
+            found.extend(known_as.into_iter().map(|label| (Arc::clone(&election), label)));
+        }
+        Ok(found)
     }
 
     /// Returns the entries of the person whom a roll may know by any of these labels, oldest election first.

@@ -87,6 +87,18 @@ impl Book {
         entry(call.salts[1], None, lines.join("\n"))
     }
 
+    /// Returns the texts of a nomination's entries that are about this member. A motion's words are its proposer's.
+    pub(super) fn entries_about(&self, nomination: &Nomination, label: &str) -> Vec<String> {
+        let proposer = nomination.proposer.as_ref().filter(|proposer| proposer.is(label));
+        let is_own = nomination.nominee_label() == Some(label) || (nomination.post.is_none() && proposer.is_some());
+        let mut entries = Vec::new();
+        entries.extend(is_own.then(|| nomination_entry(nomination, self.call.closing.as_ref())));
+        entries.extend(proposer.map(|proposer| proposer_entry(nomination.number, proposer)));
+        let supports = nomination.supports.iter().filter(|support| support.by.is(label));
+        entries.extend(supports.map(|support| support_entry(nomination.number, support)));
+        entries.into_iter().filter_map(|entry| entry.text).collect()
+    }
+
     /// Returns the nominations that name a member, without that member. An admitted candidate stays, as they do on the ballot.
     pub(super) fn without(&self, label: &str) -> Result<Vec<Nomination>, Problem> {
         let mut all = Vec::new();

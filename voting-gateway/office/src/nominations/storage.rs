@@ -11,9 +11,11 @@
 
 use std::collections::BTreeSet;
 
+use voting_api::MemberNomination;
 use voting_core::ids::ElectionId;
 use voting_core::seams::store::MAX_VALUE_BYTES;
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::state::ElectionState;
 
 use super::book::{Book, Call, Nomination};
 use crate::codes::Code;
@@ -121,6 +123,22 @@ pub async fn erase(store: &dyn Store, election: ElectionId) -> Result<(), StoreE
         delete_all(store, TAG, &format!("{prefix}{election}")).await?;
     }
     Ok(())
+}
+
+/// Returns a member's part in an election's nominations.
+pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str) -> Result<Vec<MemberNomination>, StoreError> {
+    let Some((book, _)) = read(store, election.id()).await? else { return Ok(Vec::new()) };
+    let mut parts = Vec::new();
+    for nomination in &book.nominations {
+        let mut part = MemberNomination::default();
+        part.entries = book.entries_about(nomination, label);
+        if !part.entries.is_empty() {
+            (part.election, part.title) = (election.id().to_string(), election.definition().title.clone());
+            part.name.clone_from(&nomination.name);
+            parts.push(part);
+        }
+    }
+    Ok(parts)
 }
 
 /// Erases a member from an election's nominations. The record keeps its hash.

@@ -1,8 +1,10 @@
-//! How secret an election is, and what an erasure has left.
+//! How secret an election is, what is stored about a member, and what an erasure has left.
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{DueModel, ErasureHold, ErasureReport, LevelOfSecrecy, MixModel, Remainder};
+use crate::models::{
+    DueModel, ErasureHold, ErasureReport, LevelOfSecrecy, MemberItem, MemberNomination, MixModel, Remainder, RollEntry,
+};
 
 /// An election's level of secrecy, its terms, and the progress of its trustees.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -74,6 +76,24 @@ pub struct ErasureStatus {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub buckets: Vec<String>,
+}
+
+/// What the server stores about one member. It never says how they voted.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct MemberExport {
+    /// When the export was made.
+    pub exported_at: String,
+    /// Their entry in the member list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub member_list: Option<MemberItem>,
+    /// Their entries on the rolls of elections and meetings.
+    pub rolls: Vec<RollEntry>,
+    /// The nominations in which they are the nominee, the proposer or a supporter. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nominations: Vec<MemberNomination>,
 }
 
 /// The outcome of erasing one member from the member list.

@@ -92,6 +92,9 @@ convert!(it: full::MemberReview => view::MemberReview {
     reading;
     changes: it.changes.map(Into::into),
 });
+convert!(it: full::MemberExport => view::MemberExport {
+    exported_at member_list rolls;
+});
 convert!(it: full::MemberErased => view::MemberErased {
     still_on remains;
 });

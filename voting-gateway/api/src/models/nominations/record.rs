@@ -36,6 +36,21 @@ pub struct NominationEntry {
     pub erased: Option<String>,
 }
 
+/// One member's part in a nomination, for the export of their data.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct MemberNomination {
+    /// The id of the election or the meeting.
+    pub election: String,
+    /// Its title.
+    pub title: String,
+    /// The candidate's name, or the motion's title.
+    pub name: String,
+    /// What the record says about the member, in English: that they stood, proposed it or supported it.
+    pub entries: Vec<String>,
+}
+
 impl NominationRecord {
     /// Computes the hash that the charter must have: of the bytes of the election's id, the salt, and each entry's hash.
     pub fn hash(&self) -> Result<Digest, InvalidField> {
