@@ -164,12 +164,22 @@ async fn a_member_who_has_lost_the_call_gets_it_again() {
     election.nominations().mail().await.unwrap();
     election.mail_link("2").await.unwrap();
     club.client().request_links("ben@example.org").await.unwrap();
+    let resend = format!("/elections/{}/links/resend", election.id());
+    assert_eq!(club.gateway.post(&resend, None, json!({"email": "ben@example.org"})).await.0, 404, "a draft stays hidden");
     let calls = async || {
         let outbox = club.get("/outbox").await;
         let is_call = |mail: &&Value| mail["to"] == "ben@example.org" && mail["subject"].as_str().unwrap().contains("nominations");
-        (outbox["mails"].as_array().unwrap().iter().filter(is_call).count() == 3).then_some(())
+        (outbox["mails"].as_array().unwrap().iter().filter(is_call).count() == 4).then_some(())
     };
-    until("the call, and twice again", calls).await;
+    until("the call, and three times again", calls).await;
+
+    let mailing = election.nominations().show().await.unwrap().mailing.unwrap();
+    let progress = format!("/elections/{}/mailings/{mailing}", election.id());
+    until("the end of the mailing", async || club.get(&progress).await.to_string().contains(r#""state":"done""#).then_some(()))
+        .await;
+    election.nominations().call_off().await.unwrap();
+    assert!(election.mail_link("2").await.unwrap_err().has_code("wrong_phase"), "the call is untrue now, and its link is dead");
+    club.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

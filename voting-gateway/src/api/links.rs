@@ -81,11 +81,12 @@ impl LinksApi {
     ///
     /// Mails the invitation to the voters who have this address on the roll. The response is the same if there are none. It works
     /// once the organiser has mailed invitations: three times for an address, and then once in four hours. A members-only
-    /// election sends the mail too, but always responds with `unknown_election`.
+    /// election sends the mail too, but always responds with `unknown_election`. So does a draft, whose mail is its call for
+    /// nominations.
     #[oai(path = "/elections/:id/links/resend", method = "post", operation_id = "resendLink")]
     async fn resend(&self, device: Sender, id: Path<String>, body: Json<ResendLink>) -> Result<ResendResponse, Problem> {
-        let election = self.0.access.election_for(None, &id).await?;
-        let is_public = self.0.access.admits(None, &election).await?;
+        let election = self.0.ledgers.election(&id, true)?;
+        let is_public = self.0.access.election_for(None, &id).await.is_ok() && self.0.access.admits(None, &election).await?;
         let taken = async {
             let email = normalize_email(&body.email).map_err(AccountError::into_problem)?;
             self.0.mail.check_can_resend(&election).await?;
@@ -100,8 +101,8 @@ impl LinksApi {
     /// Send all of a voter's links again
     ///
     /// For somebody who has lost their code, and need not know the election. Mails the invitation of each current election and
-    /// meeting that has this address on its roll, and whose invitations were mailed. The response is the same if there is none.
-    /// It works three times for an address, and then once in four hours.
+    /// meeting that has this address on its roll, and whose invitations were mailed. For a draft, it mails the open call for
+    /// nominations. The response is the same if there is none. It works three times for an address, and then once in four hours.
     #[oai(path = "/auth/lost-code", method = "post", operation_id = "resendAllLinks")]
     async fn resend_all(&self, device: Sender, body: Json<ResendLink>) -> Result<ResendResponse, Problem> {
         let email = normalize_email(&body.email).map_err(AccountError::into_problem)?;

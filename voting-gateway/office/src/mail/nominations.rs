@@ -100,9 +100,9 @@ impl Mail {
         Ok(())
     }
 
-    /// Stops the mailing of a call that is no longer true.
+    /// Stops the mailing of a call that is no longer true. One that has finished is marked too, so that nobody is sent it again.
     pub(crate) async fn stop_calls(&self, election: ElectionId) -> Result<(), StoreError> {
-        if let Some(last) = self.last_call(election).await?.filter(|last| last.state == MailingState::Going) {
+        if let Some(last) = self.last_call(election).await?.filter(|last| last.state != MailingState::Stopped) {
             self.change_mailing(election, last.number, |mailing: &mut Mailing| mailing.state = MailingState::Stopped).await?;
         }
         Ok(())
