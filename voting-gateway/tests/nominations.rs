@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use reqwest::Method;
 use serde_json::{Value, from_value, json};
-use voting_api::{NewNomination, NominationDecision, NominationStatus, NominationSupport, NomineeConsent, RollSource};
+use voting_api::{NewNomination, NewPractice, NominationDecision, NominationStatus, NominationSupport, NomineeConsent, RollSource};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
 use voting_core::seams::{Condition, KeyClass};
@@ -191,6 +191,26 @@ async fn a_question_without_candidates_cannot_be_announced() {
     assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
     let draft = club.get(&format!("/elections/{}", election.id())).await;
     assert!(names(&draft["contests"][0]).is_empty() && draft["contests"][0]["nominated"] == true, "{draft}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_practice_has_the_admitted_and_nobody_else_from_the_nominations() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let office = election.nominations();
+    office.call(&from_value(json!({"deadline": DEADLINE, "motions": true})).unwrap()).await.unwrap();
+    office.decide(club.stand(&election, "Ada").await, &NominationDecision::admit()).await.unwrap();
+    club.stand(&election, "Ben").await;
+    let today = club.get("/today").await;
+    let is_due = |item: &Value| item["kind"] == "decide-nominations" && item["count"] == 1;
+    assert!(today["needs"].as_array().unwrap().iter().any(is_due), "{today}");
+
+    let practice = election.practise(&NewPractice::default()).await.unwrap();
+    let path = format!("/practice/{}/elections/{}", practice.details().id, practice.details().election);
+    let (_, copy) = club.gateway.get(&path, None).await;
+    assert_eq!(names(&copy["contests"][0]), ["Ada Lee", "Invented nominee 1"]);
+    assert_eq!(names(&copy["contests"][1]), ["For", "Against"]);
     club.gateway.stop().await;
 }
 

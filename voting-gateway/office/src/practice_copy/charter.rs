@@ -28,13 +28,17 @@ fn marked_title(title: &str, language: Language) -> String {
     marked
 }
 
-/// Gives the places that are kept for nominees to invented ones. The nominations' hash stays behind with their record, which names
-/// real members.
+/// Gives the places that are kept for nominees to invented ones, and makes the place for members' motions a motion itself. The
+/// nominations' hash stays behind with their record, which names real members.
 pub(super) fn without_nominations(Charter { mut definition, terms }: Charter, language: Language) -> Charter {
-    for contest in &mut definition.contests {
+    for (at, contest) in definition.contests.iter_mut().enumerate() {
         let places = contest.options.iter_mut().filter(|option| is_kept_place(&option.name));
         for (number, option) in (1_u32..).zip(places) {
-            option.name = language.say("practice-nominee", &[("number", number.to_string().as_str())]);
+            option.name = match (terms.question(at).is_motion, number) {
+                (true, 1) => language.text("result-for"),
+                (true, 2) => language.text("result-against"),
+                _ => language.say("practice-nominee", &[("number", number.to_string().as_str())]),
+            };
         }
     }
     Charter { definition, terms: terms.with_nominations(None) }
