@@ -293,6 +293,9 @@ async fn an_admitted_motion_joins_the_agenda_and_the_chair_declares_the_unoppose
     office.call(&from_value(json!({"deadline": DEADLINE, "motions": true, "rules": {"too_few": "elect"}})).unwrap()).await.unwrap();
     assert_eq!(post("announce", json!({})).await.0, 200);
 
+    let (typo, corrections) = (json!({"place": "title", "corrected": "President"}), format!("/elections/{chair}/corrections"));
+    assert_eq!(club.gateway.post(&corrections, Some(&club.admin), typo).await.1["code"], "nominations_open");
+
     let motion = NewNomination::motion("Dues", "The dues rise by ten pounds.");
     let number = club.member(&roll, "Ben").await.propose(&motion).await.unwrap().number;
     for admitted in [number, number, club.stand(&roll, "Ada").await] {

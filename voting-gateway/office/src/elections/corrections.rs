@@ -6,6 +6,7 @@ use voting_core::entry::{Correction, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState};
 
+use super::preconditions::check_nominated;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::Plan;
@@ -24,6 +25,8 @@ impl Elections {
         if !election.was_announced() && election.meeting_id().is_none() {
             return Err(Problem::new(Code::WrongPhase, "the election is not announced yet: edit its text directly"));
         }
+        // Each admission defines such a vote again, and the ledger would drop its corrections without a word.
+        check_nominated(election.definition())?;
         if election.corrections().is_empty() {
             self.check_format(id, Correction::FORMAT_VERSION).await?;
         }
