@@ -104,7 +104,7 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
     let club = Club::start().await;
     someone(&club.gateway, "hanna", Role::Organiser).await;
     let new = json!({
-        "title": "This year", "description": "All are welcome", "place": "Boathouse", "quorum": {"members": 1},
+        "title": "This year", "description": "All are welcom", "place": "Boathouse", "quorum": {"members": 1},
         "proxies": {"most_held": 2}, "rules": {"casting_vote": true}, "audiences": [{"name": "Board", "except": ["1"]}],
     });
     let id = club.draft(new).await;
@@ -122,6 +122,7 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
     club.ok(Method::PUT, format!("{meeting}/agenda"), json!({"items": [report]})).await;
 
     club.ok(Method::POST, format!("{meeting}/open"), json!({})).await;
+    club.ok(Method::POST, format!("{election}/corrections"), json!({"place": "description", "corrected": "All are welcome"})).await;
     club.ok(Method::PUT, format!("{meeting}/agenda"), json!({"items": [youth]})).await;
     club.create(format!("{meeting}/topics"), json!({"title": "From the floor"})).await;
     club.prepare(&id, motion("Buy a boat", Value::Null)).await;
@@ -152,7 +153,8 @@ async fn a_copy_has_what_was_announced_and_survives_an_erasure_without_widening_
         let shown = club.get(format!("/meetings/{copy}")).await;
         assert_eq!((&shown["title"], &shown["phase"]), (&json!("Next year"), &json!("draft")));
         assert!(shown["starts_at"].as_str().unwrap().starts_with("2040-05-01T18:00"), "{shown}");
-        for kept in ["description", "place", "quorum_rule", "proxies", "rules", "can_be_secret"] {
+        assert_eq!(shown["description"], "All are welcome", "the typo was corrected");
+        for kept in ["place", "quorum_rule", "proxies", "rules", "can_be_secret"] {
             assert!(!shown[kept].is_null() && shown[kept] == earlier[kept], "{kept}: {shown}");
         }
         assert_ne!(state.definition().secrecy, earlier_state.definition().secrecy, "it has a new key");

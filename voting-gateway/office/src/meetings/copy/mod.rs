@@ -23,6 +23,7 @@ use voting_core::time::Timestamp;
 use self::announced::Announced;
 use super::audiences::with_audiences;
 use super::service::Meetings;
+use crate::elections::current_charter;
 use crate::problem::Problem;
 use crate::roll::{List, Unlisted};
 
@@ -50,7 +51,7 @@ impl Meetings {
         let place = request.place.as_deref().unwrap_or_default().trim();
         check_paragraph(place, MAX_REASON_BYTES).map_err(|error| Problem::invalid_field("place", error))?;
 
-        let Charter { definition, terms } = earlier.charter();
+        let Charter { definition, terms } = current_charter(earlier);
         let (title, registrar, created_by) = (request.title.clone(), self.ledgers.registrar(), office.name.to_owned());
         let mut definition = ElectionDefinition { id, title, opens_at, closes_at: NO_END, registrar, created_by, ..definition };
         self.elections.invite_again(&mut definition, office.trustees);
