@@ -9,6 +9,7 @@ use voting_api::{NewNomination, NewPractice, NominationDecision, NominationStatu
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
 use voting_core::seams::{Condition, KeyClass};
+use voting_core::testing::key;
 use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::Post;
 
@@ -110,6 +111,9 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     assert!(letters.len() == 1 && letters[0].name == "Hal Lee" && letters[0].text.contains(&letters[0].code), "{letters:?}");
 
     let ben = club.client().nominations_by_link(link_in(&call)).await.unwrap();
+    let session = json!({"code": link_in(&call).rsplit('#').next(), "election_id": election.id().to_string()});
+    let session = club.gateway.post("/auth/link", None, session).await.1;
+    assert_eq!(club.gateway.get(&path, Some(session["access_token"].as_str().unwrap())).await.0, 404, "the draft stays hidden");
     assert!(ben.find_members("example.org").await.unwrap().members.is_empty(), "it searches names only");
     let found = ben.find_members("ada").await.unwrap().members;
     let new = from_value(json!({"post": 1, "member": found[0].id})).unwrap();
@@ -191,6 +195,44 @@ async fn a_question_without_candidates_cannot_be_announced() {
     assert!(election.publish_now().await.unwrap_err().has_code("nominations_open"));
     let draft = club.get(&format!("/elections/{}", election.id())).await;
     assert!(names(&draft["contests"][0]).is_empty() && draft["contests"][0]["nominated"] == true, "{draft}");
+
+    // A key ceremony would fix the ballot just the same.
+    let guarded = Draft::new("Board").question(Question::choose_one("Chair", ["Zoe"]).nominated());
+    let guarded = club.office.create(guarded.trustee("Tess", key(1).public()).trustee("Theo", key(2).public())).await.unwrap();
+    guarded.fill_roll(&RollSource::members([])).await.unwrap();
+    let path = format!("/elections/{}", guarded.id());
+    let begin = async || club.gateway.post(&format!("{path}/publish"), Some(&club.admin), json!({})).await.1;
+    assert_eq!(begin().await["code"], "nominations_open", "before the call");
+    guarded.nominations().call(&from_value(json!({"deadline": DEADLINE})).unwrap()).await.unwrap();
+    assert_eq!(begin().await["code"], "nominations_open");
+    assert_eq!(club.get(&path).await["phase"], "draft");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn translations_stay_with_their_options_while_the_ballot_fills() {
+    let club = Club::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "options": [{"name": "Zoe"}], "nominated": true});
+    let french = json!({"language": "fr", "title": "Bureau", "contests": [{"title": "Présidence", "options": [{"name": "Zoé"}]}]});
+    let new = json!({"title": "Board", "contests": [chair], "languages": {"original": "en", "translations": [french]}});
+    let id = club.ask(Method::POST, "/elections", Some(new)).await["id"].as_str().unwrap().to_owned();
+    let (election, path) = (club.office.election(id.parse().unwrap()), format!("/elections/{id}"));
+    let office = election.nominations();
+    election.fill_roll(&RollSource::members([])).await.unwrap();
+    office.call(&from_value(json!({"deadline": DEADLINE, "motions": true})).unwrap()).await.unwrap();
+    let ada = club.member(&election, "Ada").await;
+    for new in [NewNomination::for_post(1), NewNomination::motion("Dues", "Raise them.")] {
+        office.decide(ada.propose(&new).await.unwrap().number, &NominationDecision::admit()).await.unwrap();
+    }
+    let translated = async || {
+        let shown = club.get(&path).await;
+        let contests = shown["languages"]["translations"][0]["contests"].as_array().unwrap();
+        json!(contests.iter().map(names).collect::<Vec<_>>())
+    };
+    assert_eq!(translated().await, json!([["Zoé", ""], ["Pour", "Contre"], []]));
+    office.close_early().await.unwrap();
+    club.ask(Method::POST, &format!("{path}/publish"), Some(json!({}))).await;
+    assert_eq!(translated().await, json!([["Zoé", ""], ["Pour", "Contre"]]));
     club.gateway.stop().await;
 }
 
