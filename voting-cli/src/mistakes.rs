@@ -28,7 +28,7 @@ pub(crate) fn place(place: WordingPlace, question: Option<u16>) -> String {
 fn replacement(earlier: &ReplacedElection) -> String {
     let which = earlier.id.as_ref().map_or_else(|| "an earlier election".to_owned(), |id| format!("the election {id}"));
     let void = if earlier.was_open { " Ballots cast there do not count." } else { "" };
-    let known = if earlier.result_may_be_known { " Somebody may have seen how that voting stood." } else { "" };
+    let known = if earlier.result_may_be_known { " Somebody may have seen its running totals." } else { "" };
     let reason = earlier.reason.as_ref().map(|reason| format!(" Reason: {reason}")).unwrap_or_default();
     format!("This election replaces {which}.{void}{known}{reason}\n")
 }

@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Wir suchen Kandidatinnen und Kandidaten für: { $posts }.
 mail-nominations-motions = Mitglieder können Anträge stellen.
-mail-nominations-supporters = Jeweils nötige Unterstützungen, einschließlich der vorschlagenden Person: { $number }.
+mail-nominations-supporters = Jeweils nötige Unterstützungen: { $number }.
 mail-nominations-deadline = Reichen Sie Ihre Vorschläge bis { $time } ein.
 mail-nominations-support-deadline = Annehmen oder unterstützen können Sie einen Vorschlag bis { $time }.
 

@@ -24,7 +24,7 @@ mail-nominations-text =
 
 mail-nominations-posts = We are looking for candidates for: { $posts }.
 mail-nominations-motions = Members can propose motions.
-mail-nominations-supporters = Supporters needed for each, including the proposer: { $number }.
+mail-nominations-supporters = Supporters needed for each: { $number }.
 mail-nominations-deadline = Send your proposals by { $time }.
 mail-nominations-support-deadline = You can accept or support a nomination until { $time }.
 

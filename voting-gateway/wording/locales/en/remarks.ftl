@@ -11,5 +11,5 @@ result-correction-during-voting = Voting had already begun, so some ballots may 
 
 result-replaces = This election replaces an earlier one, which was cancelled.
 result-replaced-void = Ballots cast in the earlier election do not count.
-result-replaced-known = Somebody may have seen how that voting stood before it was stopped.
+result-replaced-known = Somebody may have seen the running totals before voting was stopped.
 result-replaced-reason = Reason for the cancellation: { $reason }

@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Buscamos candidaturas para: { $posts }.
 mail-nominations-motions = Los miembros pueden presentar mociones.
-mail-nominations-supporters = Avales necesarios para cada una, incluido el de quien la propone: { $number }.
+mail-nominations-supporters = Avales necesarios para cada una: { $number }.
 mail-nominations-deadline = Envíe sus propuestas a más tardar el { $time }.
 mail-nominations-support-deadline = Puede aceptar o avalar una propuesta hasta el { $time }.
 

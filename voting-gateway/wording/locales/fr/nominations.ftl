@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Nous recherchons des candidatures pour : { $posts }.
 mail-nominations-motions = Les membres peuvent déposer des motions.
-mail-nominations-supporters = Nombre de soutiens requis pour chacune, y compris la personne qui la propose : { $number }.
+mail-nominations-supporters = Nombre de soutiens requis pour chacune : { $number }.
 mail-nominations-deadline = Envoyez vos propositions au plus tard le { $time }.
 mail-nominations-support-deadline = Vous pouvez accepter ou soutenir une proposition jusqu’au { $time }.
 
