@@ -3,13 +3,14 @@
 use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 
+use crate::campaign::{Troupe, Twin};
 use crate::laws::stranger;
 use crate::pairs::Feature;
 use crate::site::Site;
 use crate::stage::play;
 use crate::story::{
-    AGAINST, Audience, Caps, Declaration, FOR, GUEST, Hand, Item, MOTION, Matter, Member, Name, Occasion, Procedure, Question,
-    Quorum, Secrecy, Step, Story, Who,
+    AGAINST, Audience, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, MOTION, Matter, Member, Name, Occasion, Procedure,
+    Question, Quorum, Secrecy, Step, Story, Who,
 };
 
 /// Three equal members vote on a motion.
@@ -34,6 +35,7 @@ fn motion(secrecy: Secrecy, steps: impl IntoIterator<Item = Step>) -> Story {
         is_members_only: false,
         proxies: Some(Caps { most_held: 1, most_percent: None, either: false }),
         procedure: Procedure::default(),
+        desk: Desk::default(),
         agenda: vec![Item {
             questions: vec![question],
             paper: None,
@@ -95,6 +97,32 @@ async fn an_amended_motion_is_tied_at_the_second_call_without_its_early_ballot()
     let expected = [Feature::SecondCall, Feature::Representative, Feature::AmendedMotion, Feature::CastingVote, Feature::Copying];
     assert!(expected.iter().all(|feature| features[0].contains(feature)), "{features:?}\n{diary:#?}");
     site.switch_off().await;
+}
+
+#[tokio::test]
+async fn a_nominee_wins_the_replacement_with_or_without_corrections_and_a_practice() {
+    let mut story = motion(
+        Secrecy::Open,
+        [
+            Step::Grant { who: 2, holder: 1, hand: Hand::Office },
+            cast(0, 0, "Ada"),
+            Step::PrepareReplacement { stops: false },
+            cast(1, 1, "Ada"),
+            Step::AnnounceReplacement,
+            Step::CorrectTitle,
+            Step::EditMember { who: 1 },
+            cast(1, 1, "Bob"),
+            Step::Correct { item: 0, takes_back: false },
+            Step::Practise,
+            cast(1, 2, "Bob"),
+        ],
+    );
+    (story.agenda[0].questions[0].options, story.desk.has_nominations) = (vec!["Ada", "Bob"], true);
+    let mut troupe = Troupe::default();
+    let outcome = Box::pin(troupe.perform(&story, Some(Twin::Undisturbed))).await;
+    let passed = outcome.unwrap_or_else(|fault| panic!("{fault:?}\n{:#?}", troupe.diary));
+    let expected = [Feature::Nominations, Feature::Replacement, Feature::Correction, Feature::SingleMember, Feature::Practice];
+    assert!(passed.has_twin && expected.iter().all(|feature| passed.features[0].contains(feature)), "{:#?}", troupe.diary);
 }
 
 #[tokio::test]

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::fault::{Checked, Fault, Law};
 use crate::laws::guises::{self, Guise};
-use crate::laws::stranger;
+use crate::laws::{desk, stranger};
 use crate::pairs::Feature;
 use crate::shrink::simplest;
 use crate::site::Site;
@@ -26,6 +26,8 @@ const SHRINKING_TIME: Duration = Duration::from_secs(120);
 pub(crate) enum Twin {
     Guise(Guise),
     Swap,
+    /// Without its corrections and its practice.
+    Undisturbed,
 }
 
 impl Twin {
@@ -33,6 +35,7 @@ impl Twin {
     pub(crate) fn of(seed: u64) -> Option<Self> {
         match seed % 6 {
             0 => Some(Self::Guise(Guise::ALL[(seed / 6) as usize % Guise::ALL.len()])),
+            1 => Some(Self::Undisturbed),
             // Few stories have two voters who can swap.
             2..=4 => Some(Self::Swap),
             _ => None,
@@ -105,6 +108,12 @@ async fn perform_on(site: &mut Site, story: &Story, twin: Option<Twin>, diary: &
             diary.push(format!("\nThe same choices once more, in the guise {guise:?}:"));
             let second = play(&retold, site, diary).await?.year.and_then(|year| year.counted.into_iter().next());
             guises::check(guise, &first.accounts, &second.map(|counted| counted.accounts).unwrap_or_default())?;
+        }
+        Twin::Undisturbed => {
+            let Some(plain) = desk::undisturbed(&year) else { return Ok(passed) };
+            diary.push("\nThe same once more, without corrections or a practice:".to_owned());
+            let second = play(&plain, site, diary).await?.year.unwrap();
+            desk::check_undisturbed(&year, &second)?;
         }
         Twin::Swap => {
             let Some(swapped) = stranger::swap(&year) else { return Ok(passed) };

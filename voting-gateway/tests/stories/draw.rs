@@ -11,7 +11,7 @@ use voting_core::election::Precedence;
 use voting_core::{CountMethodId, Digest};
 
 use crate::story::{
-    AGAINST, Audience, CANDIDATES, Caps, FOR, Hand, Item, Keep, Member, Mind, Occasion, Procedure, Question, Quorum, REOPEN,
+    AGAINST, Audience, CANDIDATES, Caps, Desk, FOR, Hand, Item, Keep, Member, Mind, Occasion, Procedure, Question, Quorum, REOPEN,
     SPOILT, Secrecy, Step, Story, Who,
 };
 
@@ -75,6 +75,7 @@ fn setting() -> impl Strategy<Value = Story> {
                 is_members_only,
                 proxies,
                 procedure: Procedure::default(),
+                desk: Desk::default(),
                 agenda,
                 steps: vec![],
             })

@@ -82,7 +82,7 @@ fn random_organisations_get_what_the_guides_promise() {
     assert!(failures.is_empty(), "these seeds failed: {failures:?}");
     if stories >= USUAL_SEEDS.count() {
         assert!(meetings.unused().is_empty(), "no story has used {:?}", meetings.unused());
-        assert_eq!(twins.len(), Guise::ALL.len() + 1, "some kind of twin was never played");
+        assert_eq!(twins.len(), Guise::ALL.len() + 2, "some kind of twin was never played");
     }
     check_all_have_met(stories, &unmet);
 }

@@ -28,10 +28,10 @@ macro_rules! features {
 
 features! {
     Weights, Decimals, Groups, Namesakes, NoAddress,
-    Election, FixedTimes, Meeting, MembersOnly, OpenBallots, ServerKey, Trustees,
+    Election, FixedTimes, Replacement, Meeting, MembersOnly, OpenBallots, ServerKey, Trustees,
     Motion, Majority, Quorum, Seats, Reopen, ByHead, Paper, Proxies, Revoting,
     Leaving, Revoking, EarlyVoting, OtherDevice, Withdrawal, LateVoter, Repeat, RunOff, Restart, Restore, Erasure, NextYear,
-    DeclinedProxy,
+    DeclinedProxy, Correction, Nominations, SingleMember, Practice,
     Place, NewNotice, Topic, Reordering, Representative, Adjournment, SecondCall,
     Hands, Unopposed, InPlaceOfBallot, CastingVote, Retraction, AmendmentBallot, WithdrawnAmendment, AmendedMotion, Copying,
 }
@@ -47,6 +47,10 @@ pub(crate) fn feature_of(step: &Step) -> Option<Feature> {
         Step::Restart => Feature::Restart,
         Step::Restore => Feature::Restore,
         Step::Erase => Feature::Erasure,
+        Step::CorrectTitle | Step::Correct { .. } => Feature::Correction,
+        Step::AnnounceReplacement => Feature::Replacement,
+        Step::EditMember { .. } => Feature::SingleMember,
+        Step::Practise => Feature::Practice,
         _ => return None,
     })
 }
@@ -107,6 +111,7 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
             (Feature::Proxies, vote.counted_online().any(|(who, ballot)| ballot.caster != who)),
             (Feature::Revoting, vote.rules.allows_revoting),
             (Feature::Withdrawal, !vote.withdrawn_from(place).is_empty()),
+            (Feature::Nominations, model.nominated == Some(item) && question.title == story.title_of(Matter::Item(item))),
             (Feature::Place, !model.proceedings.notice.place.is_empty()),
             (Feature::Method(CountMethodId::ALL.iter().position(|method| *method == question.method).unwrap()), true),
         ];
@@ -119,11 +124,13 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
 fn exclude_each_other(one: Feature, other: Feature) -> bool {
     use Feature::*;
     match (one, other) {
-        (Election | FixedTimes, Meeting | Leaving | EarlyVoting | Repeat) => true,
-        (Election | FixedTimes, feature) if (Place..=Copying).contains(&feature) => true,
+        (Election | FixedTimes | Replacement, Meeting | Leaving | EarlyVoting | Repeat) => true,
+        (Election | FixedTimes | Replacement, feature) if (Place..=Copying).contains(&feature) => true,
         // Only a vote on one motion can be amended.
-        (Seats | Reopen | Withdrawal | RunOff, AmendmentBallot | WithdrawnAmendment | AmendedMotion) => true,
-        (OpenBallots | ServerKey, ServerKey | Trustees) | (Motion, Seats | Reopen | Withdrawal) | (Method(_), Method(_)) => true,
+        (Seats | Reopen | Withdrawal | RunOff | Nominations, AmendmentBallot | WithdrawnAmendment | AmendedMotion) => true,
+        (OpenBallots | ServerKey, ServerKey | Trustees)
+        | (Motion, Seats | Reopen | Withdrawal | Nominations)
+        | (Method(_), Method(_)) => true,
         (feature, Method(place)) => {
             let method = CountMethodId::ALL[place];
             match feature {
@@ -132,6 +139,8 @@ fn exclude_each_other(one: Feature, other: Feature) -> bool {
                 Seats => method.fills_one_seat(),
                 // Lists need ballots. They always draw lots, so no seat stays open.
                 Reopen | RunOff | InPlaceOfBallot | CastingVote => method.is_list_method(),
+                // Only people can be nominated.
+                Nominations => method.is_list_method(),
                 _ => false,
             }
         }

@@ -53,6 +53,8 @@ fn simpler(story: &Story) -> Vec<Story> {
     change(&|story| story.procedure.second_call = None);
     change(&|story| story.procedure.has_representative = false);
     change(&|story| story.procedure.is_copied = false);
+    change(&|story| story.desk.has_nominations = false);
+    change(&|story| story.desk.adds_singly = false);
     change(&|story| story.proxies = None);
     change(&|story| story.proxies.iter_mut().for_each(|caps| caps.most_percent = None));
     change(&|story| match &mut story.occasion {

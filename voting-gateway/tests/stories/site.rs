@@ -15,8 +15,9 @@ use tempfile::TempDir;
 use tokio::sync::OnceCell;
 use voting_client::{BodyStream, Client, Office, Transport, TransportError};
 use voting_cluster::clock::SystemClock;
-use voting_core::Timestamp;
-use voting_core::seams::{Clock, ClockReading};
+use voting_core::election::Phase;
+use voting_core::seams::{Clock, ClockReading, KeyClass};
+use voting_core::{ElectionId, Timestamp};
 use voting_gateway::backup::{Location, NetworkStore, Options, Rebuild, socket};
 use voting_gateway::{Limits, PasswordRule, Role, Server, office};
 
@@ -34,6 +35,16 @@ pub(crate) struct Site {
     /// Holds the data folder and the backup. Without it, the server keeps everything in memory.
     folder: Option<TempDir>,
     officers: OnceCell<[Office; 2]>,
+}
+
+/// What a practice must leave as it is. Earlier stories share the server, so the height of its ledger would say too much.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Traces {
+    elections: usize,
+    /// The phase, and the numbers of acts, voters and ballots, of one election or meeting and of its votes.
+    own: Vec<(Phase, usize, u64, u64)>,
+    /// The number of records in each place where mail waits or ends up.
+    mails: Vec<usize>,
 }
 
 /// Leads to whichever server is running, and notes its errors, which a client would hide by trying again.
@@ -144,6 +155,18 @@ impl Site {
             device.office()
         };
         self.officers.get_or_init(async || [sign_in(OFFICERS[0]).await, sign_in(OFFICERS[1]).await]).await
+    }
+
+    pub(crate) async fn traces(&self, home: ElectionId) -> Traces {
+        let (backend, of_home, mut mails) = (self.server().gateway().backend(), format!("mail:{home}"), Vec::new());
+        for tag in ["mail", "outbox", of_home.as_str()] {
+            mails.push(backend.store.list(tag, KeyClass::Account, "", None, 1_000).await.unwrap().len());
+        }
+        let state = backend.replica.state();
+        let own = state.elections().filter(|election| election.id() == home || election.meeting_id() == Some(home));
+        let own = own.map(|election| (election.phase(), election.acts().len(), election.roll_size(), election.ballots())).collect();
+        let elections = state.elections().count();
+        Traces { elections, own, mails }
     }
 
     pub(crate) fn take_server_error(&self) -> Option<String> {

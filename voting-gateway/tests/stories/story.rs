@@ -34,6 +34,10 @@ pub(crate) const PLACE: &str = "Boathouse";
 pub(crate) const NEW_PLACE: &str = "Town hall";
 pub(crate) const NEW_TIME: &str = "2099-03-01T18:00:00Z";
 pub(crate) const NEXT_SITTING: &str = "2099-04-01T18:00:00Z";
+/// The proposer, the nominee and the seconder. They are always on the roll.
+pub(crate) const NOMINATORS: [Who; 3] = [0, 1, 2];
+/// The name under which the seconder stands in vain.
+pub(crate) const REFUSED_NOMINEE: &str = "Zed Quill";
 const MEMBERS: [&str; 13] = [
     "Ann Lee",
     "Ben Roy",
@@ -60,6 +64,7 @@ pub(crate) struct Story {
     pub(crate) is_members_only: bool,
     pub(crate) proxies: Option<Caps>,
     pub(crate) procedure: Procedure,
+    pub(crate) desk: Desk,
     /// An election has one item.
     pub(crate) agenda: Vec<Item>,
     pub(crate) steps: Vec<Step>,
@@ -116,6 +121,15 @@ pub(crate) struct Procedure {
     pub(crate) has_representative: bool,
     /// Whether next year's meeting is a copy of this one.
     pub(crate) is_copied: bool,
+}
+
+/// How the organiser goes about ballot and roll. By default, they type the one and upload the other.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub(crate) struct Desk {
+    /// Whether members nominate a candidate, if [an item](Story::nominated_item) can take one.
+    pub(crate) has_nominations: bool,
+    /// Whether a late voter comes from the member list, and not from a file.
+    pub(crate) adds_singly: bool,
 }
 
 /// An election's ballot, or one vote of a meeting.
@@ -291,6 +305,26 @@ pub(crate) enum Step {
     },
     Adjourn,
     CloseMeeting,
+    /// Corrects the title of the election or meeting.
+    CorrectTitle,
+    /// Corrects the text of an item's motion, or else the name of its first candidate.
+    Correct {
+        item: usize,
+        /// Whether a second correction restores the name.
+        takes_back: bool,
+    },
+    /// Makes a draft to replace the election.
+    PrepareReplacement {
+        stops: bool,
+    },
+    /// Announces that draft, and opens it.
+    AnnounceReplacement,
+    /// Gives a member a new postal address, in the member list and on the roll.
+    EditMember {
+        who: Who,
+    },
+    /// Starts a practice, lets its simulated voters take part, and ends it.
+    Practise,
     Restart,
     BackUp,
     Restore,
@@ -323,6 +357,18 @@ impl Story {
         self.agenda.iter().flat_map(|item| &item.questions)
     }
 
+    /// Whether the story is one year long, and can be played again on the same server.
+    pub(crate) fn is_repeatable(&self) -> bool {
+        !self.steps.iter().any(|step| matches!(step, Step::NextYear | Step::BackUp | Step::Restart))
+    }
+
+    /// The item whose first question gets its last candidate by nomination.
+    pub(crate) fn nominated_item(&self) -> Option<usize> {
+        let takes_nominees =
+            |item: &Item| item.is_prepared() && !item.questions[0].is_motion() && !item.questions[0].method.is_list_method();
+        self.agenda.iter().rposition(takes_nominees).filter(|_| self.desk.has_nominations)
+    }
+
     pub(crate) fn name_of(&self, who: Who) -> &'static str {
         self.members.get(who).map_or(GUEST_NAME, |member| MEMBERS[if member.is_namesake { 0 } else { who }])
     }
@@ -338,6 +384,13 @@ impl Story {
     /// The motion of an amendment. Any other item is its own.
     pub(crate) fn motion_of(&self, item: usize) -> usize {
         self.agenda[..=item].iter().rposition(|rules| !rules.is_amendment).unwrap()
+    }
+}
+
+impl Member {
+    /// Their group in the member list.
+    pub(crate) fn section(self) -> &'static str {
+        if self.is_youth { "Youth" } else { "Adults" }
     }
 }
 
@@ -365,6 +418,10 @@ pub(crate) fn label_of(who: Who) -> String {
     (101 + who).to_string()
 }
 
+pub(crate) fn address_of(who: Who) -> String {
+    format!("member{who}@example.org")
+}
+
 /// Writes a number of hundredths, or of other parts, as people do: `1.25`, `3`.
 pub(crate) fn decimal(units: u64, decimals: u8) -> String {
     let whole = 10_u64.pow(decimals.into());
@@ -379,6 +436,10 @@ impl Question {
 
     pub(crate) fn wording(&self) -> &'static str {
         if self.text.is_empty() { self.title } else { self.text }
+    }
+
+    pub(crate) fn last_candidate(&self) -> Name {
+        self.options.iter().copied().rfind(|name| CANDIDATES.contains(name)).unwrap()
     }
 
     pub(crate) fn is_ranked(&self) -> bool {
@@ -420,6 +481,7 @@ impl Step {
             | Self::Revoke { who, .. }
             | Self::Decline { who }
             | Self::AddLate { who }
+            | Self::EditMember { who }
             | Self::ChangeDevice { who }
             | Self::HandInPaper { who, .. }
             | Self::Unmark { who, .. } => visit(who),
@@ -441,6 +503,7 @@ impl Step {
             | Self::Publish { item }
             | Self::Again { item, .. }
             | Self::Cancel { item }
+            | Self::Correct { item, .. }
             | Self::MoveAmendment { item }
             | Self::WithdrawAmendment { item }
             | Self::Decide { matter: Matter::Item(item), .. }

@@ -5,7 +5,9 @@
 //! ```
 //!
 //! Chance would seldom bring a tie or a sitting without its quorum, so these are arranged. The further item is made for that: it may
-//! be amended, tied or unopposed.
+//! be amended, tied or unopposed. [`desk`] then adds to any kind of story.
+
+mod desk;
 
 use std::mem;
 
@@ -28,6 +30,10 @@ const MOST_DEEDS: usize = 1;
 
 /// Returns the story of a seed.
 pub(crate) fn story_of(seed: u64) -> Story {
+    desk::weave(with_proceedings(seed), seed)
+}
+
+fn with_proceedings(seed: u64) -> Story {
     let (mut story, mut dice) = (draw::story_of(seed), Dice::new("voting/test/proceedings", seed));
     if dice.chance(0.5) {
         return story;
@@ -366,7 +372,7 @@ fn decline_a_proxy(steps: &mut Vec<Step>, dice: &mut Dice) {
 #[test]
 fn a_seed_fixes_its_story_and_weaving_only_adds_to_it() {
     assert_ne!(story_of(7), story_of(8));
-    let (mut plain, mut with_proceedings) = (0_u32, 0_u32);
+    let (mut plain, mut eventful) = (0_u32, 0_u32);
     for seed in 0..40 {
         let (drawn, woven) = (draw::story_of(seed), story_of(seed));
         assert_eq!(woven, story_of(seed));
@@ -374,7 +380,7 @@ fn a_seed_fixes_its_story_and_weaving_only_adds_to_it() {
         assert!(drawn.steps.iter().all(|step| steps.any(|other| other == step)), "seed {seed} has lost a step");
         assert!(woven.members == drawn.members && woven.agenda.starts_with(&drawn.agenda), "seed {seed} has other rules");
         plain += u32::from(drawn.is_meeting() && woven == drawn);
-        with_proceedings += u32::from(drawn.is_meeting() && woven != drawn);
+        eventful += u32::from(woven.agenda != drawn.agenda);
     }
-    assert!(plain > 0 && with_proceedings > 0, "{plain} meetings are plain, and {with_proceedings} are not");
+    assert!(plain > 0 && eventful > 0, "{plain} meetings are plain, and {eventful} have proceedings");
 }

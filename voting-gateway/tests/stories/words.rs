@@ -42,9 +42,14 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
         (procedure.has_casting_vote, "The chair has a casting vote.".to_owned()),
         (procedure.second_call.is_some(), format!("The second call needs {second_call} members.")),
         (procedure.has_representative, format!("{} is no member, but may hold proxies.", Person(GUEST))),
+        (story.desk.adds_singly, "Late voters come from the member list.".to_owned()),
     ];
     lines.extend(further.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words));
     lines.extend(story.agenda.iter().enumerate().map(|(place, item)| format!("Vote {}: {}.", place + 1, describe_item(item))));
+    lines.extend(story.nominated_item().map(|item| {
+        let nominee = story.agenda[item].questions[0].last_candidate();
+        format!("Members nominate {nominee} for vote {}, and another nominee is refused.", item + 1)
+    }));
     lines
 }
 
@@ -169,6 +174,15 @@ pub(crate) fn step(model: &Model<'_>, step: &Step) -> String {
         Step::Retract { matter } => format!("The chair takes back the decision on {}", subject(matter)),
         Step::Adjourn => "The chair adjourns the meeting".to_owned(),
         Step::CloseMeeting => "The chair closes the meeting".to_owned(),
+        Step::CorrectTitle => "The organiser corrects the title".to_owned(),
+        Step::Correct { item, takes_back } => {
+            format!("The organiser corrects a typo in vote {}{}", item + 1, if *takes_back { ", and corrects it back" } else { "" })
+        }
+        Step::PrepareReplacement { stops: true } => "The organiser stops the election, and prepares its replacement".to_owned(),
+        Step::PrepareReplacement { .. } => "The organiser prepares a replacement, and leaves the election running".to_owned(),
+        Step::AnnounceReplacement => "The replacement is announced, and opens".to_owned(),
+        Step::EditMember { who } => format!("The office enters {}'s new postal address", Person(*who)),
+        Step::Practise => "The organiser practises with simulated voters".to_owned(),
         Step::Restart => "The server restarts".to_owned(),
         Step::BackUp => "The operator makes a backup".to_owned(),
         Step::Restore => "The disk is lost, and the backup is restored".to_owned(),

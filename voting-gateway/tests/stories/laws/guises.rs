@@ -7,7 +7,7 @@ use voting_core::election::Precedence;
 use crate::draw::sensible;
 use crate::fault::{Checked, ensure};
 use crate::stage::Counted;
-use crate::story::{Caps, Hand, Item, Mind, Occasion, Procedure, Secrecy, Step, Story, Who};
+use crate::story::{Caps, Desk, Hand, Item, Mind, Occasion, Procedure, Secrecy, Step, Story, Who};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Guise {
@@ -58,6 +58,7 @@ pub(crate) fn retell(counted: &Counted<'_>, guise: Guise) -> Option<Story> {
             either: false,
         }),
         procedure: Procedure::default(),
+        desk: Desk::default(),
         agenda: vec![Item {
             paper: (guise == Guise::OnPaper).then_some(Precedence::FirstWins),
             is_by_name: false,

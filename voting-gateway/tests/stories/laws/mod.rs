@@ -1,6 +1,7 @@
 //! What must hold in every story. Only [`proceedings`], [`result`] and [`told`] depend on what the model expects.
 
 pub(crate) mod ballots;
+pub(crate) mod desk;
 pub(crate) mod guises;
 pub(crate) mod proceedings;
 pub(crate) mod records;

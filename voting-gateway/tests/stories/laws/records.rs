@@ -12,7 +12,7 @@ use voting_client::{Client, Result};
 use voting_core::ElectionId;
 use voting_core::verify::Options;
 
-use super::{ballots, proceedings};
+use super::{ballots, desk, proceedings};
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::model::proceedings::Fate;
 use crate::stage::{Counted, Stage, Year};
@@ -38,6 +38,7 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
         let text = minutes(&reader, home).await?;
         check_text("minutes", &text, year, &rounds)?;
         proceedings::check_minutes(&text, &year.model)?;
+        desk::check_remarks("minutes", &text, home, year)?;
         if stage.office.election(home).erasure_full().await?.erased_at.is_none()
             && year.model.session != crate::model::Session::Open
         {
@@ -45,6 +46,7 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
             let text = in_one_line(&mail.text);
             check_text("mail", &text, year, &rounds)?;
             proceedings::check_mail(&text, &year.model)?;
+            desk::check_remarks("mail", &text, home, year)?;
         }
     }
     Ok(())
@@ -53,7 +55,12 @@ pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
 async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds: &[&Counted<'_>]) -> Checked {
     let (office, bundle) = (stage.office.client(), bundle(stage.office.client(), home).await?);
     let replayed = replay(&bundle[..], Options::default(), |_| ())?;
-    proceedings::check_bundle(&bundle, replayed.clone().accept(home)?.state(), &stage.year.model)?;
+    let whole = replayed.clone().accept(home)?;
+    proceedings::check_bundle(&bundle, whole.state(), &stage.year.model)?;
+    desk::check_bundle(&bundle, home, &stage.year)?;
+    if stage.story.is_meeting() {
+        desk::check_corrections(stage, whole.state()).await?;
+    }
     for counted in rounds {
         let result = office.reported_result_full(counted.id).await?;
         proceedings::check_casting_vote(&result.casting_votes, stage.year.casting_vote(counted.id))?;
@@ -62,6 +69,7 @@ async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds:
         let verified = replayed.clone().accept(counted.id)?;
         let recounted = ResultAccount::of_election(verified.state(), Scale::new(counted.model.decimals).unwrap());
         ensure!(json!(recounted) == json!(now), AllRecordsAgree, "The API has\n  {now:?}, and the verifier\n  {recounted:?}.");
+        desk::check_corrections(stage, verified.state()).await?;
         ballots::check(counted, &stage.year.confirmed, &bundle, verified.state())?;
     }
     Ok(())

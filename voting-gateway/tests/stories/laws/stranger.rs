@@ -15,14 +15,10 @@ const INCIDENTAL: [&str; 9] = ["locked", "height", "next", "votes_next", "cursor
 /// Returns the story in which two members with the same weight and questions have swapped their secret choices.
 pub(crate) fn swap(year: &Year<'_>) -> Option<Story> {
     let story = year.model.story;
-    let is_repeatable = |step: &Step| !matches!(step, Step::NextYear | Step::BackUp | Step::Restart);
-    // The server and a trustee act in either order.
-    let has_race = story.secrecy == Secrecy::Trustees { with_server: true };
-    if story.is_members_only
-        || has_race
-        || !story.steps.iter().all(is_repeatable)
-        || year.counted.iter().any(|counted| counted.has_lot)
-    {
+    // The server and a trustee act in either order, and the proxies that a replacement takes over may or may not share an entry.
+    let has_race =
+        story.secrecy == Secrecy::Trustees { with_server: true } || (year.replacement.is_some() && story.proxies.is_some());
+    if story.is_members_only || has_race || !story.is_repeatable() || year.counted.iter().any(|counted| counted.has_lot) {
         return None;
     }
     year.counted.iter().find_map(|counted| {

@@ -29,6 +29,8 @@ pub(crate) struct Model<'a> {
     /// The latest round of each item.
     pub(crate) votes: Vec<Vote>,
     pub(crate) proceedings: Proceedings,
+    /// The item that has a nominee this year.
+    pub(crate) nominated: Option<usize>,
     pub(crate) is_erased: bool,
 }
 
@@ -102,6 +104,7 @@ impl<'a> Model<'a> {
             grants: 0,
             votes: story.agenda.iter().map(|rules| Vote::new(rules.clone(), 1)).collect(),
             proceedings: Proceedings::of(story),
+            nominated: story.nominated_item(),
             is_erased: false,
         }
     }
@@ -143,6 +146,7 @@ impl<'a> Model<'a> {
             Step::AnnounceOutcome { item } => self.votes[item].is_announced = true,
             Step::Publish { item } if self.votes[item].phase == Phase::Held => self.votes[item].phase = Phase::Published,
             Step::Cancel { item } => self.votes[item].phase = Phase::Cancelled,
+            Step::PrepareReplacement { stops: true } => self.votes[0].phase = Phase::Cancelled,
             Step::CloseMeeting => {
                 self.session = Session::Over;
                 let uncalled = self.votes.iter_mut().filter(|vote| matches!(vote.phase, Phase::Waiting | Phase::Early));
@@ -158,6 +162,13 @@ impl<'a> Model<'a> {
         let earlier = &self.votes[item];
         self.votes[item] = Vote { withdrawn, ..Vote::new(Item { questions, ..earlier.rules.clone() }, earlier.round + 1) };
         self.call(item);
+    }
+
+    /// Opens an election's replacement, with these questions. No ballot carries over, but roll and proxies do.
+    pub(crate) fn replace(&mut self, questions: Vec<Question>, withdrawn: Vec<Name>) {
+        let round = self.votes[0].round;
+        self.hold_again(0, questions, withdrawn);
+        self.votes[0].round = round;
     }
 
     fn call(&mut self, item: usize) {

@@ -211,7 +211,7 @@ impl Model<'_> {
     pub(crate) fn next_year(&self) -> Self {
         let mut next = Self::new(self.story, self.roll.clone());
         if self.story.procedure.is_copied {
-            next.proceedings = Proceedings::from_notice(self.story, self.as_announced());
+            (next.proceedings, next.nominated) = (Proceedings::from_notice(self.story, self.as_announced()), None);
         }
         next
     }

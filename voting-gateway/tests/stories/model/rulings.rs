@@ -109,6 +109,20 @@ impl Model<'_> {
                 let has_begun = matches!(self.session, Session::Open | Session::Adjourned);
                 unsaid_if(!has_begun || self.votes.iter().any(|vote| vote.phase == Phase::Closed))
             }
+            Step::CorrectTitle => refuse_if(self.is_over(), "voting is over"),
+            Step::Correct { item, .. } => {
+                unsaid_if(self.votes[item].is_superseded || self.is_decided(item))?;
+                refuse_if(!matches!(self.votes[item].phase, Phase::Waiting | Phase::Early | Phase::Open), "voting is over")
+            }
+            Step::PrepareReplacement { .. } | Step::AnnounceReplacement => {
+                // The server may have counted it by itself.
+                unsaid_if(self.votes[0].phase == Phase::Closed)?;
+                refuse_if(self.votes[0].is_counted(), "it has been counted")?;
+                refuse_if(self.is_erased, "the roll is erased")
+            }
+            Step::EditMember { who } => unsaid_if(self.is_over() || !self.roll.contains(&who)),
+            // During a count, the server writes to the real ledger by itself.
+            Step::Practise => unsaid_if(self.is_over() || self.votes.iter().any(|vote| vote.phase == Phase::Closed)),
             Step::Erase if self.story.is_meeting() => refuse_if(self.session != Session::Over, "the meeting is not over"),
             Step::Erase if self.votes[0].round == 1 => {
                 unsaid_if(self.votes[0].phase == Phase::Held)?;

@@ -41,9 +41,9 @@ impl Stage<'_, '_> {
         Ok(roll.id())
     }
 
-    /// A copy invites its trustees again.
-    async fn send_trustees_keys(&self, meeting: &Election) -> Attempt {
-        for (trustee, key) in meeting.trustee_mail().await?.trustees.iter().zip(&self.trustees) {
+    /// A copy or a replacement invites its trustees again.
+    pub(super) async fn send_trustees_keys(&self, draft: &Election) -> Attempt {
+        for (trustee, key) in draft.trustee_mail().await?.trustees.iter().zip(&self.trustees) {
             let invitation: Invitation = trustee.link.parse().unwrap();
             self.site.device().accept_invitation(&invitation, key.public()).await?;
         }

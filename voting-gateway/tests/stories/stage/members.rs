@@ -14,10 +14,13 @@ impl Stage<'_, '_> {
         let home = self.year.home();
         if !self.sessions.contains_key(&(who, home)) {
             let (roll, label) = (self.office.election(home), self.year.label(who));
-            let link = if who == GUEST {
-                Some(roll.hand_out_link(&label).await?)
+            let known = self.year.links.get(&(home, label.clone())).filter(|_| !self.year.model.is_erased).cloned();
+            let link = if known.is_some() {
+                known
+            } else if who == GUEST {
+                Some(roll.hand_out_link(&label).await?.link)
             } else {
-                roll.invitations().await?.into_iter().find(|link| link.label == label)
+                roll.invitations().await?.into_iter().find(|link| link.label == label).map(|link| link.link)
             };
             if link.is_none() && self.year.model.roll.contains(&who) && !self.year.model.is_erased {
                 return Err(Fault::new(Law::WhatIsAllowedWorks, format!("{} has no link.", Person(who))).into());

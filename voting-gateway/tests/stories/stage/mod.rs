@@ -3,7 +3,9 @@
 mod chair;
 mod copy;
 mod counting;
+mod desk;
 mod members;
+mod nominations;
 mod organiser;
 mod setting;
 
@@ -61,6 +63,14 @@ pub(crate) struct Year<'a> {
     declared: Vec<DecisionModel>,
     /// The guest's label, if they may hold proxies.
     guest: Option<String>,
+    /// The links that members had before an election was announced, by its id and their label.
+    links: BTreeMap<(ElectionId, String), String>,
+    /// The election or meeting that has called for nominations.
+    pub(crate) nominated_in: Option<ElectionId>,
+    pub(crate) corrections: Vec<Corrected>,
+    /// A replacement before its announcement, and after it. It then has the earlier election's place among the homes.
+    draft: Option<ElectionId>,
+    pub(crate) replacement: Option<ElectionId>,
     pub(crate) confirmed: Vec<Confirmed>,
     pub(crate) counted: Vec<Counted<'a>>,
     /// The features that steps have used, in one item or in all.
@@ -79,6 +89,16 @@ pub(crate) struct Confirmed {
     pub(crate) voter: Voter,
     /// Whether the member has been told that their paper ballot counts instead.
     pub(crate) is_known_to_be_replaced: bool,
+}
+
+/// A correction that the server has accepted.
+#[derive(Clone)]
+pub(crate) struct Corrected {
+    /// The election, meeting or vote that had the typo.
+    pub(crate) id: ElectionId,
+    pub(crate) home: ElectionId,
+    pub(crate) old: String,
+    pub(crate) new: String,
 }
 
 /// A round that has a result.
@@ -179,6 +199,11 @@ impl<'a> Year<'a> {
             subjects: BTreeMap::new(),
             declared: Vec::new(),
             guest: None,
+            links: BTreeMap::new(),
+            nominated_in: None,
+            corrections: Vec::new(),
+            draft: None,
+            replacement: None,
             confirmed: Vec::new(),
             counted: Vec::new(),
             happened: BTreeSet::new(),
@@ -316,6 +341,13 @@ impl<'a> Stage<'a, '_> {
             }
             Step::Restore if self.site.clock.is_right() => self.restore().await,
             Step::BackUp | Step::Restore => Err(Setback::Pointless),
+            Step::AddLate { .. } if self.story.desk.adds_singly => Box::pin(self.act_at_the_desk(step)).await,
+            Step::CorrectTitle
+            | Step::Correct { .. }
+            | Step::PrepareReplacement { .. }
+            | Step::AnnounceReplacement
+            | Step::EditMember { .. }
+            | Step::Practise => Box::pin(self.act_at_the_desk(step)).await,
             _ => self.act_as_organiser(step).await,
         }
     }

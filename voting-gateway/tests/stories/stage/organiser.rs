@@ -64,7 +64,7 @@ impl Stage<'_, '_> {
     }
 
     /// A request that could not be carried out would keep the next one from being made.
-    async fn give_up_unless<T>(
+    pub(super) async fn give_up_unless<T>(
         &self,
         agreed: voting_client::Result<T>,
         decline: impl Future<Output = voting_client::Result<T>>,
@@ -97,7 +97,7 @@ impl Stage<'_, '_> {
         Ok(())
     }
 
-    async fn open_election(&self, id: ElectionId) -> Attempt {
+    pub(super) async fn open_election(&self, id: ElectionId) -> Attempt {
         let election = self.office.election(id);
         let shown = election.show().await?.election;
         if self.story.has_fixed_times() && shown.phase == LedgerPhase::Scheduled {

@@ -18,7 +18,8 @@ use super::{Attempt, Stage, Year, until};
 use crate::fault::{Fault, Law};
 use crate::site::PERIOD;
 use crate::story::{
-    Audience, GUEST, Item, Occasion, PLACE, Procedure, Question, Quorum, REOPEN, Secrecy, Story, TOP_SCORE, Who, decimal, label_of,
+    Audience, GUEST, Item, Occasion, PLACE, Procedure, Question, Quorum, REOPEN, Secrecy, Story, TOP_SCORE, Who, address_of,
+    decimal, label_of,
 };
 
 pub(super) const TITLE: &str = "Annual vote";
@@ -43,11 +44,16 @@ impl Stage<'_, '_> {
         let meeting = self.office.meeting(home);
         for (place, item) in story.agenda.iter().enumerate() {
             if item.is_prepared() && self.year.ids[place].is_none() {
-                self.year.ids[place] = Some(meeting.ask(new_vote(story, item, VoteTime::Later)).await?.id());
+                let mut vote = new_vote(story, item, VoteTime::Later);
+                self.await_nominee(place, &mut vote.contests);
+                self.year.ids[place] = Some(meeting.ask(vote).await?.id());
             }
         }
         if story.procedure.has_representative {
             self.year.guest = Some(meeting.add_representative(&NewRepresentative::new(story.name_of(GUEST), None)).await?.label);
+        }
+        if let Some(item) = self.year.model.nominated {
+            Box::pin(self.hold_nominations(item)).await?;
         }
         self.publish_with_ceremony(home).await
     }
@@ -115,7 +121,9 @@ impl Stage<'_, '_> {
     fn draft(&self, sealing: Option<NewSealing>) -> Draft {
         let (story, item) = (self.story, &self.story.agenda[0]);
         let mut new = voting_client::api::full::NewElection::default();
-        (new.title, new.contests) = (TITLE.to_owned(), Some(item.questions.iter().map(new_contest).collect()));
+        let mut contests: Vec<_> = item.questions.iter().map(new_contest).collect();
+        self.await_nominee(0, &mut contests);
+        (new.title, new.contests) = (TITLE.to_owned(), Some(contests));
         (new.paper, new.revote, new.proxies) = (item.paper.map(Into::into), Some(revote(item).into()), proxy_rules(story));
         (new.secrecy, new.sealing) = ((story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open), sealing);
         new.timing = Some(voting_core::election::Timing::Officer.into());
@@ -135,8 +143,8 @@ impl Stage<'_, '_> {
 pub(super) fn list_of(story: &Story, members: impl DoubleEndedIterator<Item = Who>) -> VoterList {
     let row = |who: Who| {
         let member = &story.members[who];
-        let address = if member.has_address { format!("member{who}@example.org") } else { String::new() };
-        let section = if member.is_youth { "Youth" } else { "Adults" };
+        let address = if member.has_address { address_of(who) } else { String::new() };
+        let section = member.section();
         format!("{},{},{address},{},{section}\n", label_of(who), story.name_of(who), decimal(member.hundredths, 2))
     };
     let rows: String = if story.is_listed_backwards { members.rev().map(row).collect() } else { members.map(row).collect() };

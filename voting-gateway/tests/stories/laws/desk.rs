@@ -1,0 +1,105 @@
+//! Corrections and replacements are in every record. Nominations and practices leave nothing where it does not belong.
+
+use voting_client::Client;
+use voting_client::api::ResultAccount;
+use voting_client::office::Invitation;
+use voting_core::ElectionId;
+use voting_core::election::Phase;
+use voting_core::state::ElectionState;
+
+use crate::fault::{Checked, ensure};
+use crate::site::Traces;
+use crate::stage::{Corrected, Stage, Year};
+use crate::story::{NOMINATORS, REFUSED_NOMINEE, Step, Story, address_of};
+
+const REPLACES: &str = "This election replaces an earlier one";
+
+/// Returns the story without its corrections and its practice. There is none if its results could differ by themselves.
+pub(crate) fn undisturbed(year: &Year<'_>) -> Option<Story> {
+    let (story, mut twin) = (year.model.story, year.model.story.clone());
+    twin.steps.retain(|step| !matches!(step, Step::CorrectTitle | Step::Correct { .. } | Step::Practise));
+    let is_certain = !year.counted.is_empty() && year.counted.iter().all(|counted| !counted.has_lot);
+    (twin != *story && story.is_repeatable() && is_certain).then_some(twin)
+}
+
+pub(crate) fn check_undisturbed(first: &Year<'_>, second: &Year<'_>) -> Checked {
+    let figures = |account: &ResultAccount| {
+        let mut options: Vec<_> = account.options.iter().map(|option| (option.name.clone(), option.votes, option.seats)).collect();
+        options.sort();
+        (account.verdict, account.ballots, account.blank, account.invalid, options)
+    };
+    let first: Vec<_> = first.counted.iter().flat_map(|counted| &counted.accounts).map(figures).collect();
+    let second: Vec<_> = second.counted.iter().flat_map(|counted| &counted.accounts).map(figures).collect();
+    ensure!(first == second, TheDeskChangesNoResult, "The results were\n  {first:?}, and are now\n  {second:?}.");
+    Ok(())
+}
+
+/// API and verifier have the corrections of an election, a meeting or a vote.
+pub(crate) async fn check_corrections(stage: &Stage<'_, '_>, verified: &ElectionState) -> Checked {
+    let (id, all) = (verified.id(), &stage.year.corrections);
+    let expected: Vec<&str> = all.iter().filter(|made| made.id == id).map(|made| made.new.as_str()).collect();
+    let found: Vec<&str> = verified.corrections().iter().map(|made| made.correction.corrected()).collect();
+    ensure!(found == expected, AllRecordsAgree, "The verifier has the corrections {found:?}, not {expected:?}.");
+    if all.is_empty() {
+        return Ok(());
+    }
+    let shown = stage.office.election(id).show().await?.election.full;
+    let own = shown.corrections.iter().filter(|made| made.election_id == id.to_string());
+    let found: Vec<&str> = own.map(|made| made.corrected.as_str()).collect();
+    ensure!(found == expected, AllRecordsAgree, "The API has the corrections {found:?}, not {expected:?}.");
+    Ok(())
+}
+
+/// Minutes and mail say whether the election is a replacement, and state its corrections and those of its counted votes.
+pub(crate) fn check_remarks(record: &str, text: &str, home: ElectionId, year: &Year<'_>) -> Checked {
+    let is_due =
+        |made: &&Corrected| made.home == home && (made.id == home || year.counted.iter().any(|counted| counted.id == made.id));
+    for Corrected { old, new, .. } in year.corrections.iter().filter(is_due) {
+        let sentence =
+            if old.is_empty() { format!("“{new}” has been added.") } else { format!("“{old}” should read “{new}”.") };
+        ensure!(text.contains(&sentence), AllRecordsAgree, "The {record} should say: {sentence}\n  {text}");
+    }
+    let is_replacement = year.replacement == Some(home);
+    ensure!(text.contains(REPLACES) == is_replacement, AllRecordsAgree, "The {record} is wrong about a replacement:\n  {text}");
+    Ok(())
+}
+
+/// A bundle has format version 7 only if it needs it, and names nobody who nominated, supported or was refused.
+pub(crate) fn check_bundle(bundle: &[u8], home: ElectionId, year: &Year<'_>) -> Checked {
+    let story = year.model.story;
+    let needs_it = year.nominated_in == Some(home) || year.corrections.iter().any(|made| made.home == home);
+    // A run-off, a replacement or a copy inherits the nominations if it has the same candidates.
+    let has_nominations = story.nominated_item().is_some();
+    let is_right = if bundle.starts_with(b"voting/bundle/v7") { needs_it || has_nominations } else { !needs_it };
+    ensure!(is_right, APlainElectionKeepsItsFormat, "The bundle is a {}.", bundle[..16].escape_ascii());
+    if has_nominations {
+        let members = NOMINATORS.into_iter().flat_map(|who| [story.name_of(who).to_owned(), address_of(who)]);
+        for private in members.chain([REFUSED_NOMINEE.to_owned()]) {
+            let is_public = bundle.windows(private.len()).any(|bytes| bytes == private.as_bytes());
+            ensure!(!is_public, StrangersLearnNothing, "The bundle has “{private}”.");
+        }
+    }
+    Ok(())
+}
+
+/// An old link shows that its election is cancelled, and which one has taken its place.
+pub(crate) async fn check_old_link(device: &Client, link: &str, replacement: ElectionId) -> Checked {
+    let shown = device.with_link(link).await?.election().await?.election;
+    let found = (shown.phase, shown.full.replaced_by.clone());
+    ensure!(found == (Phase::Cancelled, Some(replacement.to_string())), WhatPeopleAreToldIsTrue, "An old link shows {found:?}.");
+    Ok(())
+}
+
+/// A member who has moved keeps their link.
+pub(crate) fn check_moved(before: &Invitation, after: &Invitation, address: &str) -> Checked {
+    let has_address = after.postal.as_ref().is_some_and(|postal| postal.contains(address));
+    ensure!(has_address, WhatPeopleAreToldIsTrue, "The roll has the address {:?}.", after.postal);
+    ensure!(before.link == after.link, WhatIsAllowedWorks, "A new address has changed the member's link.");
+    Ok(())
+}
+
+pub(crate) fn check_practice(took_part: bool, before: &Traces, after: &Traces) -> Checked {
+    ensure!(took_part, WhatIsAllowedWorks, "No simulated voter has taken part.");
+    ensure!(before == after, APracticeLeavesNoTrace, "The real server had\n  {before:?}, and has\n  {after:?}.");
+    Ok(())
+}
