@@ -81,6 +81,10 @@ async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
     let exported = members.export("1").await.unwrap();
     assert_eq!(exported.rolls[0].mails.len(), 3);
 
+    let moved = members.put("1", &MemberDetails::named("Ann Lee").with_email("lee@example.org")).await.unwrap();
+    assert_eq!(moved.outdated_rolls[0].label, "alice@example.com");
+    assert_eq!(voter(&election, "1").await.outdated[0].new, "lee@example.org", "the roll still has her, by her old address");
+
     let olga = office(&club.gateway, &someone(&club.gateway, "olga", Role::Organiser).await);
     assert!(olga.members().card("1").await.unwrap().elections.is_empty(), "she does not run it");
     assert!(olga.election(election.id()).card("1").await.unwrap_err().has_code("unknown_election"));

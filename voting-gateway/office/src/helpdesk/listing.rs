@@ -14,8 +14,14 @@ use crate::roll::{LateVoters, List, check_changeable, typed_label};
 
 impl Helpdesk {
     /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address.
-    pub async fn save(&self, edit: MemberEdit, runs: Runs<'_>) -> Result<MemberSaved, Problem> {
+    pub async fn save(&self, mut edit: MemberEdit, runs: Runs<'_>) -> Result<MemberSaved, Problem> {
         self.check_unclaimed(&edit).await?;
+        // Otherwise a roll that knows them only by their old address would seem to lack them, and could get them twice.
+        if let Some(address) = self.members.abandoned_address(&edit).await?
+            && self.is_on_a_roll(&address).await?
+        {
+            edit.remember(address);
+        }
         let Saved { before, after } = self.members.put(edit).await?;
         let mut saved = MemberSaved::default();
         saved.is_new = before.is_none();
@@ -50,14 +56,21 @@ impl Helpdesk {
     async fn check_unclaimed(&self, edit: &MemberEdit) -> Result<(), Problem> {
         let label = edit.label();
         let Some(other) = self.members.formerly(label).await?.filter(|other| !edit.is_about(other)) else { return Ok(()) };
-        for election in self.current(&|_| true) {
-            if self.rolls.voter(election.id(), label).await?.is_some() {
-                let detail =
-                    format!("a current roll still knows the member `{other}` as `{label}`: wait until that election is over");
-                return Err(Problem::new(Code::MemberExists, detail));
-            }
+        if self.is_on_a_roll(label).await? {
+            let detail = format!("a current roll still knows the member `{other}` as `{label}`: wait until that election is over");
+            return Err(Problem::new(Code::MemberExists, detail));
         }
         Ok(())
+    }
+
+    /// Whether the roll of any current election has this label, whoever runs it.
+    async fn is_on_a_roll(&self, label: &str) -> Result<bool, Problem> {
+        for election in self.current(&|_| true) {
+            if self.rolls.voter(election.id(), label).await?.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Returns the members in these groups as voters for a roll. Whoever it has under a former label keeps that, and gets no

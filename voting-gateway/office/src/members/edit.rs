@@ -18,6 +18,8 @@ pub struct MemberEdit {
     groups: Vec<MemberGroup>,
     /// The version that the member must have.
     expected: Option<String>,
+    /// An address that the member gives up, and by which a roll knows them.
+    alias: Option<String>,
 }
 
 impl MemberEdit {
@@ -27,12 +29,17 @@ impl MemberEdit {
         let implied = if named.contains('@') { &mut details.email } else { &mut details.number };
         implied.get_or_insert_with(|| named.clone());
         let voter = check_member(&details)?;
-        Ok(Self { named, voter, groups: details.groups, expected: expected.map(str::to_owned) })
+        Ok(Self { named, voter, groups: details.groups, expected: expected.map(str::to_owned), alias: None })
     }
 
     /// Returns the label that the member is to have.
     pub fn label(&self) -> &str {
         &self.voter.label
+    }
+
+    /// Keeps an address that the member gives up among their former labels.
+    pub fn remember(&mut self, address: String) {
+        self.alias = Some(address);
     }
 
     /// Whether it is about the member who has this label now.
@@ -45,6 +52,14 @@ impl MemberList {
     /// Returns the member whom an edit is about. A repeated change of number finds them under the new one.
     pub(super) fn subject_of(&self, edit: &MemberEdit) -> Option<&Member> {
         self.get(&edit.named).or_else(|| self.get(edit.label()).filter(|member| member.formerly.contains(&edit.named)))
+    }
+
+    /// Returns the address that an edit takes from a member with a number, if it is nobody's label, and nobody else's address.
+    pub(super) fn abandoned_address(&self, edit: &MemberEdit) -> Option<String> {
+        let old = self.subject_of(edit)?.details.email.as_deref()?;
+        let is_kept = edit.voter.email.as_deref() == Some(old) || edit.label() == old;
+        let is_own = self.get(old).is_none() && self.formerly(old).is_none() && self.at_address(old).count() == 1;
+        (is_own && !is_kept).then(|| old.to_owned())
     }
 
     /// Returns this list after an edit, or `None` if it already says just that.
@@ -66,6 +81,7 @@ impl MemberList {
             (Some(before), _) => member.succeed(before),
             (None, _) => {}
         }
+        member.formerly.extend(edit.alias.clone());
         member.edited_at = Some(now);
 
         let replaced = before.map(|before| before.label.as_str());

@@ -79,7 +79,7 @@ impl MemberList {
         Self { members, groups }
     }
 
-    fn at_address<'a>(&'a self, address: &str) -> impl Iterator<Item = &'a Member> {
+    pub(super) fn at_address<'a>(&'a self, address: &str) -> impl Iterator<Item = &'a Member> {
         self.members.iter().filter(move |member| member.details.email.as_ref().unwrap_or(&member.label) == address)
     }
 }

@@ -176,6 +176,12 @@ impl Members {
         blocking(move || list.formerly(&label).map(|member| member.label.clone())).await
     }
 
+    /// Returns the address of their own that a member with a number would lose by an edit.
+    pub async fn abandoned_address(&self, edit: &MemberEdit) -> Result<Option<String>, Problem> {
+        let ((_, list), edit) = (self.current().await?, edit.clone());
+        blocking(move || list.abandoned_address(&edit)).await
+    }
+
     /// Returns the present and the former labels of each member who has had several, by the present one.
     pub async fn renamed(&self) -> Result<HashMap<String, Vec<String>>, Problem> {
         let (_, list) = self.current().await?;
