@@ -127,10 +127,14 @@ async fn with_link(
         let scale = mail.rolls.units(election).await.scale();
         draft.figures = mail.figures(election.id(), scale, language).to_vec();
     }
-    if mail.rolls.shares_address(election, voter).await? {
-        draft.addressee = Some(if voter.name.is_empty() { &voter.label } else { &voter.name }.clone());
-    }
+    draft.addressee = addressee(mail, election, voter).await?;
     signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
+}
+
+/// Says whom a mail is for, if other voters have the same address.
+pub(super) async fn addressee(mail: &Mail, election: &ElectionState, voter: &Voter) -> Result<Option<String>, StoreError> {
+    let known_as = if voter.name.is_empty() { &voter.label } else { &voter.name };
+    Ok(mail.rolls.shares_address(election, voter).await?.then(|| known_as.clone()))
 }
 
 /// Chooses a voter's language. An organiser's own text also goes to those in whose language they cannot write one.

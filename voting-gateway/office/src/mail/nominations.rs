@@ -158,8 +158,8 @@ impl Mail {
         values.insert("access_code", code);
         let mut draft = compose::draft(Kind::Nominations, Some(words), language, values);
         draft.takes_replies = !is_on_paper;
-        if !is_on_paper && self.rolls.shares_address(election, voter).await? {
-            draft.addressee = Some(if voter.name.is_empty() { &voter.label } else { &voter.name }.clone());
+        if !is_on_paper {
+            draft.addressee = compose::addressee(self, election, voter).await?;
         }
         compose::signed(self, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
     }
@@ -205,9 +205,7 @@ impl NominationMail {
                 );
                 values.extend(code.map(|code| ("access_code", code)));
                 let mut draft = self.draft(mail, values, language);
-                if mail.rolls.shares_address(&election, &voter).await? {
-                    draft.addressee = Some(if voter.name.is_empty() { &voter.label } else { &voter.name }.clone());
-                }
+                draft.addressee = compose::addressee(mail, &election, &voter).await?;
                 (voter.name.clone(), address.to_owned(), draft)
             }
         };

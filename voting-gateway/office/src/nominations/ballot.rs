@@ -7,9 +7,8 @@ use voting_core::election::{Charter, Contest, ContestOption, ContestTexts, Prese
 use voting_core::ids::Digest;
 use voting_core::text::tidied;
 
+use crate::elections::translations::UNTRANSLATED;
 use crate::mail::template::Language;
-
-const UNTRANSLATED: ContestOption = ContestOption { name: String::new(), description: String::new() };
 
 pub(super) struct Ballot {
     /// Its contests and questions are stale.
