@@ -76,6 +76,16 @@ impl Club {
         self.ask(Method::GET, path, None).await
     }
 
+    /// Waits until somebody has had the call this many times.
+    async fn calls_to(&self, to: &str, times: usize) {
+        let calls = async || {
+            let outbox = self.get("/outbox").await;
+            let is_call = |mail: &&Value| mail["to"] == to && mail["subject"].as_str().unwrap().contains("nominations");
+            (outbox["mails"].as_array().unwrap().iter().filter(is_call).count() == times).then_some(())
+        };
+        until("the call comes again", calls).await;
+    }
+
     /// Waits for a mail, and returns its text.
     async fn mail(&self, to: &str, subject: &str) -> String {
         let find = async || {
@@ -170,12 +180,7 @@ async fn a_member_who_has_lost_the_call_gets_it_again() {
     club.client().request_links("ben@example.org").await.unwrap();
     let resend = format!("/elections/{}/links/resend", election.id());
     assert_eq!(club.gateway.post(&resend, None, json!({"email": "ben@example.org"})).await.0, 404, "a draft stays hidden");
-    let calls = async || {
-        let outbox = club.get("/outbox").await;
-        let is_call = |mail: &&Value| mail["to"] == "ben@example.org" && mail["subject"].as_str().unwrap().contains("nominations");
-        (outbox["mails"].as_array().unwrap().iter().filter(is_call).count() == 4).then_some(())
-    };
-    until("the call, and three times again", calls).await;
+    club.calls_to("ben@example.org", 4).await;
 
     let mailing = election.nominations().show().await.unwrap().mailing.unwrap();
     let progress = format!("/elections/{}/mailings/{mailing}", election.id());
@@ -333,7 +338,10 @@ async fn an_admitted_motion_joins_the_agenda_and_the_chair_declares_the_unoppose
     let chair = json!({"contests": [{"title": "Chair", "method": "plurality", "options": [], "nominated": true}], "secret": false});
     let chair = post("votes", chair).await.1["id"].as_str().unwrap().to_owned();
     office.call(&from_value(json!({"deadline": DEADLINE, "motions": true, "rules": {"too_few": "elect"}})).unwrap()).await.unwrap();
+    office.mail().await.unwrap();
     assert_eq!(post("announce", json!({})).await.0, 200);
+    club.client().request_links("ben@example.org").await.unwrap();
+    club.calls_to("ben@example.org", 2).await;
 
     let (typo, corrections) = (json!({"place": "title", "corrected": "President"}), format!("/elections/{chair}/corrections"));
     assert_eq!(club.gateway.post(&corrections, Some(&club.admin), typo).await.1["code"], "nominations_open");

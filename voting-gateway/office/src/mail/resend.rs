@@ -1,8 +1,8 @@
 //! Sends a voter's invitation again, at anybody's request.
 //!
 //! The mail goes only to the address on the roll, and the caller never learns whether there is one. An organiser who has mailed
-//! no links may want voters to sign in instead, so nothing is sent for such an election. A draft has no invitation yet, but
-//! its call for nominations has the same link, so that is sent instead.
+//! no links may want voters to sign in instead, so nothing is sent for such an election. A call for nominations has the
+//! same link, so until the invitation has gone out, that is sent instead.
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ const fn takes_votes(phase: Phase) -> bool {
 impl Mail {
     /// Checks that an election's links can be sent again. The answer depends on no voter.
     pub async fn check_can_resend(&self, election: &ElectionState) -> Result<(), Problem> {
-        if self.call_of_draft(election).await?.is_some() && self.can_send().await? {
+        if self.call_to_resend(election).await?.is_some() && self.can_send().await? {
             return Ok(());
         }
         if !takes_votes(election.phase()) {
@@ -45,9 +45,12 @@ impl Mail {
         Ok(self.last_invitation(election).await?.is_some())
     }
 
-    /// Returns the call for nominations that a draft's members were mailed, unless it was stopped.
-    pub(crate) async fn call_of_draft(&self, election: &ElectionState) -> Result<Option<Mailing>, StoreError> {
-        if !matches!(election.phase(), Phase::Draft | Phase::Ready) {
+    /// Returns the call for nominations that the members were mailed, unless it was stopped, or an invitation has followed it.
+    pub(crate) async fn call_to_resend(&self, election: &ElectionState) -> Result<Option<Mailing>, StoreError> {
+        let is_draft = matches!(election.phase(), Phase::Draft | Phase::Ready);
+        // A meeting takes nominations after its announcement too.
+        let awaits_invitation = is_draft || (takes_votes(election.phase()) && !self.has_mailed_links(election.id()).await?);
+        if !awaits_invitation {
             return Ok(None);
         }
         Ok(self.last_call(election.id()).await?.filter(|call| call.state != MailingState::Stopped))
@@ -105,7 +108,8 @@ impl Mail {
         let voter = self.rolls.voter(election, label).await?.filter(has_link);
         let (Some(voter), Some(election)) = (voter, self.ledgers.chains().election(election)) else { return Ok(None) };
         let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
-        if let Some(call) = self.call_of_draft(&election).await? {
+        let must_invite = is_ordered && takes_votes(election.phase());
+        if !must_invite && let Some(call) = self.call_to_resend(&election).await? {
             let letter = self.call_letter((&election, &secret), &voter, &call.words, call.language, false).await?;
             return Ok(Some(Letter { reply_to: letter.reply_to.clone().or(call.reply_to), ..letter }));
         }
