@@ -192,6 +192,19 @@ async fn a_member_who_has_lost_the_call_gets_it_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_supporter_who_has_left_the_roll_does_not_count() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 1})).await;
+    let (office, number) = (election.nominations(), club.stand(&election, "Ada").await);
+    let supported = club.member(&election, "Ben").await.support(number, &NominationSupport::new(true)).await.unwrap();
+    assert_eq!(supported.status, NominationStatus::Ready);
+    election.remove_voters(["2"]).await.unwrap();
+    assert_eq!(office.show().await.unwrap().nominations[0].support, 0);
+    assert!(office.decide(number, &NominationDecision::admit()).await.unwrap_err().has_code("nomination_incomplete"));
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_question_without_candidates_cannot_be_announced() {
     let club = Club::start().await;
     let election = club.call(Draft::new("Board"), json!({})).await;

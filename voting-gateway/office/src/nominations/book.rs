@@ -1,5 +1,7 @@
 //! What is stored about an election's nominations, and the people who act on it.
 
+use std::collections::HashSet;
+
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use voting_api::{MemberGroup, NominationRules, NominationStage, PostOutcome};
@@ -21,6 +23,8 @@ pub(super) struct Book {
     pub(super) nominations: Vec<Nomination>,
     /// Whether the election or the meeting has gone past the point where its ballots can change.
     pub(super) is_over: bool,
+    /// The labels of the supporters who are no longer on the roll.
+    pub(super) departed: HashSet<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -40,8 +40,8 @@ impl Nominations {
             let earlier = earlier.map(|(book, _)| book);
             scope.takes_motions |= asked.motions.is_none() && earlier.as_ref().is_some_and(|book| book.call.takes_motions);
             let call = call::read(asked, &scope, earlier.as_ref(), &self.moment()?)?;
-            let book =
-                Book { election: id, call, nominations: earlier.map(|book| book.nominations).unwrap_or_default(), is_over: false };
+            let (nominations, departed) = earlier.map(|book| (book.nominations, book.departed)).unwrap_or_default();
+            let book = Book { election: id, call, nominations, is_over: false, departed };
             self.check_ledger_takes(&book, language, None)?;
             if storage::write(self.store.as_ref(), (id, &book.call), unchanged, &[], None).await? {
                 drop(one_at_a_time);

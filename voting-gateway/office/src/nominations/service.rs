@@ -1,5 +1,6 @@
 //! The service that keeps the nominations of all elections.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use voting_api::{CalledPost, NominationList, NominationStage, OpenCall, awaits_nominations};
@@ -166,7 +167,24 @@ impl Nominations {
     /// Returns an election's book if it has one, and the condition for writing to it.
     pub(super) async fn find(&self, id: ElectionId) -> Result<Option<(Book, Condition)>, Problem> {
         let Some((book, unchanged)) = storage::read(self.store.as_ref(), id).await? else { return Ok(None) };
-        Ok(Some((Book { is_over: is_over(&*self.current(id)?), ..book }, unchanged)))
+        let is_over = is_over(&*self.current(id)?);
+        let departed = if is_over { HashSet::new() } else { self.departed(&book).await? };
+        Ok(Some((Book { is_over, departed, ..book }, unchanged)))
+    }
+
+    /// Returns the supporters who are no longer on the roll. They count again if they come back.
+    async fn departed(&self, book: &Book) -> Result<HashSet<String>, Problem> {
+        let mut labels = HashSet::new();
+        for nomination in &book.nominations {
+            labels.extend(nomination.supports.iter().map(|support| support.by.label.clone()));
+        }
+        if !labels.is_empty() {
+            let roll = self.rolls.directory(book.election).await?;
+            for label in roll.labels() {
+                labels.remove(label);
+            }
+        }
+        Ok(labels)
     }
 
     pub(super) async fn book(&self, id: ElectionId) -> Result<(Book, Condition), Problem> {

@@ -9,7 +9,7 @@
 //! Every write also replaces the call, provided that it is the version that was read. Rules span nominations, so of two gateways
 //! that have checked them against the same book, only one may write.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use voting_api::MemberNomination;
 use voting_core::ids::ElectionId;
@@ -68,7 +68,7 @@ pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<Opti
             nominations.push(from_json(&found.value)?);
         }
     }
-    let book = Book { election, call: from_json(&call.value)?, nominations, is_over: false };
+    let book = Book { election, call: from_json(&call.value)?, nominations, is_over: false, departed: HashSet::new() };
     Ok(Some((book, Condition::Version(call.version))))
 }
 

@@ -1,3 +1,5 @@
+use std::collections::HashSet;
+
 use serde_json::{Value, from_value, json};
 use voting_api::{
     NO_END, NO_START, NewNomination, NominationDecision, NominationStatus, NominationSupport, PostOutcome, awaits_nominations,
@@ -41,6 +43,7 @@ fn book(rules: &Value) -> Book {
         call: call::read(&asked, &scope(40), None, &on(1)).unwrap(),
         nominations: Vec::new(),
         is_over: false,
+        departed: HashSet::new(),
     }
 }
 

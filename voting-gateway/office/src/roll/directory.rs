@@ -83,6 +83,10 @@ impl Directory {
         &self.people
     }
 
+    pub(crate) fn labels(&self) -> impl Iterator<Item = &str> {
+        self.people.iter().map(|person| &*person.label)
+    }
+
     /// Labels of those whom mail does not reach, in order of name.
     pub fn unreached(&self) -> impl Iterator<Item = &str> {
         self.people.iter().filter(|person| person.contact == ContactMethod::Letter).map(|person| &*person.label)

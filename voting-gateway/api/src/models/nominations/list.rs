@@ -287,7 +287,7 @@ pub struct OwnPart {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum SupportObstacle {
-    /// They are not in the groups that may support.
+    /// They are not in the groups that may support, or no longer on the roll.
     #[default]
     NotEntitled,
     /// They are its nominee.
