@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use voting_client::Client;
 use voting_gateway::Role;
 use voting_gateway::mail::{MailAccountSettings, Security};
 use voting_gateway::testing::smtp::{MailServer, Treatment};
@@ -106,6 +107,10 @@ async fn voters_who_have_had_no_mail_need_an_organiser() {
     let club = Club::open(post(&server, &MailAccountSettings::default(), Duration::from_secs(60)), &addresses).await;
     let listed = async || today(&club.gateway, &club.admin).await;
     assert_eq!(listed().await, "invite 3; voting 0");
+    let office = Client::new(club.gateway.url("")).unwrap().with_token(club.admin.clone()).office();
+    let election = office.election(club.election.trim_start_matches("/elections/").parse().unwrap());
+    election.mail_link("ann@example.org").await.unwrap();
+    assert_eq!(listed().await, "invite 2; voting 0", "Ann was mailed singly");
 
     club.done(&club.send("invitation").await).await;
     assert_eq!(listed().await, "mail-bounced 1, print-letters 1; voting 0");

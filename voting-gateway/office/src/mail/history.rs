@@ -10,11 +10,11 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
-use super::queue::{Delivery, DeliveryStatus, tag};
+use super::queue::{self, Delivery, DeliveryStatus, SkipReason, tag};
 use super::service::Mail;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
-use crate::store::{from_json, to_json};
+use crate::store::{Pager, from_json, to_json};
 
 /// The path prefix of these records.
 pub(super) const HISTORY_PREFIX: &str = "help:";
@@ -81,6 +81,28 @@ impl Mail {
     /// Returns a voter's history, oldest first.
     pub async fn history(&self, election: ElectionId, label: &str) -> Result<Vec<Help>, StoreError> {
         self.store.get(&key(election, label)?).await?.map_or(Ok(Vec::new()), |found| from_json(&found.value))
+    }
+
+    /// Counts the voters who were mailed their current link by itself, from `since` on, and whom the `mailing` has not served.
+    pub(crate) async fn mailed_singly(&self, election: ElectionId, mailing: Option<u32>, since: Timestamp) -> Result<u64, Problem> {
+        let (mut count, mut pager) = (0, Pager::new(self.store.as_ref(), tag(election), HISTORY_PREFIX));
+        while let Some(page) = pager.page().await? {
+            for (_, found) in &page {
+                let history: Vec<Help> = from_json(&found.value)?;
+                let last = history.iter().rev().filter(|help| help.at >= since).find_map(Help::delivery);
+                let Some(last) = last.filter(|last| !matches!(last.became, DeliveryStatus::Refused(_))) else { continue };
+                if let Some(number) = mailing
+                    && let Some(served) = queue::delivery(self.store.as_ref(), election, number, &last.label).await?
+                    && matches!(served.became, DeliveryStatus::Sent | DeliveryStatus::LeftOut(SkipReason::Voted))
+                {
+                    continue;
+                }
+                let Some(voter) = self.rolls.voter(election, &last.label).await? else { continue };
+                let is_current = voter.link == last.link && voter.mail_address() == last.address.as_deref();
+                count += u64::from(is_current && voter.undeliverable.is_none());
+            }
+        }
+        Ok(count)
     }
 
     /// Adds to a voter's history.

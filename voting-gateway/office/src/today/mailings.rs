@@ -1,11 +1,15 @@
 //! Who is still waiting for their link, or for the result.
 
 use voting_api::{TodayItem, TodayKind};
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
 
 use super::phases::{counted, item};
+use crate::mail::Mail;
 use crate::mail::queue::{Mailing, MailingState, SkipReason};
 use crate::mail::template::Kind;
+use crate::problem::Problem;
 use crate::roll::Reach;
 
 /// Whether a mailing is being sent, and not merely planned for later.
@@ -17,20 +21,40 @@ fn invitations(mailings: &[Mailing]) -> impl Iterator<Item = &Mailing> {
     mailings.iter().filter(|mailing| mailing.kind == Kind::Invitation)
 }
 
-/// Returns what keeps the voters of an announced election from their links.
-pub(super) fn missing_links(election: &ElectionState, mailings: &[Mailing], reach: Reach) -> Vec<TodayItem> {
-    let letters = reach.by_letter.saturating_sub(reach.letters_out);
-    let (uninvited, bounced) = match invitations(mailings).max_by_key(|mailing| mailing.counts.sent) {
-        _ if invitations(mailings).any(|mailing| mailing.state == MailingState::Going) => (0, 0),
-        None => (reach.by_mail, 0),
-        Some(Mailing { counts, .. }) => {
-            let have_voted = counts.left_out.get(&SkipReason::Voted).copied().unwrap_or_default();
-            let missed = reach.by_mail.saturating_sub(counts.sent + have_voted);
-            // A bounce is dealt with once the voter has had another mail, or a letter.
-            let bounced = counts.refused.min(missed + letters);
-            (missed.saturating_sub(bounced), bounced)
-        }
+fn is_inviting(mailings: &[Mailing]) -> bool {
+    invitations(mailings).any(|mailing| mailing.state == MailingState::Going)
+}
+
+/// Returns the mailing of invitations that has reached the most voters.
+fn fullest(mailings: &[Mailing]) -> Option<&Mailing> {
+    invitations(mailings).max_by_key(|mailing| mailing.counts.sent)
+}
+
+/// Counts the voters with an address who have had no invitation, in a mailing or by itself.
+pub(super) async fn missed(mail: &Mail, election: ElectionId, mailings: &[Mailing], reach: Reach) -> Result<u64, Problem> {
+    let served = fullest(mailings)
+        .map_or(0, |Mailing { counts, .. }| counts.sent + counts.left_out.get(&SkipReason::Voted).copied().unwrap_or_default());
+    let missed = reach.by_mail.saturating_sub(served);
+    if missed == 0 || is_inviting(mailings) {
+        return Ok(0);
+    }
+    // Between a call for nominations and the invitations, a single mail may have been that call.
+    let since = if mailings.iter().any(|mailing| mailing.kind == Kind::Nominations) {
+        invitations(mailings).next().map_or(Timestamp::MAX, |first| first.created_at)
+    } else {
+        Timestamp::default()
     };
+    let number = fullest(mailings).map(|mailing| mailing.number);
+    Ok(missed.saturating_sub(mail.mailed_singly(election, number, since).await?))
+}
+
+/// Returns what keeps the voters of an announced election from their links. `missed` of them have had no invitation.
+pub(super) fn missing_links(election: &ElectionState, mailings: &[Mailing], reach: Reach, missed: u64) -> Vec<TodayItem> {
+    let letters = reach.by_letter.saturating_sub(reach.letters_out);
+    let refused = fullest(mailings).filter(|_| !is_inviting(mailings)).map_or(0, |mailing| mailing.counts.refused);
+    // A bounce is dealt with once the voter has had another mail, or a letter.
+    let bounced = refused.min(missed + letters);
+    let uninvited = missed.saturating_sub(bounced);
     let counts = [(TodayKind::Invite, uninvited), (TodayKind::MailBounced, bounced), (TodayKind::PrintLetters, letters)];
     counts.into_iter().filter_map(|(kind, count)| counted(kind, election, count)).collect()
 }

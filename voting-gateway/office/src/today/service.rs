@@ -9,7 +9,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
-use super::mailings::{lacks_result, missing_links, stuck};
+use super::mailings::{lacks_result, missed, missing_links, stuck};
 use super::phases::{DAY, awaits_trustees, counted, is_guarded, is_held, item, progress, step, timed};
 use crate::accounts::Account;
 use crate::elections::Elections;
@@ -74,7 +74,8 @@ impl Desk<'_> {
                 let mailings = self.mail.mailings(election.id()).await?;
                 let reach = self.rolls.reach(election.id(), conditions.sends_mail).await?;
                 today.needs.extend(stuck(&election, &mailings, conditions.is_mail_paused));
-                today.needs.extend(missing_links(&election, &mailings, reach));
+                let missed = missed(self.mail, election.id(), &mailings, reach).await?;
+                today.needs.extend(missing_links(&election, &mailings, reach, missed));
             }
         }
         for items in [&mut today.needs, &mut today.under_way] {
