@@ -5,9 +5,10 @@ use std::time::Duration;
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_client::Client;
+use voting_core::seams::{Condition, KeyClass};
 use voting_gateway::Role;
 use voting_gateway::mail::{MailAccountSettings, Security};
-use voting_gateway::testing::smtp::{MailServer, Treatment};
+use voting_gateway::testing::smtp::{MailServer, Step, Treatment};
 
 use crate::organisers::someone;
 use crate::support::mailing::{Club, post};
@@ -121,5 +122,36 @@ async fn voters_who_have_had_no_mail_need_an_organiser() {
     assert_eq!(listed().await, "mail-result; ");
     club.done(&club.send("result").await).await;
     assert_eq!(listed().await, "; ");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_call_for_nominations_needs_an_organiser_when_its_mail_is_stuck_or_its_time_is_up() {
+    let server = MailServer::start();
+    server.answer(|step, _| (step == Step::Data).then(|| "550 5.4.5 Daily user sending limit exceeded.".to_owned()));
+    let addresses = ["ann@example.org", "ben@example.org", "cem@example.org"].map(str::to_owned);
+    let club = Club::open(post(&server, &MailAccountSettings::default(), Duration::from_secs(60)), &addresses).await;
+    let listed = async || today(&club.gateway, &club.admin).await;
+    let draft = format!("/elections/{}", club.gateway.draft(&club.admin, |_| {}).await);
+    let voters = addresses.map(|email| json!({"email": email}));
+    club.post(&format!("{draft}/voters"), json!({"voters": voters})).await;
+    let call = json!({"deadline": "2098-01-01T00:00:00Z", "motions": true});
+    club.ask(Method::PUT, &format!("{draft}/nominations"), Some(call)).await;
+    club.post(&format!("{draft}/nominations/mail"), json!({})).await;
+    club.paused().await;
+    assert_eq!(listed().await, "mail-stuck, invite 3; voting 0, draft");
+
+    // The API takes no deadline that has passed.
+    let store = club.gateway.state.backend().store.as_ref();
+    let (key, stored) = store.list("nominations", KeyClass::Account, "call:", None, 1).await.unwrap().remove(0);
+    let mut call: Value = serde_json::from_slice(&stored.value).unwrap();
+    for field in ["deadline", "support_deadline"] {
+        call[field] = call["called_at"].clone();
+    }
+    store.put(key, call.to_string().into_bytes(), Condition::Any, None).await.unwrap();
+    assert_eq!(listed().await, "mail-stuck, invite 3, close-nominations; voting 0, draft");
+
+    club.post(&format!("{draft}/nominations/close"), json!({})).await;
+    assert_eq!(listed().await, "invite 3; voting 0, draft");
     club.gateway.stop().await;
 }

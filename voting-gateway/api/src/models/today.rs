@@ -89,6 +89,8 @@ pub enum TodayKind {
     OpenVoting,
     /// Nominations are ready for a decision.
     DecideNominations,
+    /// The last deadline for nominations has passed, and they wait to be closed.
+    CloseNominations,
     /// Trustees must send their keys, make the election's key, or decrypt.
     TrusteesAwaited,
     /// The trustees have made the key, so the announcement can follow.

@@ -96,6 +96,15 @@ impl Nominations {
         Ok(self.find(election).await?.map_or(0, |(book, _)| Tally::of(&book).ready().len()))
     }
 
+    /// Whether nominations are still open although their last deadline has passed.
+    pub async fn is_overdue(&self, election: &ElectionState) -> Result<bool, Problem> {
+        if is_over(election) {
+            return Ok(false);
+        }
+        let call = storage::call(self.store.as_ref(), election.id()).await?;
+        Ok(call.is_some_and(|call| call.closing.is_none() && self.clock.now() > call.support_deadline))
+    }
+
     /// Returns the calls whose last deadline has not passed, each with its election, in the order of their next deadlines.
     pub async fn open_calls(&self) -> Result<Vec<(Arc<ElectionState>, OpenCall)>, Problem> {
         let (now, mut open) = (self.clock.now(), Vec::new());
@@ -174,7 +183,7 @@ impl Nominations {
 
     /// Returns the supporters who are no longer on the roll. They count again if they come back.
     async fn departed(&self, book: &Book) -> Result<HashSet<String>, Problem> {
-        let mut labels = HashSet::new();
+        let mut labels = HashSet::<String>::new();
         for nomination in &book.nominations {
             labels.extend(nomination.supports.iter().map(|support| support.by.label.clone()));
         }

@@ -70,10 +70,11 @@ impl Desk<'_> {
                 None => today.under_way.push(progress(&election)),
             }
             today.needs.extend(self.decisions(&election, account).await?);
+            // A draft's mailing is its call for nominations.
+            let mailings = self.mail.mailings(election.id()).await?;
+            today.needs.extend(stuck(&election, &mailings, conditions.is_mail_paused));
             if matches!(election.phase(), Phase::Scheduled | Phase::Open) {
-                let mailings = self.mail.mailings(election.id()).await?;
                 let reach = self.rolls.reach(election.id(), conditions.sends_mail).await?;
-                today.needs.extend(stuck(&election, &mailings, conditions.is_mail_paused));
                 let missed = missed(self.mail, election.id(), &mailings, reach).await?;
                 today.needs.extend(missing_links(&election, &mailings, reach, missed));
             }
@@ -116,7 +117,12 @@ impl Desk<'_> {
             let requests = self.elections.withdrawal_requests(id).await?;
             items.extend(counted(TodayKind::ApproveWithdrawal, election, awaiting(&requests, account)));
         }
-        items.extend(counted(TodayKind::DecideNominations, election, self.nominations.waiting(id).await? as u64));
+        let waiting = self.nominations.waiting(id).await?;
+        items.extend(counted(TodayKind::DecideNominations, election, waiting as u64));
+        // They cannot be closed while one waits.
+        if waiting == 0 && self.nominations.is_overdue(election).await? {
+            items.push(item(TodayKind::CloseNominations, election));
+        }
         Ok(items)
     }
 

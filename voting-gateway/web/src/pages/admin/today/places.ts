@@ -21,6 +21,7 @@ const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: strin
   'print-letters': ['/letters'],
   'open-voting': [''],
   'decide-nominations': ['/nominations'],
+  'close-nominations': ['/nominations'],
   'trustees-awaited': ['', ''],
   announce: ['', ''],
   'mail-result': ['/mail', '/minutes'],
