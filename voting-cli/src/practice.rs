@@ -7,7 +7,7 @@ use voting_client::office::Election;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::local_time::format_field;
-use crate::output::{fields, sanitize};
+use crate::output::fields;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct PracticeOptions {
@@ -48,13 +48,10 @@ fn describe(practice: &PracticeModel) -> String {
         (true, true) => "check in, and vote on whatever is put",
     };
     let rows = fields(&[
-        ("title", sanitize(&practice.title)),
-        ("run it at", sanitize(&practice.organiser_link)),
-        ("vote at", sanitize(&practice.voter_link)),
-        (
-            "voters",
-            format!("{}, all invented: you are {}, and the others {simulated}", practice.voters, sanitize(&practice.voter_name)),
-        ),
+        ("title", practice.title.clone()),
+        ("run it at", practice.organiser_link.clone()),
+        ("vote at", practice.voter_link.clone()),
+        ("voters", format!("{}, all invented: you are {}, and the others {simulated}", practice.voters, practice.voter_name)),
         ("ends", format_field(Some(&practice.ends_at))),
     ]);
     let differences = practice.differences.iter().map(|difference| difference.explanation());

@@ -114,7 +114,7 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
         election.replace_link(&voter.label).await?;
     }
     let queued = election.mail_link(&voter.label).await?;
-    let address = sanitize(queued.email.as_deref().unwrap_or_default());
+    let address = queued.email.as_deref().unwrap_or_default();
     context.out.result(&queued, || format!("The link is on its way to {address}. `voting members card` shows what becomes of it."))
 }
 

@@ -113,11 +113,11 @@ pub(super) async fn edit(args: EditArgs, members: &Members, out: &Output) -> Res
         let rolls = if saved.has_changed { std::mem::take(&mut saved.outdated_rolls) } else { differing(members, &read).await? };
         for roll in rolls {
             members.update_roll(&roll).await?;
-            out.note(format!("`{}` has the new address now.", sanitize(&roll.title)));
+            out.note(format!("`{}` has the new address now.", roll.title));
         }
     }
     for roll in &saved.outdated_rolls {
-        let (title, label) = (sanitize(&roll.title), sanitize(&saved.member.label));
+        let (title, label) = (&roll.title, &saved.member.label);
         out.warn(format!("`{title}` still has the old address. To update it: voting members edit {label} --update-rolls"));
     }
     print(&saved, out)
@@ -137,7 +137,7 @@ async fn differing(members: &Members, member: &MemberRecord) -> Result<Vec<Outda
 }
 
 pub(super) async fn remove(args: RemoveArgs, members: &Members, out: &Output) -> Result<()> {
-    let member = sanitize(&args.member);
+    let member = &args.member;
     args.consent.confirm(out, &format!("Remove {member} from the member list?"), "the list stays as it is")?;
     if !members.remove(&args.member).await? {
         return Err(unknown(&args.member));

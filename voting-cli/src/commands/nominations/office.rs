@@ -11,7 +11,7 @@ use super::{One, Which};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{pluralize, sanitize, table};
+use crate::output::{pluralize, table};
 use crate::state;
 
 /// Mail the call to the members, each with their own link (organisers).
@@ -120,7 +120,7 @@ pub(super) async fn letters(args: &LettersArgs, context: &Context) -> Result<()>
     context.out.note("Keep these secret: anyone who has a member's link or code can act in their place.");
     let Some(path) = &args.out else {
         let row = |letter: &NominationLetter| {
-            [sanitize(&letter.label), sanitize(&letter.name), letter.code.clone(), letter.url.clone().unwrap_or_default()]
+            [letter.label.clone(), letter.name.clone(), letter.code.clone(), letter.url.clone().unwrap_or_default()]
         };
         return context.out.result(&letters, || table(["member", "name", "code", "link"], letters.iter().map(row)) + "\n");
     };
@@ -186,7 +186,7 @@ pub(super) async fn check(args: &CheckArgs, context: &Context) -> Result<()> {
         return Err(CliError::verification(what, "it has been changed, or belongs to another election: ask the organiser"));
     }
     context.out.result(&json!({"election": record.election, "hash": hash}), || {
-        let entries: Vec<_> = record.entries.iter().map(|entry| sanitize(entry.text.as_deref().unwrap_or("(erased)"))).collect();
+        let entries: Vec<_> = record.entries.iter().map(|entry| entry.text.as_deref().unwrap_or("(erased)")).collect();
         format!("{}\n\nThis is the record whose hash is {hash}.\n", entries.join("\n\n"))
     })
 }

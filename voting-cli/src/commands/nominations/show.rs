@@ -6,7 +6,7 @@ use super::Which;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::local_time::format_field;
-use crate::output::{fields, pluralize, sanitize, table};
+use crate::output::{fields, pluralize, table};
 
 /// Show the call and the nominations.
 #[derive(Debug, clap::Args)]
@@ -38,7 +38,7 @@ pub(super) fn describe(list: &NominationList) -> String {
         _ => "closed",
     };
     let mut rows = vec![
-        ("title", sanitize(&list.title)),
+        ("title", list.title.clone()),
         ("nominations", stage.to_owned()),
         ("deadline", format_field(Some(list.call.deadline.as_str()))),
     ];
@@ -55,9 +55,9 @@ pub(super) fn describe(list: &NominationList) -> String {
             Some(PostOutcome::Vacant) => "; vacant",
             _ => "",
         };
-        let names = if post.candidates.is_empty() { "nobody".to_owned() } else { sanitize(&post.candidates.join(", ")) };
+        let names = if post.candidates.is_empty() { "nobody".to_owned() } else { post.candidates.join(", ") };
         let seats = pluralize(post.seats, "seat", "seats");
-        text.push_str(&format!("Post {}: {} ({seats}): {names}{outcome}\n", post.number, sanitize(&post.title)));
+        text.push_str(&format!("Post {}: {} ({seats}): {names}{outcome}\n", post.number, post.title));
     }
     if list.nothing_to_vote_on == Some(true) {
         text.push_str("Nothing is left to vote on.\n");
@@ -68,7 +68,7 @@ pub(super) fn describe(list: &NominationList) -> String {
     let row = |nomination: &Nomination| {
         let post = nomination.post.map_or_else(|| "motion".to_owned(), |post| format!("post {post}"));
         let status = describe_status(nomination.status).to_owned();
-        [nomination.number.to_string(), post, sanitize(&nomination.name), nomination.support.to_string(), status]
+        [nomination.number.to_string(), post, nomination.name.clone(), nomination.support.to_string(), status]
     };
     format!("{text}\n{}\n", table(["number", "for", "name", "supporters", "status"], list.nominations.iter().map(row)))
 }
@@ -92,7 +92,7 @@ pub(super) fn report(nomination: &Nomination, context: &Context) -> Result<()> {
 }
 
 fn summary(nomination: &Nomination) -> String {
-    format!("Nomination {}, {}: {}.\n", nomination.number, sanitize(&nomination.name), describe_status(nomination.status))
+    format!("Nomination {}, {}: {}.\n", nomination.number, nomination.name, describe_status(nomination.status))
 }
 
 fn describe_in_full(nomination: &Nomination) -> String {
@@ -100,13 +100,13 @@ fn describe_in_full(nomination: &Nomination) -> String {
         let known_as = party.label.as_ref().or(party.email.as_ref()).map(|label| format!(" ({label})")).unwrap_or_default();
         let on_paper = if party.on_paper { ", on paper" } else { "" };
         let uncounted = if party.uncounted.is_some() { ", does not count" } else { "" };
-        sanitize(&format!("{}{known_as}{on_paper}{uncounted}", party.name))
+        format!("{}{known_as}{on_paper}{uncounted}", party.name)
     };
     let mut rows = vec![("supporters", nomination.support.to_string())];
     rows.extend(nomination.nominee.iter().map(|nominee| ("nominee", party(nominee))));
     rows.extend(nomination.proposer.iter().map(|proposer| ("proposed by", party(proposer))));
     rows.extend(nomination.supporters.iter().flatten().map(|supporter| ("supported by", party(supporter))));
-    rows.extend(nomination.reason.as_deref().map(|reason| ("reason", sanitize(reason))));
-    let text = if nomination.text.is_empty() { String::new() } else { format!("\n{}\n", sanitize(&nomination.text)) };
+    rows.extend(nomination.reason.clone().map(|reason| ("reason", reason)));
+    let text = if nomination.text.is_empty() { String::new() } else { format!("\n{}\n", nomination.text) };
     format!("{}{}{text}", summary(nomination), fields(&rows))
 }
