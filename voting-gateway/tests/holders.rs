@@ -219,7 +219,7 @@ async fn a_representative_votes_only_for_others_and_is_never_a_voter() {
     assert_eq!(listed.named_by.unwrap().label, "1");
     assert!(hall.mail("lex@example.org", "appointed").await.contains(&link));
     hall.ask(Method::PUT, &format!("/meetings/{id}/notice"), json!({"place": "The boathouse"})).await;
-    let moved = hall.mail("lex@example.org", "new time or place").await;
+    let moved = hall.mail("lex@example.org", "new place").await;
     assert!(moved.contains("The boathouse") && moved.contains(&link), "{moved}");
     hall.meeting.open_full().await.unwrap();
     let phone = hall.device(&link).await.unwrap();

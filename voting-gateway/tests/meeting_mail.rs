@@ -142,7 +142,8 @@ async fn members_get_the_notice_and_hear_once_of_each_new_time() {
     for _ in 0..2 {
         change(json!({"starts_at": "2099-05-05T18:00:00Z"})).await;
     }
-    let moved = club.mail("Annual meeting: new time or place", "begins on Tuesday, 5 May 2099, 18:00").await;
+    let moved = club.mail("Annual meeting: new time", "begins on Tuesday, 5 May 2099, 18:00").await;
+    assert_in_order(&text(&moved["text"]), &["The time of “Annual meeting” has changed.", "The place was also changed earlier."]);
     assert_in_order(&text(&moved["calendar"]["text"]), &["SEQUENCE:2\r", "DTSTART:20990505T180000Z"]);
 
     club.post("open", json!({})).await;

@@ -138,11 +138,13 @@ impl Kind {
             | Self::Restored
             | Self::Proxies
             | Self::Meeting
-            | Self::Moved
             | Self::Adjourned
             | Self::Replacement
             | Self::Correction => {
                 &["name", "title", "link", "access_code", "code_page", "period", "opens", "closes", "contact", "organiser"]
+            }
+            Self::Moved => {
+                &["name", "title", "news", "change", "link", "access_code", "code_page", "period", "contact", "organiser"]
             }
             Self::Corrected => &["name", "title", "link", "contact", "organiser"],
             Self::Cancelled => &["name", "title", "contact", "organiser"],

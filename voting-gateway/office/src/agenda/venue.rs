@@ -17,6 +17,10 @@ pub struct Venue {
     pub changed_at: Option<Timestamp>,
     /// The number of changes since the announcement. An adjournment is one.
     pub revision: u32,
+    /// The last revision that changed the time, or 0 if none has.
+    pub time_revision: u32,
+    /// The last revision that changed the place, or 0 if none has.
+    pub place_revision: u32,
 }
 
 /// Returns when and where a meeting is held. The time in its definition is only the one that was first announced.
@@ -25,21 +29,22 @@ pub fn venue(meeting: &ElectionState) -> Venue {
     let announcement = meeting.acts().iter().find(|act| act.phase == Phase::Scheduled).map(|act| act.position);
     let mut venue = Venue { starts_at: defined, ..Venue::default() };
     for minuted in meeting.proceedings().iter() {
-        match &minuted.proceeding {
-            Proceeding::Notice(notice) => {
-                venue.starts_at = notice.starts_at.or(defined);
-                venue.place = non_empty(&notice.place);
-            }
-            Proceeding::Adjournment { until, place } => {
-                venue.starts_at = Some(*until);
-                venue.place = non_empty(place).or(venue.place.take());
-            }
+        let (starts_at, place) = match &minuted.proceeding {
+            Proceeding::Notice(notice) => (notice.starts_at.or(defined), non_empty(&notice.place)),
+            Proceeding::Adjournment { until, place } => (Some(*until), non_empty(place).or_else(|| venue.place.clone())),
             _ => continue,
-        }
+        };
         if announcement.is_some_and(|announced| announced < minuted.position) {
             venue.changed_at = Some(minuted.timestamp);
             venue.revision += 1;
+            if starts_at != venue.starts_at {
+                venue.time_revision = venue.revision;
+            }
+            if place != venue.place {
+                venue.place_revision = venue.revision;
+            }
         }
+        (venue.starts_at, venue.place) = (starts_at, place);
     }
     venue
 }

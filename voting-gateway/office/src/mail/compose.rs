@@ -10,6 +10,7 @@ use voting_core::state::ElectionState;
 use super::service::Mail;
 use super::template::{Draft, Kind, Language, Period, Template, Values};
 use super::{Letter, Outstanding, meeting};
+use crate::agenda::venue;
 use crate::keyring::ElectionSecret;
 use crate::ledger::restores;
 use crate::roll::Voter;
@@ -116,6 +117,9 @@ async fn with_link(
     } else {
         period.values(mail.post().zone(), language)
     });
+    if kind == Kind::Moved {
+        values.extend(meeting::what_changed(&venue(election), &definition.title, language));
+    }
     values.extend(access_code.map(|code| ("access_code", code)));
     let mut draft = draft(wording(mail, kind, election), words, language, values);
     draft.remarks = mail.remarks(election, kind, language);

@@ -1,4 +1,4 @@
-//! What a meeting's mails take from the ledger: its time, its notice and its calendar entry.
+//! What a meeting's mails take from the ledger: its time, what has changed, its notice and its calendar entry.
 
 use std::sync::Arc;
 
@@ -11,11 +11,30 @@ use voting_gateway_mail::calendar::Event;
 use super::CalendarEntry;
 use super::service::Mail;
 use super::template::{Extent, Kind, Language, NoticeStyle, NoticeText, Sitting};
-use crate::agenda;
+use crate::agenda::{self, Venue};
 
 pub(super) fn sitting(meeting: &ElectionState) -> Sitting {
     let is_open = meeting.phase() == Phase::Open;
     Sitting { start: agenda::venue(meeting).starts_at, is_open, is_adjourned: is_open && meeting.proceedings().is_adjourned() }
+}
+
+/// Returns the values of `{news}` and `{change}`, which say whether the latest revision has changed the time or the place. An earlier
+/// change of the other is mentioned too, because its mail may never have been sent.
+pub(super) fn what_changed(venue: &Venue, title: &str, language: Language) -> [(&'static str, String); 2] {
+    let (news, change, earlier) = match (venue.time_revision == venue.revision, venue.place_revision == venue.revision) {
+        (true, true) => ("mail-moved-news-both", "mail-moved-change-both", None),
+        (true, false) => {
+            ("mail-moved-news-time", "mail-moved-change-time", (venue.place_revision > 0).then_some("mail-moved-earlier-place"))
+        }
+        (false, true) => {
+            ("mail-moved-news-place", "mail-moved-change-place", (venue.time_revision > 0).then_some("mail-moved-earlier-time"))
+        }
+        // A meeting that has opened early can be adjourned to the time that was announced.
+        (false, false) => ("mail-moved-news-either", "mail-moved-change-either", None),
+    };
+    let mut sentences = vec![language.say(change, &[("title", title)])];
+    sentences.extend(earlier.map(|id| language.text(id)));
+    [("news", language.text(news)), ("change", sentences.join(" "))]
 }
 
 impl Mail {
@@ -64,5 +83,33 @@ impl Mail {
         let key = (meeting.id(), state.height(), style.clone());
         let quorum = meeting.terms().quorum().map(Into::into);
         Some(self.notice_texts.get(key, || NoticeText::new(&agenda::notice(&state, meeting), quorum, &style)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use voting_api::OrganisationProfile;
+
+    use super::*;
+    use crate::mail::template::{Draft, Values};
+
+    #[test]
+    fn a_mail_says_in_every_language_whether_the_time_or_the_place_has_changed() {
+        for language in Language::all() {
+            for section in ["mail-moved", "mail-proxy-moved"] {
+                let (mut subjects, mut texts) = (BTreeSet::new(), BTreeSet::new());
+                for (time_revision, place_revision) in [(2, 0), (2, 1), (0, 2), (1, 2), (2, 2), (0, 0)] {
+                    let venue = Venue { revision: 2, time_revision, place_revision, ..Venue::default() };
+                    let values = Values::from(what_changed(&venue, "Otters", language));
+                    let letter = Draft::new(section, language, values).letter(&OrganisationProfile::default(), ("", ""));
+                    assert!(letter.text.contains("Otters"), "{}", letter.text);
+                    subjects.insert(letter.subject);
+                    texts.insert(letter.text);
+                }
+                assert_eq!((subjects.len(), texts.len()), (4, 6), "{section} {language:?}");
+            }
+        }
     }
 }

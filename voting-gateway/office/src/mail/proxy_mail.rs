@@ -112,10 +112,12 @@ impl Writer<'_> {
                 "mail-proxy-declined"
             }
             Subject::Moved { revision } => {
-                let sitting = meeting::sitting(self.election);
-                if venue(self.election).revision != *revision || (sitting.is_open && !sitting.is_adjourned) {
+                let (sitting, now) = (meeting::sitting(self.election), venue(self.election));
+                if now.revision != *revision || (sitting.is_open && !sitting.is_adjourned) {
                     return Ok(None);
                 }
+                let title = values.get("title").cloned().unwrap_or_default();
+                values.extend(meeting::what_changed(&now, &title, language));
                 values.insert("note", language.text("mail-proxy-check-in"));
                 "mail-proxy-moved"
             }

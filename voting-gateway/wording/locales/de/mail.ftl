@@ -159,13 +159,24 @@ mail-meeting-text =
 
     { $organiser }
 
-mail-moved-subject = { $title }: neuer Termin oder Ort
+mail-moved-news-time = neuer Termin
+mail-moved-news-place = neuer Ort
+mail-moved-news-both = neuer Termin und neuer Ort
+mail-moved-news-either = neuer Termin oder Ort
+mail-moved-change-time = der Termin der Versammlung „{ $title }“ hat sich geändert.
+mail-moved-change-place = der Ort der Versammlung „{ $title }“ hat sich geändert.
+mail-moved-change-both = der Termin und der Ort der Versammlung „{ $title }“ haben sich geändert.
+mail-moved-change-either = der Termin oder der Ort der Versammlung „{ $title }“ hat sich geändert.
+mail-moved-earlier-time = Zuvor wurde bereits der Termin geändert.
+mail-moved-earlier-place = Zuvor wurde bereits der Ort geändert.
+
+mail-moved-subject = { $title }: { $news }
 mail-moved-heading = { $title }
 mail-moved-button = Zur Versammlung
 mail-moved-text =
     Guten Tag { $name },
 
-    der Termin oder der Ort der Versammlung „{ $title }“ hat sich geändert. Falls sie in Ihrem Kalender steht, passen Sie den Eintrag bitte an.
+    { $change } Falls sie in Ihrem Kalender steht, passen Sie den Eintrag bitte an.
 
     { $period }
 

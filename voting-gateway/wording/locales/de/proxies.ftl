@@ -69,13 +69,13 @@ mail-proxy-declined-text =
 
     { $organiser }
 
-mail-proxy-moved-subject = { $title }: neuer Termin oder Ort
+mail-proxy-moved-subject = { $title }: { $news }
 mail-proxy-moved-heading = { $title }
 mail-proxy-moved-button = Vollmachten ansehen
 mail-proxy-moved-text =
     Guten Tag { $name },
 
-    der Termin oder der Ort der Versammlung „{ $title }“ hat sich geändert. Ihr Link und Ihre Vollmachten bleiben gültig. { $note }
+    { $change } Ihr Link und Ihre Vollmachten bleiben gültig. { $note }
 
     { $period }
 

@@ -162,13 +162,24 @@ mail-meeting-text =
 
     { $organiser }
 
-mail-moved-subject = { $title }: new time or place
+mail-moved-news-time = new time
+mail-moved-news-place = new place
+mail-moved-news-both = new time and place
+mail-moved-news-either = new time or place
+mail-moved-change-time = The time of “{ $title }” has changed.
+mail-moved-change-place = The place of “{ $title }” has changed.
+mail-moved-change-both = The time and the place of “{ $title }” have changed.
+mail-moved-change-either = The time or place of “{ $title }” has changed.
+mail-moved-earlier-time = The time was also changed earlier.
+mail-moved-earlier-place = The place was also changed earlier.
+
+mail-moved-subject = { $title }: { $news }
 mail-moved-heading = { $title }
 mail-moved-button = Go to the meeting
 mail-moved-text =
     Hello { $name },
 
-    The time or place of “{ $title }” has changed. If the meeting is in your calendar, please update it.
+    { $change } If the meeting is in your calendar, please update it.
 
     { $period }
 

@@ -71,13 +71,13 @@ mail-proxy-declined-text =
 
     { $organiser }
 
-mail-proxy-moved-subject = { $title }: new time or place
+mail-proxy-moved-subject = { $title }: { $news }
 mail-proxy-moved-heading = { $title }
 mail-proxy-moved-button = See whom you represent
 mail-proxy-moved-text =
     Hello { $name },
 
-    The time or place of “{ $title }” has changed. Your link stays valid, and so do the proxies that you hold. { $note }
+    { $change } Your link stays valid, and so do the proxies that you hold. { $note }
 
     { $period }
 

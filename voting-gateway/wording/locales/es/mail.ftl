@@ -159,13 +159,24 @@ mail-meeting-text =
 
     { $organiser }
 
-mail-moved-subject = { $title }: cambio de fecha o de lugar
+mail-moved-news-time = cambio de fecha u hora
+mail-moved-news-place = cambio de lugar
+mail-moved-news-both = nuevo horario y nuevo lugar
+mail-moved-news-either = cambio de fecha o de lugar
+mail-moved-change-time = Ha cambiado la fecha o la hora de la asamblea «{ $title }».
+mail-moved-change-place = Ha cambiado el lugar de la asamblea «{ $title }».
+mail-moved-change-both = La asamblea «{ $title }» se celebrará en otro momento y en otro lugar.
+mail-moved-change-either = Ha cambiado la fecha, la hora o el lugar de la asamblea «{ $title }».
+mail-moved-earlier-time = Antes ya había cambiado la fecha o la hora.
+mail-moved-earlier-place = Antes ya había cambiado el lugar.
+
+mail-moved-subject = { $title }: { $news }
 mail-moved-heading = { $title }
 mail-moved-button = Ir a la asamblea
 mail-moved-text =
     Hola, { $name }:
 
-    Ha cambiado la fecha, la hora o el lugar de la asamblea «{ $title }». Si la tiene en su calendario, actualícelo.
+    { $change } Si la tiene en su calendario, actualícelo.
 
     { $period }
 

@@ -69,13 +69,13 @@ mail-proxy-declined-text =
 
     { $organiser }
 
-mail-proxy-moved-subject = { $title }: cambio de fecha o de lugar
+mail-proxy-moved-subject = { $title }: { $news }
 mail-proxy-moved-heading = { $title }
 mail-proxy-moved-button = Ver a quién representa
 mail-proxy-moved-text =
     Hola, { $name }:
 
-    Ha cambiado la fecha, la hora o el lugar de la asamblea «{ $title }». Su enlace y las delegaciones que ha recibido siguen siendo válidos. { $note }
+    { $change } Su enlace y las delegaciones que ha recibido siguen siendo válidos. { $note }
 
     { $period }
 

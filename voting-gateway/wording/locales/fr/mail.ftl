@@ -159,13 +159,24 @@ mail-meeting-text =
 
     { $organiser }
 
-mail-moved-subject = { $title } : changement de date ou de lieu
+mail-moved-news-time = changement de date ou d’heure
+mail-moved-news-place = changement de lieu
+mail-moved-news-both = nouvel horaire et nouveau lieu
+mail-moved-news-either = changement de date ou de lieu
+mail-moved-change-time = La date ou l’heure de l’assemblée « { $title } » a changé.
+mail-moved-change-place = Le lieu de l’assemblée « { $title } » a changé.
+mail-moved-change-both = L’assemblée « { $title } » se tiendra à un autre moment et dans un autre lieu.
+mail-moved-change-either = La date, l’heure ou le lieu de l’assemblée « { $title } » a changé.
+mail-moved-earlier-time = La date ou l’heure avait déjà été modifiée.
+mail-moved-earlier-place = Le lieu avait déjà été modifié.
+
+mail-moved-subject = { $title } : { $news }
 mail-moved-heading = { $title }
 mail-moved-button = Accéder à l’assemblée
 mail-moved-text =
     Bonjour { $name },
 
-    La date, l’heure ou le lieu de l’assemblée « { $title } » a changé. Si elle figure dans votre agenda, pensez à le mettre à jour.
+    { $change } Si elle figure dans votre agenda, pensez à le mettre à jour.
 
     { $period }
 

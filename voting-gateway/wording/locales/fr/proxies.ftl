@@ -69,13 +69,13 @@ mail-proxy-declined-text =
 
     { $organiser }
 
-mail-proxy-moved-subject = { $title } : changement de date ou de lieu
+mail-proxy-moved-subject = { $title } : { $news }
 mail-proxy-moved-heading = { $title }
 mail-proxy-moved-button = Voir vos procurations
 mail-proxy-moved-text =
     Bonjour { $name },
 
-    La date, l’heure ou le lieu de l’assemblée « { $title } » a changé. Votre lien et les procurations que vous détenez restent valables. { $note }
+    { $change } Votre lien et les procurations que vous détenez restent valables. { $note }
 
     { $period }
 
