@@ -12,6 +12,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Skeleton } from '../../ui/Skeleton';
 import { useVotes } from '../../ui/votes';
 import { type Account, decidingOf, hasTotals, scaleOf } from '../result/account';
+import { answerIn } from '../result/answer';
 import { DecisionNotice, reasonIn } from '../result/Decision';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
@@ -103,7 +104,7 @@ function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'
   if (kind === 'motion') {
     const bars = [...options, { option: 'blank', name: t('abstentions'), votes: blank }].map(({ option, name, votes }) => ({
       id: String(option),
-      label: name,
+      label: answerIn(t, name),
       value: write(votes),
       part: votes / Math.max(1, weight),
     }));

@@ -8,6 +8,7 @@ import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { ScaleContext, useVotes } from '../../ui/votes';
 import { type Account, decidingOf, hasTotals, nameIn, type OptionAccount, scaleOf } from './account';
+import { answerIn } from './answer';
 import { DecisionFigures, DecisionNotice } from './Decision';
 import { lengthsOf } from './lengths';
 import { Wide } from './More';
@@ -115,7 +116,7 @@ function Figures({ account, id }: { account: Account; id: string }) {
               {options.map((option, place) => (
                 <tr key={option.option} className={option.seats > 0 ? 'is-elected' : undefined}>
                   <th scope="row">
-                    {option.name}
+                    {isMotion ? answerIn(t, option.name) : option.name}
                     <span className="bar-track" aria-hidden="true">
                       <span style={{ width: `${(lengths[place] ?? 0) * 100}%` }} />
                     </span>
