@@ -34,4 +34,5 @@ pub(crate) use origin::keeping_origin;
 pub(crate) use outline::Outline;
 pub use rules::rules;
 pub(crate) use rules::{procedure, quorum_status};
+pub(crate) use venue::last_notice;
 pub use venue::{Venue, adjournments, venue};

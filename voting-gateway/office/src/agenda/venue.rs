@@ -2,7 +2,7 @@
 
 use voting_api::{Adjournment, NO_START};
 use voting_core::election::Phase;
-use voting_core::entry::Proceeding;
+use voting_core::entry::{Notice, Proceeding};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
@@ -47,6 +47,14 @@ pub fn venue(meeting: &ElectionState) -> Venue {
         (venue.starts_at, venue.place) = (starts_at, place);
     }
     venue
+}
+
+/// Returns the time and the place that were last stated for a meeting's first sitting.
+pub(crate) fn last_notice(meeting: &ElectionState) -> Option<&Notice> {
+    meeting.proceedings().iter().rev().find_map(|minuted| match &minuted.proceeding {
+        Proceeding::Notice(notice) => Some(notice),
+        _ => None,
+    })
 }
 
 /// Returns a meeting's adjournments, the oldest first. Moving the date of an adjourned meeting makes no further one.

@@ -9,7 +9,7 @@ use voting_core::time::Timestamp;
 
 use super::order::{check_nobody_is_voting, check_not_over, check_open, invalid, passage};
 use super::service::Meetings;
-use crate::agenda::{self, Venue};
+use crate::agenda::{self, Venue, last_notice};
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -139,11 +139,4 @@ fn tidy_place(place: &str) -> Result<String, Problem> {
 
 fn parse_time(field: &str, time: &str) -> Result<Timestamp, Problem> {
     time.parse::<Timestamp>().map_err(|error| invalid(field, error))
-}
-
-fn last_notice(meeting: &ElectionState) -> Option<&Notice> {
-    meeting.proceedings().iter().rev().find_map(|minuted| match &minuted.proceeding {
-        Proceeding::Notice(notice) => Some(notice),
-        _ => None,
-    })
 }

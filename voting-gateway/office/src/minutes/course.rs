@@ -53,10 +53,7 @@ impl Course<'_> {
 
     /// The time and the place are those of the first sitting. An adjournment states those of the next.
     fn head(&self) -> Proceedings {
-        let notice = self.meeting.proceedings().iter().rev().find_map(|minuted| match &minuted.proceeding {
-            Proceeding::Notice(notice) => Some(notice),
-            _ => None,
-        });
+        let notice = agenda::last_notice(self.meeting);
         let starts_at = notice.and_then(|notice| notice.starts_at).unwrap_or(self.meeting.definition().opens_at);
         let mut head = Proceedings::default();
         head.place = notice.map(|notice| notice.place.clone()).unwrap_or_default();
