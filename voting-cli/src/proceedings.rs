@@ -21,7 +21,7 @@ pub(crate) fn describe_decision(decision: &DecisionModel) -> String {
         DecidedBy::CastingVote => "by the casting vote",
         _ => "without a ballot",
     };
-    let hands = decision.hands.map(describe_hands).unwrap_or_default();
+    let hands = decision.hands.map(|hands| format!(", with {}", describe_hands(hands))).unwrap_or_default();
     let taken_back = decision.retracted_because.as_ref().map(|reason| format!(" TAKEN BACK: {reason}")).unwrap_or_default();
     format!("Decision (the chair's word): {outcome} {manner}{hands}.{taken_back}\n")
 }
@@ -31,9 +31,10 @@ pub(crate) fn describe_numbered_decision(decision: &DecisionModel) -> String {
     format!("{} [entry {} of the record]\n", describe_decision(decision).trim_end(), decision.number)
 }
 
-fn describe_hands(hands: HandCount) -> String {
+/// Formats the figures of a show of hands.
+pub(crate) fn describe_hands(hands: HandCount) -> String {
     let abstentions = hands.abstaining.map(|number| format!(", {}", pluralize(number, "abstention", "abstentions")));
-    format!(", with {} for, {} against{}", hands.in_favour, hands.against, abstentions.unwrap_or_default())
+    format!("{} for, {} against{}", hands.in_favour, hands.against, abstentions.unwrap_or_default())
 }
 
 /// Formats an amendment with its change marked, and the decisions on it. `heading` names it.

@@ -3,15 +3,16 @@
 use std::sync::Arc;
 
 use serde::Serialize;
-use voting_client::api::{QuorumStatus, Scale};
+use voting_client::api::{HandCount, QuorumStatus, Scale};
 use voting_core::election::Headcount;
-use voting_core::entry::{Amendment, Decision, Hands, Manner, Proceeding, Ruling};
+use voting_core::entry::{Amendment, Decision, Manner, Proceeding, Ruling};
 use voting_core::state::{ElectionState, Minuted, Proceedings};
 use voting_core::{ElectionId, Timestamp};
 
 use super::amended::amendment_of;
 use crate::meeting::{describe_members, describe_quorum, quorum_status};
 use crate::output::{fields, join_with_and, pluralize};
+use crate::proceedings::describe_hands;
 
 /// The proceedings that bear on what a meeting has decided.
 #[derive(Default, Serialize)]
@@ -198,7 +199,8 @@ impl AmendmentPart<'_> {
 impl DecisionPart<'_> {
     fn describe(&self, scale: Scale) -> String {
         let mut rows = vec![("outcome", describe_ruling(self.decision))];
-        rows.extend(self.decision.hands.map(|hands| ("hands", describe_hands(hands))));
+        let hands = self.decision.hands.map(|hands| HandCount::new(hands.in_favour, hands.against, hands.abstaining));
+        rows.extend(hands.map(|hands| ("hands", describe_hands(hands))));
         rows.push(("recorded", self.moment.at.to_string()));
         rows.extend(self.moment.attendance(scale));
         rows.extend(self.retracted.as_ref().map(|Retraction { at, reason }| ("retracted", format!("{at}: {reason}"))));
@@ -236,11 +238,6 @@ fn describe_ruling(decision: &Decision) -> String {
         _ => "without a ballot",
     };
     format!("{outcome} {manner}")
-}
-
-fn describe_hands(Hands { in_favour, against, abstaining, .. }: Hands) -> String {
-    let abstentions = abstaining.map(|number| format!(", {}", pluralize(number, "abstention", "abstentions"))).unwrap_or_default();
-    format!("{in_favour} for, {against} against{abstentions}")
 }
 
 /// Marks every line of an officer's text, so that none can pass for a finding of the verifier.
