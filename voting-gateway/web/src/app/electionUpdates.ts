@@ -11,7 +11,7 @@ const differs = (now: string | undefined, cached: string): boolean => now !== un
 const hasNewWithdrawals = ({ withdrawals }: Status, cached: CachedElection): boolean => withdrawals !== undefined && withdrawals > cached.withdrawals.length;
 const hasChanged = (status: Status, cached: CachedElection): boolean => differs(status.phase, cached.phase) || differs(status.closes_at, cached.closes_at) || hasNewWithdrawals(status, cached);
 
-/** Refetches an election when its live status meets a condition. A draft has no live channel. */
+/** Refetches an election when its live status meets a condition, or its wording is corrected. A draft has no live channel. */
 function useRefetchWhen(election: CachedElection, condition: (status: Status, cached: CachedElection) => boolean): void {
   const { id, phase } = election;
   const queries = useQueryClient();
@@ -20,10 +20,14 @@ function useRefetchWhen(election: CachedElection, condition: (status: Status, ca
   useEffect(() => {
     if (isOld) void queries.invalidateQueries({ queryKey: ['election', id] });
   }, [status, isOld, id, queries]);
+  const corrected = status?.corrected;
+  useEffect(() => {
+    if (corrected) void queries.invalidateQueries({ queryKey: ['election', id] });
+  }, [corrected, id, queries]);
 }
 
-/** Refetches an election when its phase or end changes, or an option is withdrawn. */
+/** Refetches an election when its phase or end changes, or its ballot does. */
 export const useRefetchOnChange = (election: CachedElection): void => useRefetchWhen(election, hasChanged);
 
-/** Refetches an election only when an option is withdrawn, so that other changes do not interrupt a voter. */
-export const useRefetchOnWithdrawal = (election: CachedElection): void => useRefetchWhen(election, hasNewWithdrawals);
+/** Refetches an election only after a withdrawal or a correction, so that other changes do not interrupt a voter. */
+export const useRefetchOnNewWording = (election: CachedElection): void => useRefetchWhen(election, hasNewWithdrawals);

@@ -25,6 +25,7 @@ export interface Sections {
   members: typeof import('../locales/en/members.json');
   membersOnly: typeof import('../locales/en/membersOnly.json');
   minutes: typeof import('../locales/en/minutes.json');
+  mistakes: typeof import('../locales/en/mistakes.json');
   network: typeof import('../locales/en/network.json');
   notice: typeof import('../locales/en/notice.json');
   organisation: typeof import('../locales/en/organisation.json');
@@ -33,6 +34,7 @@ export interface Sections {
   phone: typeof import('../locales/en/phone.json');
   proceedings: typeof import('../locales/en/proceedings.json');
   questions: typeof import('../locales/en/questions.json');
+  remedies: typeof import('../locales/en/remedies.json');
   restore: typeof import('../locales/en/restore.json');
   result: typeof import('../locales/en/result.json');
   results: typeof import('../locales/en/results.json');

@@ -11,7 +11,7 @@ import { Details } from '../ui/Details';
 import { LoadedPage } from '../ui/Loaded';
 import { Page } from '../ui/Page';
 import { RollExtensions } from './elections/RollExtensions';
-import { Candidate, Extra, linked, QuestionTerms, Wording } from './elections/Extras';
+import { Candidate, Extra, linked, QuestionTerms, Remarks, Wording } from './elections/Extras';
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
 import { WithdrawnOptions } from './elections/WithdrawnOptions';
@@ -44,6 +44,7 @@ function About({ election: original }: { election: ElectionModel }) {
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <MissingBallots election={election} />
       <Start election={election} path={path} />
+      <Remarks of={election} />
       {election.proxies && <Extra part="proxies" election={election} />}
       <Restores election={election} />
       <Erased election={election} />

@@ -17,6 +17,7 @@ import { Skeleton } from '../ui/Skeleton';
 import { GoneElection } from './elections/Restores';
 
 const ResendLink = lazy(() => withTexts('access', () => import('./access/ResendLink')));
+const DeadLink = lazy(() => withTexts('mistakes', () => import('./mistakes/DeadLink')));
 
 /** Whether the code caused the problem. The error is then shown beside the field. */
 const isCodeError = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;
@@ -84,6 +85,7 @@ function Entrance({ fromLink }: { fromLink: string }) {
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
       {problem && <GoneElection id={id} />}
+      <Suspense>{problem && isCodeError(problem) && <DeadLink id={code === fromLink ? id : undefined} refusal={problem.code} />}</Suspense>
       <form className="stack" onSubmit={submit}>
         {problem && !isCodeError(problem) && <ProblemNotice error={problem} urgent />}
         {/* Announces the error, wherever the focus is. */}

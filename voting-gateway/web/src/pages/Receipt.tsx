@@ -20,7 +20,7 @@ import { TimeText } from '../ui/TimeText';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
 import { useTranslated } from './elections/useTranslated';
-import { Extra } from './elections/Extras';
+import { Extra, Remarks } from './elections/Extras';
 import { GoneElection, MissingBallots, useOwnMissing } from './elections/Restores';
 import { NotFound } from './NotFound';
 
@@ -73,6 +73,7 @@ export default function Receipt() {
     return (
       <Page key="cancelled" title={about('reasons.cancelled.title')} lead={about('reasons.cancelled.body')} back={back} narrow>
         {election?.cancel_reason && <p>{about('cancelReason', { reason: election.cancel_reason })}</p>}
+        <Remarks of={{ id, replaced_by: election?.replaced_by }} />
         {receipt.data && <Stub receipt={receipt.data} election={election} />}
       </Page>
     );
@@ -97,6 +98,7 @@ export default function Receipt() {
             {toResult}
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
             <Stub receipt={found} election={election} />
+            {election && <Remarks of={election} isLater />}
             <MissingBallots election={election} showsReplaced />
             <p className="no-print">
               <Link href="/app/elections">{t('toElections')}</Link>

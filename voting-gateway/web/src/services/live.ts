@@ -29,11 +29,14 @@ type Turnout = Schemas['LiveTurnout'];
 export const reduceTurnout = (_: Turnout | undefined, message: LiveMessage): Turnout => message.data as Turnout;
 
 /** The state of an election's `status` channel. */
-export type Status = Partial<Pick<Schemas['LiveStatus'], 'phase' | 'closes_at' | 'withdrawals'>>;
+export type Status = Partial<Pick<Schemas['LiveStatus'], 'phase' | 'closes_at' | 'withdrawals'>> & {
+  /** Differs after each correction. The status does not say how many there are. */
+  corrected?: object;
+};
 
-export const reduceStatus = (state: Status | undefined, { data }: LiveMessage): Status => {
-  const { phase = state?.phase, closes_at = state?.closes_at, withdrawals = state?.withdrawals } = data as Status;
-  return { phase, closes_at, withdrawals };
+export const reduceStatus = (state: Status | undefined, message: LiveMessage): Status => {
+  const { phase = state?.phase, closes_at = state?.closes_at, withdrawals = state?.withdrawals } = message.data as Status;
+  return { phase, closes_at, withdrawals, corrected: message.kind === 'event' && message.type === 'corrected' ? message : state?.corrected };
 };
 
 /** A tally brings new accounts. An older gateway's frames have none, so they give no result, and the page asks over HTTP. */

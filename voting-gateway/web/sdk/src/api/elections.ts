@@ -1,12 +1,20 @@
 /** What follows from an election for the caller's next ballot. */
-import type { Contest, Election, Withdrawal } from './types.js';
+import type { Contest, Election, Schemas, Withdrawal } from './types.js';
 
-/** A contest, with its withdrawals since publication. */
-export type CurrentContest = Contest & { gone?: Withdrawal[] };
+/** The correction of a typo. Show it beside the original words. */
+export type Correction = Schemas['CorrectionModel'];
+
+/** A contest, with its withdrawals and corrections since publication. */
+export type CurrentContest = Contest & { gone?: Withdrawal[]; corrections?: Correction[] };
 
 /** Returns the contests with later withdrawals applied. The ballot context is computed from the unchanged `contests`. */
-export const currentContests = ({ contests, withdrawals }: Pick<Election, 'contests' | 'withdrawals'>): CurrentContest[] =>
-  contests.map((contest, place) => {
+export const currentContests = ({
+  contests,
+  withdrawals,
+  corrections,
+}: Pick<Election, 'contests' | 'withdrawals' | 'corrections'>): CurrentContest[] =>
+  contests.map((listed, place) => {
+    const contest = corrections ? { ...listed, corrections: corrections.filter(({ question }) => question === place) } : listed;
     const gone = withdrawals.filter(({ contest: of }) => of === place);
     return gone.length === 0
       ? contest

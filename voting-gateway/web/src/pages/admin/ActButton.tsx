@@ -1,14 +1,16 @@
 /** The buttons for an organiser's acts, and the confirmation that they share. */
 import { useQueryClient } from '@tanstack/react-query';
-import { type ComponentProps, createContext, type MouseEvent, type ReactNode, useContext, useState } from 'react';
+import { type ComponentProps, createContext, type MouseEvent, type ReactNode, Suspense, useContext, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { useLocation } from 'wouter';
 import { Button } from '../../ui/Button';
 import { toast } from '../../ui/toasts';
 import { type Act, ConfirmAct } from './ConfirmAct';
+import { RemedyDialog } from './remedies';
+import type { Remedy } from './remedies/RemedyDialog';
 
-const AskContext = createContext<(act: Act) => void>(() => undefined);
+const AskContext = createContext<(act: Act | Remedy) => void>(() => undefined);
 
 /**
  * Holds the dialog of the `ActButton`s inside it. A button goes when the phase changes, but its dialog must stay: it may have an error
@@ -18,9 +20,10 @@ export function Acts({ election, voted, children }: { election: Election; voted:
   const t = useTranslations('admin.overview');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
-  const [asked, setAsked] = useState<Act | null>(null);
+  const [asked, setAsked] = useState<Act | Remedy | null>(null);
   const { id } = election;
   const refresh = (): void => void queries.invalidateQueries();
+  const leave = (): void => setAsked(null);
   const done = (act: Act, answer: Election): void => {
     setAsked(null);
     toast(t(act === 'certify' ? 'done.publish' : `done.${act}`));
@@ -36,12 +39,18 @@ export function Acts({ election, voted, children }: { election: Election; voted:
   return (
     <AskContext value={setAsked}>
       {children}
-      {asked && <ConfirmAct act={asked} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={() => setAsked(null)} />}
+      {asked === 'correct' || asked === 'replace' ? (
+        <Suspense>
+          <RemedyDialog remedy={asked} election={election} onLeave={leave} />
+        </Suspense>
+      ) : (
+        asked && <ConfirmAct act={asked} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={leave} />
+      )}
     </AskContext>
   );
 }
 
-export function ActButton({ act, ...look }: { act: Act } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
+export function ActButton({ act, ...look }: { act: Act | Remedy } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
   const t = useTranslations('admin.overview');
   const ask = useContext(AskContext);
   const press = ({ currentTarget }: MouseEvent): void => {

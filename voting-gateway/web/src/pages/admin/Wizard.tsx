@@ -12,6 +12,7 @@ import { Button } from '../../ui/Button';
 import { GuideLink } from '../../ui/GuideLink';
 import { Icon } from '../../ui/Icon';
 import { LoadedPage } from '../../ui/Loaded';
+import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { AdminProblem } from './AdminProblem';
 import type { StoredElection } from './audience';
@@ -27,6 +28,7 @@ import { DatesStep } from './steps/DatesStep';
 import { QuestionsStep } from './steps/QuestionsStep';
 import { RulesStep } from './steps/RulesStep';
 import { VotersStep } from './steps/VotersStep';
+import { lostAudiences } from './template';
 import type { DefaultTrustees } from './trustees';
 import { useDraft, type DraftState } from './useDraft';
 import { useOpenQuestion } from './useOpenQuestion';
@@ -167,6 +169,7 @@ function Editor({ election, template, office }: EditorProps) {
       <ConflictDialog state={state} />
       {problem !== null && <AdminProblem error={problem} current={step} onFix={goToFix} />}
       {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
+      {template && <LostAudiences template={template} />}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
       {step === 'questions' && <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />}
       {step === 'dates' && <DatesStep state={state} />}
@@ -184,6 +187,15 @@ function Editor({ election, template, office }: EditorProps) {
       )}
     </Page>
   );
+}
+
+function LostAudiences({ template }: { template: StoredElection }) {
+  const t = useTranslations('admin.wizard.lost');
+  return lostAudiences(template).map(({ contest, name }) => (
+    <Notice key={contest} tone="warning" title={t('title', { number: contest + 1 })}>
+      <p>{t('body', { name })}</p>
+    </Notice>
+  ));
 }
 
 function SaveStatus({ state: { issues, isDirty, saved, busy } }: { state: DraftState }) {

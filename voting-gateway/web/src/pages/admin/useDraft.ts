@@ -18,6 +18,7 @@ import { usualTerms, withTerms } from './keyTerms';
 import type { Draft, QuestionDraft } from './model';
 import { getStoredElection, publishDraft, replaceElection, weighedQuery, withAudiences } from './service';
 import { changedByBoth, merge, type Part, type Sides } from './merge';
+import { asTemplate } from './template';
 import { sealingDraft, withNewKeys, type DefaultTrustees } from './trustees';
 import { useTrusteeKeys } from './useTrusteeKeys';
 import { forgetSecrecyPreference, withSecrecyPreference } from './secrecyPreference';
@@ -83,7 +84,7 @@ const MAX_SAVE_ATTEMPTS = 5;
 function firstDraft(election: StoredElection | null, office: DefaultTrustees, template: StoredElection | null): Draft {
   const zone = localZone();
   if (election) return withSecrecyPreference(election, draftFrom(election, zone, office));
-  return template ? draftFromTemplate(template, zone, Date.now(), office) : newDraft(zone, Date.now(), office);
+  return template ? draftFromTemplate(asTemplate(template), zone, Date.now(), office) : newDraft(zone, Date.now(), office);
 }
 
 /** Manages a draft. The callback runs when a save has merged another organiser's changes. */

@@ -5,6 +5,7 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../i18n/sections';
+import type { RemarksProps } from '../mistakes/Remarks';
 
 export const Extra = lazy(() => withTexts('questions', () => import('../questions/Extra')));
 
@@ -31,6 +32,10 @@ export const QuestionTerms = (props: { election: Election; contest: Contest; isA
 /** A question's long text and its PDFs. */
 export const Wording = ({ contest }: { contest: Contest }): ReactNode =>
   contest.text || contest.attachments?.length ? <Extra part="wording" contest={contest} /> : null;
+
+/** Corrections, and word of an election that this one replaces or that has replaced it. */
+export const Remarks = (props: RemarksProps): ReactNode =>
+  (props.of.corrections || props.of.replaces || props.of.replaced_by) && <Extra part="remarks" {...props} />;
 
 export interface CandidateProps {
   contest: Contest;

@@ -14,6 +14,7 @@ import { meetingQuery } from '../meeting/api';
 import { type Call, type MeetingNotice, partsOf, type Style } from '../meeting/notice/parts';
 import { noticeQuery } from '../meeting/notice/service';
 import { Venue } from '../meeting/notice/Venue';
+import { inWords } from '../mistakes/words';
 import { regionOf, Sheet, SIDE } from './Sheet';
 import type { Addressee } from './service';
 import { type Line, linesOf, sidesOf } from './sides';
@@ -29,6 +30,12 @@ interface LettersProps {
   links: Addressee[];
 }
 
+const textsOf = async (locale: Locale) => ({
+  locale,
+  messages: await sectionOf('notice', locale),
+  mistakes: await sectionOf('mistakes', locale),
+});
+
 export function MeetingLetters({ election, links }: LettersProps) {
   const { id } = election;
   const locales = [...new Set(links.map(({ locale }) => locale))].sort();
@@ -38,7 +45,7 @@ export function MeetingLetters({ election, links }: LettersProps) {
       const [notice, meeting, texts] = await Promise.all([
         client.fetchQuery(noticeQuery(id)),
         client.fetchQuery(meetingQuery(id)),
-        Promise.all(locales.map(async (locale) => ({ locale, messages: await sectionOf('notice', locale) }))),
+        Promise.all(locales.map(textsOf)),
       ]);
       return { notice, call: meeting, texts };
     },
@@ -50,12 +57,13 @@ export function MeetingLetters({ election, links }: LettersProps) {
 interface Material {
   notice: MeetingNotice;
   call: Call;
-  texts: { locale: Locale; messages: Awaited<ReturnType<typeof sectionOf<'notice'>>> }[];
+  texts: Awaited<ReturnType<typeof textsOf>>[];
 }
 
 function Letters({ election, links, notice, call, texts }: LettersProps & Material) {
   const t = useTranslations('admin.letters');
   const { country } = useOrganisation();
+  const { corrections } = election;
   const [isTwoSided, setTwoSided] = useState(true);
   const [withStatements, setWithStatements] = useState(true);
   const hashes = notice.items.flatMap(({ questions }) =>
@@ -66,13 +74,15 @@ function Letters({ election, links, notice, call, texts }: LettersProps & Materi
   const place = oneLine && oneLine.length <= SHORT_PLACE ? oneLine : undefined;
   const editions = useMemo(
     () =>
-      texts.map(({ locale, messages }) => {
+      texts.map(({ locale, messages, mistakes }) => {
         const style: Style = { t: createTranslator({ locale, messages }), region: regionOf(locale, country), medium: 'letter' };
         const parts = partsOf(notice, call, style);
+        const say = createTranslator({ locale, messages: mistakes.correction });
+        parts.unshift(...(corrections ?? []).map((one) => ({ is: 'note', text: inWords(say, one, style.region) }) as const));
         if (notice.place && !place) parts.unshift({ is: 'text', text: `${style.t('where')} ${notice.place}` });
         return { locale, style, lines: linesOf(parts, new Map(statements.texts), style) };
       }),
-    [texts, country, notice, call, place, statements.texts],
+    [texts, country, notice, call, corrections, place, statements.texts],
   );
   const { ruler, heights } = useHeights(editions);
   const laidOut = editions.map((edition, at) => ({ ...edition, sides: sidesOf(edition.lines, heights[at] ?? [], HEIGHT_PX) }));

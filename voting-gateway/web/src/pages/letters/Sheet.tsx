@@ -43,12 +43,15 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
   const whom = contact && ways ? `${contact} (${ways})` : contact || ways;
   const url = to.url ?? `${HOME}/vote/${election.id}#${to.code}`;
   const { host, pathname } = new URL(url);
+  // A meeting's corrections go with its notice.
+  const corrected = election.meeting ? undefined : election.corrections?.filter(({ place }) => place === 'title').at(-1);
+  const asksAgain = election.replaces?.was_open;
   return (
     <article
       className={children ? 'stack letter letter-first' : 'stack letter'}
       lang={to.locale}
       aria-label={label}
-      style={children ? { ...SIDE, gap: '2.5mm' } : SIDE}
+      style={children || corrected || asksAgain ? { ...SIDE, gap: '2.5mm' } : SIDE}
     >
       <header
         style={{
@@ -77,10 +80,12 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
         {new Date().toLocaleDateString(region, { day: 'numeric', month: 'long', year: 'numeric' })}
       </p>
       <h2 className="h3">{translated(election, to.locale).title}</h2>
+      {corrected && <p>{t('corrected', { at: inFull(corrected.at, region), title: corrected.corrected })}</p>}
       <p>{t('greeting', { named: String(to.name !== ''), name: to.name })}</p>
       <p>
         {t(election.meeting ? 'meeting' : 'invitation')}{' '}
-        {hasFixedDates(election) && <b>{t('until', { closes: inFull(election.closes_at, region) })}</b>}
+        {hasFixedDates(election) && <b>{t('until', { closes: inFull(election.closes_at, region) })}</b>}{' '}
+        {asksAgain && <b>{t('again')}</b>}
       </p>
       {children}
       <div style={{ display: 'flex', flexWrap: 'wrap', justifyContent: 'space-between', alignItems: 'center', gap: '4mm' }}>

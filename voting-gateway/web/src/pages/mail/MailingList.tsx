@@ -34,7 +34,7 @@ function MailingCard({ id, mailing }: { id: string; mailing: Mailing }) {
   const region = useRegion();
   const queries = useQueryClient();
   const { counts, number } = mailing;
-  const kind = mailing.news ?? mailing.kind;
+  const kind = mailing.tells === 'cancelled' ? mailing.tells : (mailing.news ?? mailing.kind);
   const state = mailing.state as State;
   const options = { onSettled: () => queries.invalidateQueries({ queryKey: ['mailings', id] }) };
   const stopping = useMutation({ mutationFn: () => stop(id, number), ...options });

@@ -31,7 +31,7 @@ export function BallotPaper({ election, contests: indices, weight, divide }: Bal
       {sheets.map((parts, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a sheet is known by its number.
         <div key={at} className="letter ballot-sheet" style={{ ...SHEET, maxWidth: '100%' }}>
-          <Heading title={election.title} weight={isWeighted ? weightLine : undefined} sheet={at + 1} sheets={sheets.length} />
+          <Heading election={election} weight={isWeighted ? weightLine : undefined} sheet={at + 1} sheets={sheets.length} />
           {parts.map((part) => {
             const contest = contests[part.question];
             return contest && <Question key={part.question} contest={contest} part={part} isWeighted={isWeighted} />;

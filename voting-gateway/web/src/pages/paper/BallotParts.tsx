@@ -1,9 +1,13 @@
 /** The parts of a printed ballot paper. They are measured and printed alike, so their sizes are fixed and their spaces are padding. */
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Contest } from 'voting-sdk/api/types';
+import type { Correction, CurrentContest } from 'voting-sdk/api/elections';
+import type { Contest, Election } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
+import { formatDateTime } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
 import { RuleLines } from '../elections/RuleLines';
+import { excerptsOf } from '../mistakes/words';
 import { useRule } from '../vote/words';
 
 /** What A4 and US Letter both have within margins of 17 mm. */
@@ -44,19 +48,31 @@ export function useChoices(): (contest: Contest) => { choices: Choice[]; columns
   };
 }
 
+function Corrections({ list = [] }: { list?: Correction[] }) {
+  const t = useTranslations('paper.ballot');
+  const region = useRegion();
+  return list.map((correction, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
+    <p key={at} style={WIDE}>
+      {t('corrected', { at: formatDateTime(correction.at, region), ...excerptsOf(correction) })}
+    </p>
+  ));
+}
+
 interface HeadingProps {
-  title: string;
+  election: Pick<Election, 'title' | 'corrections'>;
   /** The line about the voter's weight. */
   weight?: string;
   sheet: number;
   sheets: number;
 }
 
-export function Heading({ title, weight, sheet, sheets }: HeadingProps) {
+export function Heading({ election: { title, corrections }, weight, sheet, sheets }: HeadingProps) {
   const t = useTranslations('paper.ballot');
   return (
     <header>
       <h2 style={{ fontSize: '17pt', paddingBottom: '2mm' }}>{t('of', { title })}</h2>
+      <Corrections list={corrections?.filter(({ place }) => place === 'title')} />
       {sheets > 1 && (
         <p style={WIDE}>
           <strong>{t('sheet', { sheet, sheets })}</strong> {t('together')}
@@ -76,7 +92,7 @@ export function Title({ contest: { title }, isContinued }: { contest: Contest; i
 export const Wording = ({ text }: { text: string }) => <p style={{ ...WIDE, whiteSpace: 'pre-line' }}>{text}</p>;
 
 /** Says how to answer a question, and how it is decided. */
-export function Lead({ contest, isByHead }: { contest: Contest; isByHead: boolean }) {
+export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead: boolean }) {
   const t = useTranslations('paper.ballot');
   const rule = useRule(contest);
   const { attachments = [], method, motion, max, options, withdrawn } = contest;
@@ -90,6 +106,7 @@ export function Lead({ contest, isByHead }: { contest: Contest; isByHead: boolea
   const how = form === 'ranking' ? ranks : [rule, t(form === 'marks' ? 'cross' : 'points')];
   return (
     <div style={{ padding: '2mm 0' }}>
+      <Corrections list={contest.corrections} />
       {attachments.length > 0 && (
         <p className="small" style={WIDE}>
           {t('attachments', { names: attachments.map(({ name }) => name).join(', ') })}

@@ -56,7 +56,7 @@ export function BallotRuler({ election, children }: { election: Election; childr
       <div aria-hidden style={{ position: 'absolute', width: 0, height: 0, overflow: 'hidden', visibility: 'hidden' }}>
         <div ref={ruler} style={SHEET}>
           <div data-sheet style={{ height: SHEET_HEIGHT }} />
-          <Heading title={election.title} weight={t('weightBlank')} sheet={1} sheets={2} />
+          <Heading election={election} weight={t('weightBlank')} sheet={1} sheets={2} />
           {currentContests(election).map((contest, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a question is known by its index.
             <section key={index} data-columns={choicesOf(contest).columns}>

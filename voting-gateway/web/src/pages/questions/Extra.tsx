@@ -8,11 +8,14 @@ import { Terms, Weight, Wording } from './Terms';
 
 const PARTS = {
   candidate: Candidate,
+  corrected: lazy(() => withTexts('mistakes', () => import('../mistakes/OptionCorrections'))),
+  forward: lazy(() => withTexts('mistakes', () => import('../mistakes/Forward'))),
   linked: LinkedText,
   precedence: Precedence,
   // As large as all the rest, and rarely needed.
   proxies: lazy(() => withTexts('phone', () => import('../meeting/phone/ElectionProxies'))),
   proxiesLeft: ProxiesLeft,
+  remarks: lazy(() => withTexts('mistakes', () => import('../mistakes/Remarks'))),
   reopen: ReopenNote,
   standing: StandingNotice,
   terms: Terms,

@@ -23,6 +23,7 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
+import { Remarks } from '../elections/Extras';
 import { Restores } from '../elections/Restores';
 import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { Turnout } from '../elections/Turnout';
@@ -71,6 +72,7 @@ function Cancelled({ election }: { election: Election }) {
         <p>{t('election.reasons.cancelled.body')}</p>
         {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
       </Notice>
+      <Remarks of={{ id: election.id, replaced_by: election.replaced_by }} />
     </Page>
   );
 }
@@ -179,6 +181,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
       <Sentences accounts={accounts} castingVotes={result.casting_votes} />
       <UnitsNote election={election} />
       <Restores election={election} />
+      <Remarks of={election} />
       {election.withdrawals.length > 0 && (
         <dl className="facts">
           <WithdrawnOptions withdrawals={election.withdrawals} />

@@ -15,6 +15,7 @@ export function OptionWords({ contest, option, children }: OptionWordsProps) {
   const t = useTranslations('vote');
   const { name, description } = contest.options[option] ?? {};
   const gone = contest.gone?.find(({ option: of }) => of === option);
+  const corrections = contest.corrections?.filter(({ option: of }) => of === option);
   return (
     <>
       <span className="option-name">
@@ -24,6 +25,7 @@ export function OptionWords({ contest, option, children }: OptionWordsProps) {
       {contest.withdrawn.includes(option) && <span className="option-note">{gone ? t('leftOut', { reason: gone.reason }) : t('withdrawn')}</span>}
       {contest.reopen === option && <Extra part="reopen" contest={contest} />}
       {description && !mayHaveLinks(description) && <span className="option-note">{description}</span>}
+      {corrections?.[0] && <Extra part="corrected" corrections={corrections} />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { useTranslations } from 'use-intl';
 import type { Problem } from 'voting-sdk/api/problem';
 import { Button } from '../../ui/Button';
 import { ProblemNotice } from '../../ui/problems';
-import { Extra } from '../elections/Extras';
+import { Extra, Remarks } from '../elections/Extras';
 import { Secrecy } from '../elections/Secrecy';
 import { DOUBLE_TAP_MS } from './doubleTap';
 import { Paper, useRetryPrepare, type ReviewProps } from './Paper';
@@ -23,6 +23,7 @@ export function Review({ election, asked, draftOf, cast, run, onChange, problemN
   return (
     <div className="stack-wide">
       <Paper election={election} asked={asked} draftOf={draftOf} onChange={onChange} />
+      <Remarks of={election} isLater />
       {cast.at === 'unprepared' ? (
         (problemNotice?.(cast.problem, retry) ?? <ProblemNotice error={cast.problem} onRetry={retry} urgent />)
       ) : (

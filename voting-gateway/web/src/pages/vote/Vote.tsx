@@ -6,7 +6,7 @@ import { Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import type { Account, Contest, Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
-import { useRefetchOnWithdrawal } from '../../app/electionUpdates';
+import { useRefetchOnNewWording } from '../../app/electionUpdates';
 import { withTexts } from '../../i18n/sections';
 import { currentContests } from 'voting-sdk/api/elections';
 import { canVote, electionQuery } from '../../services/elections';
@@ -20,7 +20,7 @@ import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
 import { isCast, isUnderWay } from 'voting-sdk/vote/cast';
 import { NoStorage } from '../elections/Access';
-import { Extra, linked, QuestionTerms, Wording } from '../elections/Extras';
+import { Extra, linked, QuestionTerms, Remarks, Wording } from '../elections/Extras';
 import { OwnWeight } from '../elections/OwnWeight';
 import { GoneElection, MissingBallots } from '../elections/Restores';
 import { Secrecy } from '../elections/Secrecy';
@@ -41,6 +41,7 @@ export default function Vote() {
   const query = useQuery({ ...electionQuery(id), staleTime: Infinity });
   const account = useAccount();
   if (query.data?.meeting) return <Redirect to={`/app/meetings/${query.data.meeting}`} replace />;
+  if (query.data?.replaced_by) return <Extra part="forward" from={id} to={query.data.replaced_by} />;
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={<GoneElection id={id} />}>
       {(election) => account && <Voting key={`${account.id} ${id}`} election={election} account={account} />}
@@ -65,7 +66,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const [location, navigate] = useLocation();
   const search = new URLSearchParams(useSearch());
   // An option withdrawn during voting is disabled and removed from the draft.
-  useRefetchOnWithdrawal(listed);
+  useRefetchOnNewWording(listed);
   const contests = currentContests(election);
   const { reached, draftOf: storedDraftOf, change, pass, forget } = useDrafts(account.id, election);
   const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), contests[place]?.withdrawn ?? []);
@@ -156,6 +157,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
       {step === 0 && <MissingBallots election={election} />}
       {step === 0 && <OwnWeight election={election} />}
       {step === 0 && election.standing?.paper && <Extra part="standing" of={election.standing.paper} />}
+      <Remarks of={election} question={place} isLater={step > 0} />
       <Wording contest={contest} />
       <QuestionTerms election={election} contest={contest} isAsked />
       <Choose

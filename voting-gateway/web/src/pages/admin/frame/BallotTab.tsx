@@ -7,6 +7,7 @@ import { ButtonLink } from '../../../ui/Button';
 import { BallotWords } from '../BallotWords';
 import { isChangeable } from '../draft';
 import { editorAddress } from '../refusal';
+import { ActButton } from '../ActButton';
 import { WithdrawalRequests, WithdrawButton } from '../Withdrawals';
 import { ElectionFrame } from './ElectionFrame';
 
@@ -29,6 +30,7 @@ function Ballot({ election }: { election: Election }): ReactNode {
       {isRunning && <WithdrawalRequests id={id} />}
       <div className="row">
         {isChangeable(election) && <ButtonLink to={`/app/admin/${id}/edit?step=questions`}>{t('edit')}</ButtonLink>}
+        {(phase === 'scheduled' || phase === 'open') && <ActButton act="correct" />}
         {isRunning && <WithdrawButton election={election} />}
       </div>
       <BallotWords ballot={election} onChange={isChangeable(election) ? (field) => navigate(editorAddress(id, field)) : undefined} />

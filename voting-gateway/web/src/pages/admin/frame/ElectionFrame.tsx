@@ -16,6 +16,7 @@ import { PhaseChip } from '../../elections/PhaseChip';
 import { useErasedAt } from '../../erasure/service';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
+import { RemedyNotices } from '../remedies';
 import { useTurnout } from '../useTasks';
 import { Frame } from './Frame';
 import { MainAction } from './MainAction';
@@ -96,6 +97,7 @@ function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNo
             {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
           </Notice>
         )}
+        {(tab === 'overview' || tab === 'ballot') && <RemedyNotices election={election} />}
         {children}
       </Frame>
     </Acts>
@@ -112,6 +114,8 @@ function More({ election }: { election: Election }): ReactNode {
     <MoreMenu>
       <ButtonLink to={`/app/admin/new?from=${id}`}>{t('admin.list.template')}</ButtonLink>
       {isRunning && hasFixedDates(election) && <ActButton act="prolong" />}
+      {isRunning && <ActButton act="correct" />}
+      {(isRunning || phase === 'closed') && !election.replacement_draft && <ActButton act="replace" />}
       {isDraft(phase) && <ActButton act="delete" className="danger-text" />}
       {(isRunning || phase === 'closed') && <ActButton act="cancel" className="danger-text" />}
       {isOver(phase) && !isErased && <ButtonLink to={`/app/admin/${id}/result#erasure`}>{t('desk.erase')}</ButtonLink>}

@@ -18,6 +18,7 @@ import { ActButton, Acts } from '../ActButton';
 import { MeetingAction } from '../meetings/Advance';
 import { CancelMeeting } from '../meetings/Cancel';
 import { MeetingChip } from '../meetings/MeetingChip';
+import { RemedyNotices } from '../remedies';
 import { Frame } from './Frame';
 import { MoreMenu } from './MoreMenu';
 
@@ -94,6 +95,7 @@ export function MeetingFrame({ meeting, election, isLost, tab, hasOwnAction = fa
             {t('chair.lost')}
           </Notice>
         )}
+        {tab === 'agenda' && <RemedyNotices election={election} />}
         {children}
       </Frame>
     </Acts>
@@ -109,6 +111,7 @@ function More({ meeting, election }: Omit<LoadedMeeting, 'isLost'>): ReactNode {
   return (
     <MoreMenu>
       <ButtonLink to={`${home}/copy`}>{t('chair.copy.begin')}</ButtonLink>
+      {(phase === 'scheduled' || phase === 'open') && <ActButton act="correct" />}
       {isDraft(phase) && <ActButton act="delete" className="danger-text" />}
       {phase === 'scheduled' && <CancelMeeting meeting={meeting} />}
       {isOver(phase) && !isErased && <ButtonLink to={`${home}/minutes#erasure`}>{t('desk.erase')}</ButtonLink>}

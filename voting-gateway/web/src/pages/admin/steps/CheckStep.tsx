@@ -20,6 +20,7 @@ import type { Draft } from '../model';
 import { utcOf } from '../moment';
 import { ProxyLimits } from '../ProxyLimits';
 import { stepOfField } from '../refusal';
+import { RemedyNotices } from '../remedies';
 import { votersQuery } from '../service';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { thresholdOf, trusteesOf } from '../trustees';
@@ -102,6 +103,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       ) : (
         <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />
       )}
+      {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
       <div className="check-columns">

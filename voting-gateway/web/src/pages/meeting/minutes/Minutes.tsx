@@ -7,6 +7,7 @@ import { electionQuery } from '../../../services/elections';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
+import { Remarks } from '../../elections/Extras';
 import type { Meeting } from '../api';
 import { useMeeting } from '../useMeeting';
 import { Decisions } from './Decisions';
@@ -55,6 +56,7 @@ function Offer({ meeting, isOrganiser }: { meeting: Meeting; isOrganiser: boolea
           )}
         </ul>
       )}
+      <Remarks of={meeting} />
       <Decisions meeting={meeting} />
     </Page>
   );

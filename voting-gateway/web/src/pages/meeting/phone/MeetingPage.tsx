@@ -1,10 +1,10 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
-import { linked } from '../../elections/Extras';
+import { linked, Remarks } from '../../elections/Extras';
 import { GoneElection } from '../../elections/Restores';
 import type { Meeting } from '../api';
 import { useMeeting } from '../useMeeting';
@@ -27,6 +27,7 @@ export function MeetingPage({ children }: { children: (meeting: Meeting) => Reac
               <p>{t('lostBody')}</p>
             </Notice>
           )}
+          <Suspense>{!isSitting(meeting) && <Remarks of={meeting} />}</Suspense>
           {children(meeting)}
         </Page>
       )}

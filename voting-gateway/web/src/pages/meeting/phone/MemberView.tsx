@@ -1,13 +1,15 @@
 /** A meeting as one member sees it, on their own phone or on a shared tablet. */
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../../styles/vote.css';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
+import { Remarks } from '../../elections/Extras';
 import type { Meeting } from '../api';
 import { adjournmentOf } from '../business';
+import { correctionsOf, debatedVotes } from '../corrections';
 import { AgendaAndRules, MeetingNotice, WhenAndWhere } from '../notice/MeetingNotice';
 import { useWakeLock } from '../screen/useWakeLock';
 import { useRestores } from '../useRestores';
@@ -102,6 +104,7 @@ function Seated({
       {isToCome && <WhenAndWhere {...notice} />}
       {!isVoting && setAside}
       {floor && <FloorCard floor={floor} />}
+      <Suspense>{floor && <Remarks of={correctionsOf(meeting, debatedVotes(meeting))} />}</Suspense>
       {isInSession && standing.present && !isVoting && !floor && (
         <Notice title={t('waiting')}>
           <p>{t('waitingBody')}</p>
@@ -125,6 +128,9 @@ function Seated({
       {isToCome && <AgendaAndRules {...notice} />}
       {isInSession && (
         <Fold title={t('notice')}>
+          <Suspense>
+            <Remarks of={meeting} />
+          </Suspense>
           <MeetingNotice {...notice} />
         </Fold>
       )}

@@ -6,8 +6,10 @@ import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Skeleton } from '../../../ui/Skeleton';
+import { Remarks } from '../../elections/Extras';
 import type { Meeting, MeetingVote } from '../api';
 import { itemOfVote } from '../business';
+import { correctionsOf } from '../corrections';
 import { HeldResult } from '../HeldResult';
 import { MarkedText } from '../MarkedText';
 import { SecrecyNotice } from '../SecrecyNotice';
@@ -84,6 +86,9 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
         isShared={seat.isShared}
         isMeeting
       />
+      <Suspense>
+        <Remarks of={correctionsOf(meeting, [vote.id])} />
+      </Suspense>
       {amendment && (
         <div className="stack-tight">
           <MarkedText changes={amendment.changes} />

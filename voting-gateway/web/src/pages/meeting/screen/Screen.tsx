@@ -1,5 +1,5 @@
 /** The projector's page. It uses only what is public, and needs nobody to operate it. */
-import { useEffect } from 'react';
+import { Suspense, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
 import { useParams } from 'wouter';
@@ -13,9 +13,12 @@ import { useRegion } from '../../../ui/hooks';
 import { LoadedPage } from '../../../ui/Loaded';
 import { useVotes } from '../../../ui/votes';
 import { QrCode } from '../../check/QrCode';
+import { Remarks } from '../../elections/Extras';
 import type { Meeting } from '../api';
 import { adjournmentOf } from '../business';
+import { correctionsOf, debatedVotes } from '../corrections';
 import { Restored } from '../Restored';
+import { latestOutcome } from '../scene';
 import { hasQuorumRule, isWeighted, useCounts } from '../useCounts';
 import { useMeeting } from '../useMeeting';
 import { Fitted } from './Fitted';
@@ -32,6 +35,13 @@ export default function Screen() {
       {(meeting) => <Slide meeting={meeting} isLost={isLost} />}
     </LoadedPage>
   );
+}
+
+/** Returns the ids of the votes whose words are on the stage, or else the meeting's. */
+function onStage(meeting: Meeting): string[] {
+  const vote = latestOutcome(meeting)?.vote;
+  if (isOver(meeting.phase) || !(vote || meeting.floor)) return [meeting.id];
+  return vote ? [vote.id] : debatedVotes(meeting);
 }
 
 function Slide({ meeting, isLost }: { meeting: Meeting; isLost: boolean }) {
@@ -53,6 +63,9 @@ function Slide({ meeting, isLost }: { meeting: Meeting; isLost: boolean }) {
       <Fitted className="screen-stage">
         <Restored meeting={meeting} reader="hall" />
         <Stage meeting={meeting} />
+        <Suspense>
+          <Remarks of={correctionsOf(meeting, onStage(meeting))} isPlain />
+        </Suspense>
       </Fitted>
       <Fitted className="screen-join">{isOver(meeting.phase) ? <ToMinutes id={meeting.id} /> : <Join id={meeting.id} />}</Fitted>
       {meeting.phase === 'open' && !adjournmentOf(meeting) && <Attendance meeting={meeting} />}

@@ -1,0 +1,77 @@
+/** Tells voters of corrections, and of an election that replaces another or was replaced. */
+import { useTranslations } from 'use-intl';
+import type { Correction } from 'voting-sdk/api/elections';
+import type { Election } from 'voting-sdk/api/types';
+import { canVote } from '../../services/elections';
+import { useAccount } from '../../session';
+import { ButtonLink } from '../../ui/Button';
+import { useRegion } from '../../ui/hooks';
+import { Notice } from '../../ui/Notice';
+import { inWords } from './words';
+
+export interface RemarksProps {
+  of: Partial<Pick<Election, 'id' | 'corrections' | 'replaces' | 'replaced_by' | 'standing' | 'hasVoted'>>;
+  /** Keeps to this question's page of the ballot. Its options show their own corrections. */
+  question?: number;
+  /** Leaves out what concerns the whole election, because an earlier page has said it. */
+  isLater?: boolean;
+  /** Lines without a box, for the projector. */
+  isPlain?: boolean;
+}
+
+export default function Remarks({ of, question, isLater = false, isPlain = false }: RemarksProps) {
+  const t = useTranslations('mistakes.correction');
+  const isHere = ({ question: its, option }: Correction): boolean =>
+    question === undefined || (its === undefined ? !isLater : its === question && option === undefined);
+  const corrections = of.corrections?.filter(isHere) ?? [];
+  if (isPlain) return <CorrectionLines corrections={corrections} />;
+  return (
+    <>
+      {of.replaced_by && <Replaced id={of.id} by={of.replaced_by} />}
+      {of.replaces && !isLater && <Replaces earlier={of.replaces} isDue={canVote({ standing: of.standing }) && !of.hasVoted} />}
+      {corrections.length > 0 && (
+        <Notice title={t('title', { count: corrections.length })}>
+          <CorrectionLines corrections={corrections} />
+        </Notice>
+      )}
+    </>
+  );
+}
+
+export function CorrectionLines({ corrections }: { corrections: Correction[] }) {
+  const t = useTranslations('mistakes.correction');
+  const region = useRegion();
+  return corrections.map((correction, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
+    <p key={at} style={{ overflowWrap: 'anywhere' }}>
+      {inWords(t, correction, region)}
+    </p>
+  ));
+}
+
+export function Replaced({ id, by }: { id: string | undefined; by: string }) {
+  const t = useTranslations('mistakes.replaced');
+  const account = useAccount();
+  // The earlier election's ballot page takes its voting links over to the new one.
+  const hasLink = id !== undefined && account?.election_id === id;
+  return (
+    <Notice tone="warning" title={t('title')}>
+      <p>{t('body')}</p>
+      <ButtonLink to={hasLink ? `/app/elections/${id}/vote` : `/app/elections/${by}`} variant="primary">
+        {t('go')}
+      </ButtonLink>
+    </Notice>
+  );
+}
+
+function Replaces({ earlier, isDue }: { earlier: NonNullable<Election['replaces']>; isDue: boolean }) {
+  const t = useTranslations('mistakes.replaces');
+  const { reason, was_open: wasOpen, result_may_be_known: mayBeKnown } = earlier;
+  return (
+    <Notice tone={wasOpen && isDue ? 'warning' : 'info'} title={t('title')}>
+      {wasOpen && <p>{t(isDue ? 'again' : 'void')}</p>}
+      {reason && <p>{t('reason', { reason })}</p>}
+      {mayBeKnown && <p>{t('known')}</p>}
+    </Notice>
+  );
+}

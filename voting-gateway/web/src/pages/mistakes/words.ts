@@ -1,0 +1,35 @@
+/** Puts corrections into words, as mails and minutes do. */
+import type { useTranslations } from 'use-intl';
+import type { Correction } from 'voting-sdk/api/elections';
+import { formatDateTime } from '../../ui/format';
+
+export type Translate = ReturnType<typeof useTranslations<'mistakes.correction'>>;
+
+/** Returns the words around the changes, before and after, each on one line. */
+export function excerptsOf({ changes }: Pick<Correction, 'changes'>): { before: string; after: string } {
+  const without = (left: string): string =>
+    changes
+      .map(({ change, text }) => (change === left ? '' : text))
+      .join('')
+      .replace(/\s+/g, ' ')
+      .trim();
+  return { before: without('added'), after: without('removed') };
+}
+
+export function changeOf(t: Translate, correction: Correction): string {
+  const { before, after } = excerptsOf(correction);
+  return before === '' ? t('adds', { after }) : t('replaces', { before, after });
+}
+
+function placeOf(t: Translate, { vote, place, question }: Correction): string {
+  if (vote !== undefined) return t('in.vote', { title: vote });
+  if (question !== undefined) return t('in.question', { number: question + 1 });
+  return t(place === 'title' ? 'in.title' : 'in.description');
+}
+
+/** Says all about a correction. */
+export function inWords(t: Translate, correction: Correction, region: string): string {
+  const { at, note, during_voting: isLate } = correction;
+  const head = t('head', { place: placeOf(t, correction), at: formatDateTime(at, region) });
+  return [head, changeOf(t, correction), isLate && t('duringVoting'), note && t('note', { note })].filter(Boolean).join(' ');
+}
