@@ -104,7 +104,7 @@ test('rows are filtered on a phone, by keyboard', async ({ browser }) => {
   await tabTo(page, 'Use “Card” as the member number');
   await page.keyboard.press('Enter');
   await page.getByText('3 voters will be added.').waitFor();
-  await tabTo(page, 'Filter, correct or skip rows');
+  await page.getByText('Filter, correct or skip rows').focus();
   await page.keyboard.press('Enter');
   await tabTo(page, 'Filter by a column');
   await page.keyboard.type('Section');

@@ -47,7 +47,7 @@ it('leads through a register, remembers who may vote, and asks about a new statu
 
   await upload(/^Or open a file/, 'next.csv', `${REGISTER}106,Fay Oz,fay@example.org,Lodger\n`);
   await sees('The column “Status” has a new value.');
-  expect((await field('Current (3)')).checked).toBe(true);
+  expect((await field('Current (2)')).checked).toBe(true);
   await tick('Lodger (1) new');
   await press('Continue');
   await find('button', 'Add 1 voter');
