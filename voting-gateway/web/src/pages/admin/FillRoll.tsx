@@ -22,6 +22,7 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { GroupPicker } from './GroupPicker';
 import { JobProgress } from './JobProgress';
+import { useRollFacts } from './useRollFacts';
 
 /** The value that stands for the member list among the ids of elections. */
 const MEMBERS = 'members';
@@ -76,6 +77,7 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
     retry: false,
     gcTime: 0,
   });
+  const { onRoll } = useRollFacts(id);
   const filling = useMutation({
     mutationFn: () => fillRoll(id, source),
     onSuccess: ({ total }) => {
@@ -105,7 +107,7 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
       {error && <AdminProblem error={error} />}
       {filling.isPending && <JobProgress label={t('filling')} />}
       <div>
-        <Button variant="primary" busy={filling.isPending} aria-disabled={!isReady} onClick={() => filling.mutate()}>
+        <Button variant={onRoll ? 'secondary' : 'primary'} busy={filling.isPending} aria-disabled={!isReady} onClick={() => filling.mutate()}>
           {t('fill')}
         </Button>
       </div>
