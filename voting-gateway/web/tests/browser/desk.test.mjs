@@ -47,7 +47,7 @@ async function goTo(path) {
 
 /**
  * Checks pages, each given as `[path, main action, options]`. A page without a main action has `null`. A list may be long. Axe is slow,
- * so it sees each page in only one state.
+ * so it and the phone see each page in only one state.
  */
 async function check(pages) {
   for (const [path, action, { isList = false, isAudited = true } = {}] of pages) {
@@ -62,7 +62,8 @@ async function check(pages) {
     }
     const length = await page.evaluate(() => document.documentElement.scrollHeight);
     assert.ok(isList || length <= MAX_SCREENS * DESKTOP.height, `${path} is ${length} px long`);
-    if (isAudited) await audit(page, path);
+    if (!isAudited) continue;
+    await audit(page, path);
     await page.setViewportSize(PHONE);
     assert.deepEqual(await sticksOut(page), [], `${path} on a phone`);
     await page.setViewportSize(DESKTOP);
@@ -95,7 +96,7 @@ test('an election’s pages, from the draft to the result', async () => {
   for (const name of ['basics', 'questions', 'dates', 'voters', 'rules', 'check']) {
     // The editor keeps its heading from step to step, so come from another page.
     await goTo('/app/settings');
-    await check([[`${at}/edit?step=${name}`, name === 'check' ? /announce/i : /continue|next/i, { isList: name === 'voters' }]]);
+    await check([[`${at}/edit?step=${name}`, name === 'check' ? /announce/i : /continue|next/i, name === 'voters' ? SEEN_LIST : {}]]);
   }
 
   await office.api('POST', `${api}/publish`, {});
@@ -105,9 +106,10 @@ test('an election’s pages, from the draft to the result', async () => {
     [at, 'Write to the voters'],
     [`${at}/ballot`, 'Write to the voters', SEEN],
     [`${at}/voters`, 'Write to the voters', LIST],
-    [`${at}/letters`, 'Print', LIST],
+    // The tests of letters and paper audit these two.
+    [`${at}/letters`, 'Print', SEEN_LIST],
+    [`${at}/paper/ballots`, 'Print', SEEN_LIST],
     [`${at}/paper`, 'Mark'],
-    [`${at}/paper/ballots`, 'Print', LIST],
     [`${at}/mail`, /^Send/],
     [`${at}/result`, 'Write to the voters', SEEN],
   ]);
