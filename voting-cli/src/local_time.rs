@@ -73,7 +73,7 @@ pub(crate) fn parse_past_time(text: &str) -> Result<Timestamp, String> {
         None => parse_local(text)?.or_else(|| text.parse().ok()),
     };
     let time = time
-        .ok_or_else(|| format!("`{text}` is not a time: write it like 2025-05-09T18:00:00Z, \"2025-05-09 18:00\" or \"2h ago\""))?;
+        .ok_or_else(|| format!("`{text}` is not a time: write it like \"2h ago\", \"YYYY-MM-DD 18:00\" or YYYY-MM-DDT18:00:00Z"))?;
     if time <= present { Ok(time) } else { Err(format!("`{text}` is in the future")) }
 }
 

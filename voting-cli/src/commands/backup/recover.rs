@@ -42,7 +42,7 @@ pub(super) struct Args {
     /// The folder for the new server
     #[arg(long, value_name = "DIR", required_unless_present = "dry_run")]
     into: Option<PathBuf>,
-    /// Go back to this time, and lose what came after it: 2025-05-09T18:00:00Z, "2025-05-09 18:00" in local time, or "90m ago"
+    /// Go back to this time, and lose what came after it: "90m ago", "YYYY-MM-DD 18:00" in local time, or YYYY-MM-DDT18:00:00Z
     #[arg(long, value_name = "TIME", value_parser = parse_past_time)]
     at: Option<Timestamp>,
     /// Recover although the old server still answers; it stops once the new one starts
