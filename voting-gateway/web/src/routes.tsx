@@ -61,5 +61,6 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('trusteeKeys', () => import('./pages/trustee/NewKey')))) },
   { path: '/app/trustee/:id', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('sealed', () => withTexts('verify', () => withTexts('trusteeKeys', () => import('./pages/trustee/Trustee')))))) },
   { path: '/app/network', access: 'public', page: lazy(() => withTexts('network', () => import('./pages/network/Network'))), isSetting: true },
+  { path: '/app/practice', access: 'public', page: lazy(() => import('./pages/practice')) },
   { path: '/app/keyboard', access: 'public', page: lazy(() => withTexts('keyboard', () => import('./pages/Keyboard'))) },
 ];

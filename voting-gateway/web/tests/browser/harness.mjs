@@ -76,27 +76,40 @@ const POLICY = "default-src 'self'; img-src 'self' blob:; object-src 'none'; bas
 
 const isApp = (path) => path === '/' || /^\/((app|vote)(\/|$)|count$)/.test(path);
 
-/** Returns what the gateway has put into its own index page about the organisation. A test may have stopped the gateway. */
-async function organisationAt(target) {
-  const page = await fetch(target, { signal: AbortSignal.timeout(2_000) }).then(
+/** Returns the gateway's own index page. A test may have stopped the gateway. */
+const indexAt = (url) =>
+  fetch(url, { signal: AbortSignal.timeout(2_000), redirect: 'manual' }).then(
     (response) => response.text(),
     () => '',
   );
-  return page.match(/<meta name="organisation"[^>]*>/)?.[0] ?? '';
+
+/** Gives a built index page what the gateway has put into its `own`: the organisation, and the banner of a practice at `base`. */
+function adapted(built, own, base) {
+  const found = (pattern) => own.match(pattern)?.[0] ?? '';
+  return built
+    .replaceAll('"./assets/', `"${base}/assets/`)
+    .replace('</title>', (end) => end + found(/<meta name="organisation"[^>]*>/))
+    .replace('</head>', (end) => found(/<link[^>]*practice\.v1.*<\/script>/) + end)
+    .replace('<div id="root">', (root) => found(/<aside id="practice">.*<\/aside>/) + root);
 }
 
-async function sendFile(response, path, meta = '') {
+async function sendFile(response, path, adapt = (content) => content) {
   const content = await readFile(path).catch(() => null);
   response.writeHead(content ? 200 : 404, { 'content-type': TYPES[extname(path)] ?? 'text/plain', 'content-security-policy': /\/(counter|mixer)-[^/]*\.js$/.test(path) ? WASM_POLICY : POLICY });
-  // Rewrite asset URLs as the gateway does.
-  response.end(path.endsWith('.html') ? String(content).replaceAll('"./assets/', '"/assets/').replace('</title>', () => `</title>${meta}`) : (content ?? 'not found'));
+  response.end(content ? adapt(content) : 'not found');
+}
+
+async function sendIndex(response, target, base) {
+  const own = await indexAt(target + base);
+  if (base && !own) return void response.writeHead(303, { location: '/app/practice#ended' }).end();
+  await sendFile(response, join(DIST, 'index.html'), (built) => adapted(String(built), own, base));
 }
 
 /** Serves a fresh build, and proxies all other requests to a gateway. */
 const startFront = (target) =>
   startProxy([{ target }], (request, response) => {
-    const path = new URL(request.url, 'http://x').pathname;
-    if (request.method === 'GET' && isApp(path)) void organisationAt(target).then((meta) => sendFile(response, join(DIST, 'index.html'), meta));
+    const [, base = '', path] = /^(\/practice\/\w{32})?(.*)$/.exec(new URL(request.url, 'http://x').pathname);
+    if (request.method === 'GET' && isApp(path)) void sendIndex(response, target, base);
     else if (path.startsWith('/assets/')) void sendFile(response, join(DIST, normalize(path)));
     else return false;
     return true;

@@ -14,6 +14,7 @@ import { Notice } from '../../../ui/Notice';
 import { Forbidden } from '../../Forbidden';
 import { PhaseChip } from '../../elections/PhaseChip';
 import { useErasedAt } from '../../erasure/service';
+import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
 import { RemedyNotices } from '../remedies';
@@ -87,6 +88,7 @@ function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNo
         actions={
           <>
             {!hasOwnAction && <MainAction election={election} />}
+            {isDraft(phase) && <PractiseButton id={id} />}
             <More election={election} />
           </>
         }
@@ -112,6 +114,7 @@ function More({ election }: { election: Election }): ReactNode {
   const isRunning = phase === 'scheduled' || phase === 'open';
   return (
     <MoreMenu>
+      {!isDraft(phase) && <PractiseButton id={id} />}
       <ButtonLink to={`/app/admin/new?from=${id}`}>{t('admin.list.template')}</ButtonLink>
       {isRunning && hasFixedDates(election) && <ActButton act="prolong" />}
       {isRunning && <ActButton act="correct" />}

@@ -13,6 +13,7 @@ import { Forbidden } from '../../Forbidden';
 import { useErasedAt } from '../../erasure/service';
 import type { Meeting } from '../../meeting/api';
 import { useMeeting } from '../../meeting/useMeeting';
+import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
 import { MeetingAction } from '../meetings/Advance';
@@ -86,6 +87,7 @@ export function MeetingFrame({ meeting, election, isLost, tab, hasOwnAction = fa
         actions={
           <>
             {!hasOwnAction && <MeetingAction meeting={meeting} election={election} />}
+            {isDraft(meeting.phase) && <PractiseButton id={id} />}
             <More meeting={meeting} election={election} />
           </>
         }
@@ -110,6 +112,7 @@ function More({ meeting, election }: Omit<LoadedMeeting, 'isLost'>): ReactNode {
   const isErased = useErasedAt(election) !== undefined;
   return (
     <MoreMenu>
+      {!isDraft(phase) && <PractiseButton id={id} />}
       <ButtonLink to={`${home}/copy`}>{t('chair.copy.begin')}</ButtonLink>
       {(phase === 'scheduled' || phase === 'open') && <ActButton act="correct" />}
       {isDraft(phase) && <ActButton act="delete" className="danger-text" />}

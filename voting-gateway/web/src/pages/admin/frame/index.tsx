@@ -5,8 +5,14 @@ import '../../../styles/admin.css';
 import '../../../styles/desk.css';
 import { withTexts } from '../../../i18n/sections';
 import { NotFound } from '../../NotFound';
+import { IS_PRACTICE } from '../../practice/place';
 
 const Wizard = lazy(() => withTexts('start', () => import('../Wizard')));
+
+const NotInPractice = lazy(() => import('../../practice/NotInPractice'));
+
+/** The pages that make a new election or meeting. */
+const CREATING = ['/app/admin/new', '/app/admin/meetings/new', '/app/admin/meetings/:id/copy'];
 
 /** The first match wins. Every page has the texts `admin` and `desk`. */
 const PAGES: readonly [path: string, page: ComponentType][] = [
@@ -28,6 +34,7 @@ const PAGES: readonly [path: string, page: ComponentType][] = [
 export default function Desk(): ReactNode {
   return (
     <Switch>
+      {IS_PRACTICE && CREATING.map((path) => <Route key={path} path={path} component={NotInPractice} />)}
       {PAGES.map(([path, Page]) => (
         <Route key={path} path={path}>
           <Page />
