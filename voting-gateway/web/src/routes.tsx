@@ -55,7 +55,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/organisation', access: 'admin', page: lazy(() => withTexts('organisation', () => import('./pages/organisation/Organisation'))), isSetting: true },
   { path: '/app/outbox', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/Outbox'))) },
   { path: '/app/outbox/:mail', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/OutboxMail'))) },
-  { path: '/app/members', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('members', () => import('./pages/members/Members')))) },
+  { path: '/app/members/:label?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('desk', () => withTexts('members', () => import('./pages/members/Members'))))) },
   { path: '/app/people', access: 'admin', page: lazy(() => withTexts('people', () => import('./pages/people/People'))), isSetting: true },
   { path: '/app/log', access: 'auditor', page: lazy(() => withTexts('admin', () => import('./pages/admin/AuditLog'))), isSetting: true },
   { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('trusteeKeys', () => import('./pages/trustee/NewKey')))) },

@@ -33,6 +33,9 @@ export function CodeCard(): ReactNode {
         <Button type="submit" variant="primary" large className="stretch">
           {t('submit')}
         </Button>
+        <ButtonLink to="/vote?lost" variant="quiet">
+          {t('lost')}
+        </ButtonLink>
         <ButtonLink to={loginPath('/app/elections')} variant="quiet">
           {t('account')}
         </ButtonLink>

@@ -1,7 +1,7 @@
 /** Signs in with the access code or key in a voting link's fragment, or with a typed code. */
 import { lazy, Suspense, useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
-import { useLocation, useParams } from 'wouter';
+import { Link, useLocation, useParams, useSearch } from 'wouter';
 import { problemFrom, type Problem } from 'voting-sdk/api/problem';
 import { isKey } from 'voting-sdk/ballot/input';
 import { enterWith } from 'voting-sdk/vote/enter';
@@ -18,6 +18,7 @@ import { GoneElection } from './elections/Restores';
 
 const ResendLink = lazy(() => withTexts('access', () => import('./access/ResendLink')));
 const DeadLink = lazy(() => withTexts('mistakes', () => import('./mistakes/DeadLink')));
+const LostCode = lazy(() => withTexts('access', () => import('./access/LostCode')));
 
 /** Whether the code caused the problem. The error is then shown beside the field. */
 const isCodeError = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;
@@ -33,6 +34,8 @@ export default function Enter() {
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
+  // It is no route of its own, because every visitor loads the table of routes.
+  if (useSearch() === 'lost') return <LostCode />;
   return <Entrance key={hash} fromLink={hash === SKIP ? '' : secretOfLink(hash)} />;
 }
 
@@ -109,6 +112,11 @@ function Entrance({ fromLink }: { fromLink: string }) {
             {t(busy ? 'busy' : 'submit')}
           </Button>
         </div>
+        {!id && (
+          <p>
+            <Link href="/vote?lost">{t('lost')}</Link>
+          </p>
+        )}
       </form>
       <Suspense>{id && (problem ? isCodeError(problem) && problem.status !== 404 : fromLink === '') && <ResendLink electionId={id} />}</Suspense>
     </Page>

@@ -26,7 +26,7 @@ test('replaces a voting link only after asking', async () => {
   const issued = await links();
   const dialog = page.getByRole('dialog');
   const ask = async () => {
-    await button(dialog, 'Replace the voting link').click();
+    await button(dialog, 'Replace the link').click();
     await dialog.getByText('for Ann Lee will stop working').waitFor();
   };
   await button(page, 'Change Ann Lee').click();
@@ -36,8 +36,8 @@ test('replaces a voting link only after asking', async () => {
   await ask();
   assert.deepEqual(await links(), issued);
 
-  await button(dialog, 'Replace the voting link').click();
-  await dialog.getByText('The voter has a new link.').waitFor();
+  await button(dialog, 'Replace the link').click();
+  await dialog.getByText('replaced the link').waitFor();
   assert.notDeepEqual(await links(), issued);
 });
 

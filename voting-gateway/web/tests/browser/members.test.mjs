@@ -1,6 +1,7 @@
 // The standing list of members: importing it twice, and filling rolls from it.
 import assert from 'node:assert/strict';
 import { audit } from './audit.mjs';
+import { chooseMore } from './desk.mjs';
 import { closeWindows, test } from './fixtures.mjs';
 import { openWindow, PEOPLE, startApp, startSession, sticksOut } from './harness.mjs';
 import { officeAt } from './office.mjs';
@@ -64,7 +65,7 @@ test('the list is imported with groups, and again with who joined, changed and l
   await page.getByText('Members 1 to 2 of 2').waitFor();
   await check('the member list');
 
-  await press('Import a new version');
+  await chooseMore(page, 'Import a new version');
   await upload(CLUB_LATER);
   const changes = page.getByRole('region', { name: 'What will change' });
   await changes.getByText('1 left').waitFor();
@@ -103,5 +104,31 @@ test('an election takes two groups, and the next takes its roll without some vot
   await press('Remove');
   await page.getByText('Voters 1 to 1 of 1').waitFor();
   assert.deepEqual([await labels(first), await labels(second)], [['1', '2', '5'], ['2']]);
+  assert.deepEqual(faults, []);
+});
+
+test('a member is added, and a card sends a link, shows the code and prints a letter', async () => {
+  await page.goto('/app/members');
+  await press('Add a member');
+  await page.getByLabel('Name', { exact: true }).fill('Fay Orr');
+  await page.getByLabel('Email address').fill('fay@example.org');
+  await check('a new member');
+  await press('Add the member');
+  const election = page.getByRole('region', { name: 'Boat committee' });
+  await election.getByRole('button', { name: 'Add to the roll' }).waitFor();
+  // An address in the path must not be taken for a file.
+  await page.reload();
+  await election.getByRole('button', { name: 'Add to the roll' }).click();
+  await check('a missing member');
+
+  await page.goto('/app/members/1');
+  await election.getByRole('button', { name: 'Send the link' }).click();
+  await election.getByRole('button', { name: 'Show the code' }).click();
+  await election.getByRole('img', { name: 'QR code of the voting link' }).waitFor();
+  await check('a card');
+  await press('Hide the code');
+  await election.getByRole('button', { name: 'Print one letter' }).click();
+  await page.getByRole('article', { name: 'Letter to Ann Lee' }).waitFor();
+  await check('one letter');
   assert.deepEqual(faults, []);
 });

@@ -83,6 +83,7 @@ describe('with a member list', () => {
 
   it('the list can be deleted', async () => {
     await visit('/app/members');
+    await toggle('More');
     await press('Delete the list');
     await answer('Delete');
     await find('heading', 'Import the member list');

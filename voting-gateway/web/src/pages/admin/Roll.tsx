@@ -103,7 +103,7 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
                 onNext={next !== undefined ? () => setCursors([...cursors, next]) : undefined}
               />
             )}
-            {edited && <VoterDialog election={id} voter={edited} isChangeable={isChangeable} onLeave={() => setEdited(null)} />}
+            {edited && <VoterDialog election={id} voter={voters.find(({ label }) => label === edited.label) ?? edited} isChangeable={isChangeable} onLeave={() => setEdited(null)} />}
           </div>
         );
       }}

@@ -1,19 +1,22 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
 import type { VoterItem } from 'voting-sdk/api/types';
+import { withTexts } from '../../i18n/sections';
 import { Button } from '../../ui/Button';
-import { CopyButton } from '../../ui/CopyButton';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { decimalSign } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { Notice } from '../../ui/Notice';
+import { Skeleton } from '../../ui/Skeleton';
 import { toast } from '../../ui/toasts';
+import type { VoterCardProps } from '../members/card/Card';
 import { AdminProblem } from './AdminProblem';
 import { TextArea } from './fields';
-import { correctVoter, replaceLink, strikeOutVoter } from './service';
+import { correctVoter, strikeOutVoter } from './service';
+
+const VoterCard = lazy(() => withTexts<VoterCardProps>('members', () => import('../members/card/Card')));
 
 interface VoterDialogProps {
   election: string;
@@ -22,16 +25,47 @@ interface VoterDialogProps {
   onLeave: () => void;
 }
 
-/** Edits one voter on the roll. */
+/** One voter on the roll: their card, or the form with their details. The form comes first while the roll is being made. */
 export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDialogProps) {
+  const t = useTranslations('admin.voters');
+  const [open, setOpen] = useState(true);
+  const [isEditing, setIsEditing] = useState(isChangeable);
+  const leave = (): void => {
+    // Closing it first gives the focus back to the button that opened it.
+    setOpen(false);
+    setTimeout(onLeave);
+  };
+  const { name, label } = voter;
+  return (
+    <Dialog open={open} title={name ? `${name} (${label})` : label} onDismiss={leave}>
+      {isEditing ? (
+        <VoterForm election={election} voter={voter} isChangeable={isChangeable} onCard={() => setIsEditing(false)} onLeave={leave} />
+      ) : (
+        <>
+          <Suspense fallback={<Skeleton blocks={1} />}>
+            <VoterCard election={election} label={label} />
+          </Suspense>
+          <div className="dialog-actions">
+            <Button autoFocus onClick={leave}>
+              {t('leave')}
+            </Button>
+            <Button variant="quiet" onClick={() => setIsEditing(true)}>
+              {t('edit')}
+            </Button>
+          </div>
+        </>
+      )}
+    </Dialog>
+  );
+}
+
+function VoterForm({ election, voter, isChangeable, onCard, onLeave }: VoterDialogProps & { onCard: () => void }) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
   const mark = decimalSign(useRegion());
   const { label } = voter;
-  const address = voter.email ?? (label.includes('@') ? label : '');
-  const [open, setOpen] = useState(true);
-  /** The step that the dialog is asking about, in place of the form. */
-  const [question, setQuestion] = useState<'strikeOut' | 'replaceLink'>();
+  const [address] = useState(voter.email ?? (label.includes('@') ? label : ''));
+  const [isStriking, setIsStriking] = useState(false);
   const [facts, setFacts] = useState({
     name: voter.name,
     email: address,
@@ -43,14 +77,9 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
   const scale = new Scale(Math.max(voter.decimals ?? 0, Scale.fitting(facts.weight).decimals));
   const weight = scale.parse(facts.weight, mark) || null;
   const canWeigh = isChangeable && !voter.certified;
-  const leave = (): void => {
-    // Closing it first gives the focus back to the button that opened it.
-    setOpen(false);
-    setTimeout(onLeave);
-  };
   const done = (message: string) => (): void => {
     toast(message);
-    leave();
+    onLeave();
     void queries.invalidateQueries({ queryKey: ['voters', election] });
     void queries.invalidateQueries({ queryKey: ['elections'] });
   };
@@ -66,42 +95,14 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
     onSuccess: done(t('correctedSaid')),
   });
   const striking = useMutation({ mutationFn: () => strikeOutVoter(election, label), onSuccess: done(t('struckOutSaid')) });
-  const linking = useMutation({ mutationFn: () => replaceLink(election, label), onSuccess: () => setQuestion(undefined) });
-  const error = correcting.error ?? striking.error ?? linking.error;
-  const isBusy = correcting.isPending || striking.isPending || linking.isPending;
+  const error = correcting.error ?? striking.error;
   return (
-    <Dialog
-      open={open}
-      title={t('voterTitle', { label })}
-      onDismiss={isBusy ? undefined : leave}
-      actions={
-        question ? (
-          <>
-            <Button variant="primary" busy={isBusy} onClick={() => (question === 'strikeOut' ? striking : linking).mutate()}>
-              {t(question)}
-            </Button>
-            <Button onClick={() => setQuestion(undefined)}>{t(question === 'strikeOut' ? 'keep' : 'keepLink')}</Button>
-          </>
-        ) : (
-          <>
-            <Button variant="primary" busy={isBusy} aria-disabled={canWeigh && weight === null} onClick={() => correcting.mutate()}>
-              {t('save')}
-            </Button>
-            <Button onClick={leave}>{t('leave')}</Button>
-          </>
-        )
-      }
-    >
-      {question ? (
-        <p>{t(`${question}Body`, { name: voter.name || label })}</p>
+    <>
+      {isStriking ? (
+        <p>{t('strikeOutBody', { name: voter.name || label })}</p>
       ) : (
         <div className="stack">
-          {voter.undeliverable && (
-            <Notice tone="warning" title={t('undeliverable')}>
-              <p>{voter.undeliverable}</p>
-            </Notice>
-          )}
-          <Field label={t('fields.name')} value={facts.name} onChange={(event) => set('name')(event.target.value)} />
+          <Field label={t('fields.name')} autoFocus value={facts.name} onChange={(event) => set('name')(event.target.value)} />
           <Field label={t('fields.email')} type="email" value={facts.email} onChange={(event) => set('email')(event.target.value)} />
           {canWeigh && (
             <Field
@@ -114,19 +115,24 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
           )}
           <Field label={t('fields.language')} hint={t('languageHint')} value={facts.language} onChange={(event) => set('language')(event.target.value)} />
           <TextArea label={t('fields.postal')} rows={3} value={facts.postal} onChange={set('postal')} />
-          {linking.data ? (
-            <Notice tone="success" title={t('linkReplaced')}>
-              {linking.data.url && <CopyButton text={linking.data.url} label={t('copyLink')} />}
-            </Notice>
-          ) : (
-            <div className="row">
-              {canWeigh && <Button onClick={() => setQuestion('strikeOut')}>{t('strikeOut')}</Button>}
-              <Button onClick={() => setQuestion('replaceLink')}>{t('replaceLink')}</Button>
-            </div>
-          )}
+          <div className="row">
+            <Button onClick={onCard}>{t('card')}</Button>
+            {canWeigh && <Button onClick={() => setIsStriking(true)}>{t('strikeOut')}</Button>}
+          </div>
         </div>
       )}
       {error && <AdminProblem error={error} />}
-    </Dialog>
+      <div className="dialog-actions">
+        <Button
+          variant="primary"
+          busy={correcting.isPending || striking.isPending}
+          aria-disabled={!isStriking && canWeigh && weight === null}
+          onClick={() => (isStriking ? striking : correcting).mutate()}
+        >
+          {t(isStriking ? 'strikeOut' : 'save')}
+        </Button>
+        <Button onClick={isStriking ? () => setIsStriking(false) : onLeave}>{t(isStriking ? 'keep' : 'leave')}</Button>
+      </div>
+    </>
   );
 }

@@ -1,11 +1,11 @@
-/** What an administrator needs for requests under data protection law about one member's data. */
+/** What an administrator needs for requests under data protection law: one member's data, to export or to erase. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
-import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
+import { Page } from '../../ui/Page';
 import { saveFile } from '../../ui/saveFile';
 import { ActionDialog } from '../admin/ActionDialog';
 import { AdminProblem } from '../admin/AdminProblem';
@@ -13,11 +13,11 @@ import { Remains } from './Remains';
 import { eraseMember, exportMember, type MemberErased } from './service';
 
 export default function DataProtection(): ReactElement {
-  const t = useTranslations('erasure');
+  const t = useTranslations();
   return (
-    <Details title={t('member.title')}>
+    <Page title={t('erasure.member.title')} back={{ to: '/app/members', label: t('nav.members') }} narrow>
       <OneMember />
-    </Details>
+    </Page>
   );
 }
 

@@ -1,12 +1,11 @@
 /** Letters to print: one for each voter, with the access code of their voting link. */
 import { useQuery } from '@tanstack/react-query';
-import { lazy, Suspense, useState } from 'react';
+import { useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import '../../styles/receipt.css';
 import { confirmedAtFirst } from '../../api/client';
 import type { Election } from 'voting-sdk/api/types';
-import { withTexts } from '../../i18n/sections';
 import { electionQuery } from '../../services/elections';
 import { Button } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
@@ -14,12 +13,8 @@ import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { VoterPages } from '../admin/frame/VoterPages';
 import { reachQuery } from '../admin/service';
 import { LettersButton } from '../admin/TaskButton';
-import type { EnclosuresProps } from '../paper/Enclosures';
-import { MeetingLetters } from './MeetingLetters';
-import { Sheet } from './Sheet';
+import { Sheets } from './Sheets';
 import { type Addressee, getAddressees, needsLetter } from './service';
-
-const Enclosures = lazy(() => withTexts<EnclosuresProps>('paper', () => import('../paper/Enclosures')));
 
 export default function Letters() {
   const { id = '' } = useParams();
@@ -91,14 +86,4 @@ function Form({ election, links, choices, onChange }: FormProps) {
 function PostedButton({ id }: { id: string }) {
   const { data: reach } = useQuery(reachQuery(id));
   return reach && reach.by_letter > 0 && <LettersButton id={id} out={reach.letters_out < reach.by_letter} />;
-}
-
-function Sheets({ election, links, withBallots }: { election: Election; links: Addressee[]; withBallots: boolean }) {
-  if (election.meeting === election.id) return <MeetingLetters election={election} links={links} />;
-  if (!withBallots) return links.map((link) => <Sheet key={link.label} election={election} to={link} />);
-  return (
-    <Suspense>
-      <Enclosures election={election} links={links} letter={(place, hasBallot) => links[place] && <Sheet election={election} to={links[place]} hasBallot={hasBallot} />} />
-    </Suspense>
-  );
 }

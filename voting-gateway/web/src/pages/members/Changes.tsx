@@ -7,12 +7,14 @@ const KINDS = ['joined', 'changed', 'left'] as const;
 /** Longer lists start collapsed. */
 const MAX_OPEN = 20;
 
+const nameOf = ({ name, label }: Schemas['ChangedMember']): string => (name ? `${name} (${label})` : label);
+
 /** Who joins, changes and leaves with an import. */
 export function Changes({ changes }: { changes: Schemas['MemberChanges'] }): ReactElement {
   const t = useTranslations('members.changes');
   const field = useTranslations('admin.voters.fields');
   const fill = useTranslations('admin.fill');
-  const { total, joined, left, dropped_columns: dropped } = changes;
+  const { total, joined, left, undone, dropped_columns: dropped } = changes;
   const kinds = KINDS.filter((kind) => changes[kind].count > 0);
   const describe = ({ facts, groups }: Schemas['ChangedMember']): string =>
     [...facts.map((fact) => ({ ...fact, fact: field(fact.fact as 'name') })), ...groups]
@@ -26,6 +28,19 @@ export function Changes({ changes }: { changes: Schemas['MemberChanges'] }): Rea
         </strong>
       </p>
       {left.count > total - joined.count && <Notice tone="warning" title={t('mostLeave')} />}
+      {undone && (
+        <Notice tone="warning" title={t('undone', { count: undone.count })}>
+          <ul className="lines">
+            {undone.first.slice(0, MAX_OPEN).map((member) => (
+              <li key={member.label}>
+                <strong>{nameOf(member)}</strong> {describe(member) || t('leaves')}
+              </li>
+            ))}
+            {undone.count > MAX_OPEN && <li>{t('more', { count: undone.count - MAX_OPEN })}</li>}
+          </ul>
+          <p>{t('undoneAdvice')}</p>
+        </Notice>
+      )}
       {dropped.length > 0 && <Notice tone="warning" title={t('dropped', { columns: dropped.join(', ') })} />}
       {changes.columns.map(({ name, groups }) => (
         <p key={name}>
@@ -40,7 +55,7 @@ export function Changes({ changes }: { changes: Schemas['MemberChanges'] }): Rea
             <ul className="lines">
               {first.map((member) => (
                 <li key={member.label}>
-                  <strong>{member.name ? `${member.name} (${member.label})` : member.label}</strong> {describe(member)}
+                  <strong>{nameOf(member)}</strong> {describe(member)}
                 </li>
               ))}
               {count > first.length && <li>{t('more', { count: count - first.length })}</li>}

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
 import { MEMBERS_PAGE, type MemberGroup, type MemberSummary, membersQuery } from '../../services/members';
 import { Field } from '../../ui/Field';
 import { formatDecimal } from '../../ui/format';
@@ -8,6 +9,10 @@ import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { GroupPicker } from '../admin/GroupPicker';
 import { PagedTable } from '../admin/PagedTable';
+import { cardPath } from './service';
+
+/** More groups than fit one line start folded, or they would push the members off the screen. */
+const FEW_GROUPS = 6;
 
 /** The members of one version of the list, paged and sorted by name. */
 export function MemberTable({ summary: { version, columns } }: { summary: MemberSummary }): ReactElement {
@@ -29,8 +34,13 @@ export function MemberTable({ summary: { version, columns } }: { summary: Member
   };
   return (
     <div className="stack">
-      <GroupPicker columns={columns} chosen={groups} onChange={(chosen) => filter(search, chosen)} />
       <Field label={t('search')} type="search" value={search} onChange={({ target }) => filter(target.value, groups)} />
+      {columns.length > 0 && (
+        <details className="more" open={columns.length === 1 && columns.every((column) => column.groups.length <= FEW_GROUPS)}>
+          <summary>{t('filter')}</summary>
+          <GroupPicker columns={columns} chosen={groups} onChange={(chosen) => filter(search, chosen)} />
+        </details>
+      )}
       <Loaded query={query} blocks={1}>
         {({ found, members, next }) =>
           found === 0 ? (
@@ -44,7 +54,9 @@ export function MemberTable({ summary: { version, columns } }: { summary: Member
               rows={members.map((member) => ({
                 key: member.label,
                 cells: [
-                  member.name,
+                  <Link key="card" href={cardPath(member.label)}>
+                    {member.name || member.label}
+                  </Link>,
                   [member.label, member.email].filter(Boolean).join(' · '),
                   formatDecimal(member.weight, region),
                   ...columns.map(({ name }) => valuesIn(name, member.groups)),

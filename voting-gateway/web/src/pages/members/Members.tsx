@@ -1,58 +1,86 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { lazy, type ReactElement, Suspense, useState } from 'react';
+import { lazy, type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/admin.css';
+import '../../styles/desk.css';
 import { withTexts } from '../../i18n/sections';
 import { deleteMembers, type MemberSummary, memberSummaryQuery } from '../../services/members';
 import { useAccount } from '../../session';
-import { Button } from '../../ui/Button';
+import { Button, ButtonLink } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
-import { formatMoment } from '../../ui/format';
-import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
-import { ImportMembers } from './ImportMembers';
+import { MoreMenu } from '../admin/frame/MoreMenu';
+import { MemberDialog } from './MemberDialog';
+import { MemberPage } from './MemberPage';
 import { MemberTable } from './MemberTable';
+import { cardPath } from './service';
 
+const ImportMembers = lazy(async () => ({ default: (await import('./ImportMembers')).ImportMembers }));
 const DataProtection = lazy(() => withTexts('erasure', () => import('../erasure/DataProtection')));
 
-/** The organisation's member list. Organisers read it, and administrators replace it. */
+const LIST = '/app/members';
+
+/** The organisation's member list, or one member's page. Organisers read the list, and administrators change it. */
 export default function Members(): ReactElement {
+  const { label } = useParams<{ label?: string }>();
+  const view = useSearch();
+  const isAdmin = useAccount()?.roles.includes('admin') === true;
+  if (label !== undefined) return <MemberPage label={exactLabel(label)} />;
+  return isAdmin && view === 'data' ? <DataProtection /> : <List isAdmin={isAdmin} isImporting={isAdmin && view === 'import'} />;
+}
+
+/** The router decodes only some escapes, so that a label with a slash or a per cent sign would be ambiguous. */
+function exactLabel(fallback: string): string {
+  try {
+    return decodeURIComponent(location.pathname.split('/').filter(Boolean).at(-1) ?? fallback);
+  } catch {
+    return fallback;
+  }
+}
+
+function List({ isAdmin, isImporting }: { isAdmin: boolean; isImporting: boolean }): ReactElement {
   const t = useTranslations('members');
   const query = useQuery(memberSummaryQuery);
-  const isAdmin = useAccount()?.roles.includes('admin') === true;
+  const [, navigate] = useLocation();
+  const total = query.data?.total;
+  const toList = (): void => navigate(LIST, { replace: true });
+  const contents = (summary: MemberSummary): ReactElement => {
+    if (summary.total === 0) return isAdmin ? <ImportMembers summary={summary} onImported={toList} /> : <p className="empty">{t('empty')}</p>;
+    // A new version starts without the filters of the old one.
+    return isImporting ? <ImportMembers summary={summary} onCancel={toList} onImported={toList} /> : <MemberTable key={summary.version} summary={summary} />;
+  };
   return (
-    <Page title={t('title')} lead={t('lead')} back={{ to: '/app/admin', label: t('back') }}>
-      {/* A new version starts without the filters and the file of the old one. */}
-      <Loaded query={query}>{(summary) => <Contents key={summary.version} summary={summary} />}</Loaded>
-      <Suspense>{isAdmin && <DataProtection />}</Suspense>
+    <Page
+      title={t('title')}
+      lead={total === 0 && t('lead')}
+      actions={isAdmin && total !== undefined && !isImporting && <Actions isEmpty={total === 0} />}
+    >
+      <Loaded query={query}>{contents}</Loaded>
     </Page>
   );
 }
 
-function Contents({ summary }: { summary: MemberSummary }): ReactElement {
+/** While the list is empty, the import below is the main action. */
+function Actions({ isEmpty }: { isEmpty: boolean }): ReactElement {
   const t = useTranslations('members');
-  const region = useRegion();
-  const isAdmin = useAccount()?.roles.includes('admin') === true;
-  const [isImporting, setIsImporting] = useState(false);
-  if (summary.imported_at === undefined)
-    return isAdmin ? <ImportMembers summary={summary} /> : <p className="empty">{t('empty')}</p>;
-  if (isImporting) return <ImportMembers summary={summary} onCancel={() => setIsImporting(false)} />;
+  const [, navigate] = useLocation();
+  const [isAdding, setIsAdding] = useState(false);
   return (
-    <div className="stack">
-      <p>{t('size', { count: summary.total, time: formatMoment(summary.imported_at, region) })}</p>
-      {isAdmin && (
-        <div className="row">
-          <Button variant="primary" onClick={() => setIsImporting(true)}>
-            {t('importAgain')}
-          </Button>
-          <DeleteList />
-        </div>
-      )}
-      <MemberTable summary={summary} />
-    </div>
+    <>
+      <Button variant={isEmpty ? 'secondary' : 'primary'} onClick={() => setIsAdding(true)}>
+        {t('form.add')}
+      </Button>
+      <MoreMenu>
+        {!isEmpty && <ButtonLink to={`${LIST}?import`}>{t('importAgain')}</ButtonLink>}
+        <ButtonLink to={`${LIST}?data`}>{t('data')}</ButtonLink>
+        {!isEmpty && <DeleteList />}
+      </MoreMenu>
+      {isAdding && <MemberDialog onSaved={(label = '') => navigate(cardPath(label))} onLeave={() => setIsAdding(false)} />}
+    </>
   );
 }
 
@@ -69,7 +97,9 @@ function DeleteList(): ReactElement {
   });
   return (
     <>
-      <Button onClick={() => setIsAsking(true)}>{t('start')}</Button>
+      <Button className="danger-text" onClick={() => setIsAsking(true)}>
+        {t('start')}
+      </Button>
       <Dialog
         open={isAsking}
         title={t('title')}

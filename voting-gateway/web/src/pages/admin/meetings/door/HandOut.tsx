@@ -3,19 +3,14 @@ import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslations } from 'use-intl';
-import type { VotingLink } from 'voting-sdk/api/types';
-import { HOME } from '../../../../basePath';
 import { Button } from '../../../../ui/Button';
 import { CopyButton } from '../../../../ui/CopyButton';
 import { Dialog } from '../../../../ui/Dialog';
-import { QrCode } from '../../../check/QrCode';
 import type { Meeting } from '../../../meeting/api';
+import { CodeSlip, urlOf } from '../../../members/CodeSlip';
+import { handOutLink } from '../../../members/service';
 import { AdminProblem } from '../../AdminProblem';
 import { fullNameOf, type Person } from '../names';
-import { handOutLink } from './service';
-
-/** Long enough to type the code. The next person in the queue must not find it on the screen. */
-const SHOWN_MS = 180_000;
 
 interface HandOutProps {
   meeting: Meeting;
@@ -61,42 +56,21 @@ function CodeDialog({ meeting, person, onLeave }: HandOutProps & { onLeave: () =
       for (const other of others) other.classList.remove('no-print');
     };
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the door's list renders often, which must not restart the timer.
-  useEffect(() => {
-    const timer = link && setTimeout(onLeave, SHOWN_MS);
-    return () => clearTimeout(timer);
-  }, [link]);
   return (
     <div ref={own}>
       <Dialog open title={t(link ? 'title' : 'ask', { name })} onDismiss={onLeave}>
-        {link ? <Slip meeting={meeting} link={link} /> : <p>{t('warning')}</p>}
+        <p>{link ? meeting.title : t('warning')}</p>
+        {link && <CodeSlip election={meeting.id} link={link} onExpired={onLeave} />}
         {fetching.error && <AdminProblem error={fetching.error} />}
         <div className="dialog-actions no-print">
           <Button variant="primary" busy={fetching.isPending} onClick={link ? onLeave : () => fetching.mutate()}>
             {t(link ? 'hide' : 'show')}
           </Button>
           <Button onClick={link ? () => print() : onLeave}>{link ? t('print') : common('cancel')}</Button>
-          {link && <CopyButton text={urlOf(meeting, link)} label={t('copy')} />}
+          {link && <CopyButton text={urlOf(meeting.id, link)} label={t('copy')} />}
         </div>
         {link && <p className="small muted no-print">{t('logged')}</p>}
       </Dialog>
-    </div>
-  );
-}
-
-const urlOf = ({ id }: Meeting, { url, code }: VotingLink): string => url ?? `${HOME}/vote/${id}#${code}`;
-
-function Slip({ meeting, link }: { meeting: Meeting; link: VotingLink }) {
-  const t = useTranslations('chair.door.handOut');
-  const url = urlOf(meeting, link);
-  const { host, pathname } = new URL(url);
-  return (
-    <div className="stack-tight door-slip">
-      <p>{meeting.title}</p>
-      <QrCode text={url} label={t('qr')} />
-      <p>{t('how', { address: host + pathname.slice(0, pathname.lastIndexOf('/')) })}</p>
-      <strong className="mono">{link.code}</strong>
-      <p className="small">{t('keep')}</p>
     </div>
   );
 }

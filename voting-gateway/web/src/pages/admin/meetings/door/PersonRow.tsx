@@ -1,10 +1,12 @@
 /** A member or a representative in the door's list. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
 import { announce } from '../../../../ui/announcer';
 import { Button } from '../../../../ui/Button';
 import type { Meeting, MeetingMember } from '../../../meeting/api';
 import { ProxyWarnings } from '../../../meeting/ProxyWarnings';
+import { cardPath } from '../../../members/service';
 import { AdminProblem } from '../../AdminProblem';
 import { declinedBy, fullNameOf, nameOf } from '../names';
 import { type Direction, passDoor } from '../service';
@@ -42,7 +44,14 @@ export function PersonRow({ meeting, person, isInSession, hasNamesake = false }:
         <div>
           <p>{name}</p>
           <p className="small muted">{facts}</p>
-          <HandOut meeting={meeting} person={person} />
+          <div className="row">
+            <HandOut meeting={meeting} person={person} />
+            {!person.representative && (
+              <Link className="small" href={cardPath(label, meeting.id)} aria-label={`${t('card')}: ${fullNameOf(person)}`}>
+                {t('card')}
+              </Link>
+            )}
+          </div>
         </div>
         {isInSession && (
           <Button

@@ -1,14 +1,8 @@
 /** API calls for people whom the door cannot simply check in. */
-import type { LateRequest, VotingLink } from 'voting-sdk/api/types';
-import { api } from '../../../../api/client';
-import { responseBody } from '../../../../api/http';
+import type { LateRequest } from 'voting-sdk/api/types';
 import { uploadOf } from '../../list/upload';
 import { requestLateVoters } from '../../service';
 import { NO_LIST } from '../../voterList';
-
-/** Returns one person's link. The audit log records that. */
-export const handOutLink = (id: string, label: string): Promise<VotingLink> =>
-  responseBody(api.POST('/elections/{id}/links/hand-out', { params: { path: { id } }, body: { label } }));
 
 export interface Newcomer {
   /** Their member number or email address. */

@@ -1,0 +1,77 @@
+/** A member's card: for each election, why they may be unable to vote, and what to do about it. */
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, useId } from 'react';
+import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
+import { Loaded } from '../../../ui/Loaded';
+import { PhaseChip } from '../../elections/PhaseChip';
+import { type Card, type CardElection, cardQuery } from '../service';
+import { Actions } from './Actions';
+import { History } from './History';
+import { Missing } from './Missing';
+import { Standing } from './Standing';
+
+export interface VoterCardProps {
+  election: string;
+  label: string;
+}
+
+/** The card of one voter, on a page that is already about their election. */
+export default function VoterCard({ election, label }: VoterCardProps): ReactElement {
+  const query = useQuery(cardQuery(label, election));
+  return (
+    <Loaded query={query} blocks={1}>
+      {(card) => card.elections.map((part) => <Part key={part.id} card={card} election={part} isMain />)}
+    </Loaded>
+  );
+}
+
+export function Elections({ card }: { card: Card }): ReactElement {
+  const t = useTranslations('members.card');
+  if (card.elections.length === 0) return <p className="empty">{t('none')}</p>;
+  return (
+    <div className="stack">
+      {card.elections.map((election, place) => (
+        <Titled key={election.id} card={card} election={election} isMain={place === 0} />
+      ))}
+    </div>
+  );
+}
+
+interface PartProps {
+  card: Card;
+  election: CardElection;
+  isMain: boolean;
+}
+
+function Titled(part: PartProps): ReactElement {
+  const { id, title, phase, is_meeting: isMeeting } = part.election;
+  const heading = useId();
+  return (
+    <section className="card stack" aria-labelledby={heading}>
+      <div className="row">
+        <h2 id={heading} className="h3">
+          <Link href={isMeeting ? `/app/admin/meetings/${id}` : `/app/admin/${id}`}>{title}</Link>
+        </h2>
+        <PhaseChip phase={phase} />
+      </div>
+      <Part {...part} />
+    </section>
+  );
+}
+
+function Part({ card: { label, member }, election, isMain }: PartProps): ReactElement {
+  const { id, voter, missing } = election;
+  return (
+    <div className="stack">
+      {missing && <Missing election={election} missing={missing} member={label} isMain={isMain} />}
+      {voter && (
+        <>
+          <Standing election={id} voter={voter} member={member} />
+          <Actions election={id} voter={voter} member={member} isMain={isMain} />
+          <History voter={voter} />
+        </>
+      )}
+    </div>
+  );
+}

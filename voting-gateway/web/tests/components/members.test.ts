@@ -1,0 +1,158 @@
+// One member: their entry in the list, their card, and how they get their links again.
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { Schemas } from 'voting-sdk/api/types';
+import {
+  allByRole,
+  allByText,
+  answer,
+  api,
+  arrivesAt,
+  draft,
+  eventually,
+  fill,
+  find,
+  follow,
+  gone,
+  heading,
+  intercept,
+  press,
+  sees,
+  shownText,
+  signIn,
+  signOut,
+  upload,
+  visit,
+} from './kit';
+
+const LIST = 'Member no,Name,Email,Section\n1,Ann Lee,ann@members.example,Rowing\n2,Ben Ott,,Chess\n';
+
+let id: string;
+/** Other files' elections are on the card too. */
+let title: string;
+
+const part = () => find('region', title);
+const member = (label: string) => api<Schemas['MemberRecord']>('GET', `/members/${encodeURIComponent(label)}`);
+const mailsTo = async (address: string): Promise<number> =>
+  (await api<Schemas['OutboxList']>('GET', '/outbox')).mails.filter(({ to, subject }) => to === address && subject.includes(title)).length;
+
+async function invite(): Promise<void> {
+  await api('POST', `/elections/${id}/mailings`, { kind: 'invitation' });
+  await eventually(async () => expect(await mailsTo('ann@members.example')).toBe(1));
+}
+
+beforeEach(async ({ task }) => {
+  title = `Committee ${task.id}`;
+  await api('POST', '/members?group_by=Section', LIST);
+  id = await draft(title, { timing: 'officer' }, [{ email: 'guest@members.example' }]);
+  await api('POST', `/elections/${id}/roll/fill`, { members: [] });
+  for (const step of ['publish', 'open']) await api('POST', `/elections/${id}/${step}`, {});
+  await signIn('admin');
+});
+afterEach(async () => {
+  await api('DELETE', '/members');
+  await api('POST', `/elections/${id}/cancel`, { reason: 'Done' });
+});
+
+it('sends one link again, shows the code, prints the letter, and says who did', async () => {
+  await invite();
+  await visit('/app/members');
+  await follow('Ann Lee');
+  await sees('Invitation: sent to ann@members.example', await part());
+  await press('Send again', await part());
+  await sees('The link is on its way to ann@members.example.');
+  await eventually(async () => expect(await mailsTo('ann@members.example')).toBe(2));
+
+  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  const code = links.find(({ name }) => name === 'Ann Lee')?.code ?? '';
+  expect(shownText()).not.toContain(code);
+  await press('Show the code', await part());
+  await sees(code);
+  await find('img', 'QR code of the voting link');
+  await press('Hide the code');
+  await gone(() => allByText(code));
+  await press('Print one letter', await part());
+  await sees(code, await find('article', 'Letter to Ann Lee'));
+  await follow('Back to the card');
+  await sees('printed the letter');
+  await sees('showed the code');
+  await sees('The audit log calls them “voter ');
+});
+
+it('adds a missing member to the list, and asks to add them to the election', async () => {
+  await visit('/app/members');
+  await press('Add a member');
+  await fill('Name', 'Cleo Oz');
+  await answer('Add the member');
+  await sees('Enter a member number or an email address.');
+  await fill('Member number', '1');
+  await answer('Add the member');
+  await sees('This belongs to another member');
+  await fill('Member number', '2019/5%');
+  await fill('Email address', 'cleo@members');
+  await answer('Add the member');
+  await sees('Enter an email address such as');
+  await fill('Email address', 'cleo@members.example');
+  await fill('Section', 'Rowing; Tennis');
+  await answer('Add the member');
+  await heading('Cleo Oz');
+  expect((await member('2019/5%')).groups.map(({ value }) => value)).toEqual(['Rowing', 'Tennis']);
+  await press('Add to the roll', await part());
+  await press('Request approval');
+  await sees('has asked to add them', await part());
+
+  await visit('/app/members?import');
+  await upload(/^Or open a file/, 'members.csv', LIST);
+  await sees('This file undoes what was changed here for 1 member');
+});
+
+it('offers a changed address to the election, and keeps what somebody else changed meanwhile', async () => {
+  await visit('/app/members/1');
+  await press('Edit');
+  await fill('Email address', 'lee@members.example');
+  await fill('Member number', '10');
+  await api('PUT', '/members/1', { name: 'Ann Lee-Roe', email: 'ann@members.example' });
+  await answer('Save');
+  await sees('Somebody else changed it at the same time');
+  await heading('Ann Lee-Roe');
+  await answer('Save');
+  await arrivesAt('/app/members/10');
+  expect(await member('10')).toMatchObject({ name: 'Ann Lee-Roe', email: 'lee@members.example' });
+  await press('Use the new address', await part());
+  await sees('Emails go to lee@members.example.', await part());
+
+  await press('Edit');
+  await answer('Remove from the list');
+  await sees('They stay on the roll');
+  await answer('Remove from the list');
+  await sees('Members 1 to 1 of 1');
+});
+
+it('opens the card of a voter who is in no member list from the roll, and corrects their address', async () => {
+  await visit(`/app/admin/${id}/voters`);
+  await press('Change guest@members.example');
+  await sees('Nothing has been sent to them yet.');
+  await answer('Correct the address');
+  expect(allByRole('checkbox', 'Change it in the member list too')).toHaveLength(0);
+  await fill('Email address', 'visitor@members.example');
+  await answer('Save and send the link');
+  await eventually(async () => expect(await mailsTo('visitor@members.example')).toBe(1));
+  await sees('Emails go to visitor@members.example.');
+});
+
+it('mails a lost code from the home page, or says whom to ask', async () => {
+  await invite();
+  signOut();
+  await visit('/app/elections');
+  await follow('I have lost my code');
+  await fill('Email address', 'ann@members.example');
+  await press('Send me my link');
+  await sees('If ann@members.example is on a list of voters');
+  await eventually(async () => expect(await mailsTo('ann@members.example')).toBe(2));
+
+  intercept('POST', '/auth/lost-code', async () =>
+    Response.json({ code: 'no_mail_server', status: 409 }, { status: 409, headers: { 'content-type': 'application/problem+json' } }),
+  );
+  await press('Send me my link');
+  await sees('This service cannot send emails');
+  await sees('For help, ');
+});
