@@ -10,6 +10,7 @@ import { GuideLink } from '../../../ui/GuideLink';
 import { useRegion } from '../../../ui/hooks';
 import { Loaded } from '../../../ui/Loaded';
 import { Page } from '../../../ui/Page';
+import { IS_PRACTICE } from '../../practice/place';
 import { Reminder } from '../../start/Reminder';
 import { ClockNotice } from '../ClockNotice';
 import { CopyNotice } from '../CopyNotice';
@@ -36,7 +37,7 @@ export default function Today(): ReactNode {
       {isAdmin && <ClockNotice />}
       {isAdmin && <CopyNotice />}
       {isAdmin && <TroubleNotices />}
-      {isAdmin && <Reminder />}
+      {isAdmin && !IS_PRACTICE && <Reminder />}
       <Loaded query={query}>
         {({ needs, under_way: underWay }) => (
           <>
