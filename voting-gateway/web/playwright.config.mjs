@@ -9,7 +9,7 @@ const JOURNEY = /@journey/;
 const LONG_FILES = `
   account admin appearance chains copy count credentials drafts editor explained files gateways invitations languages large late
   lists live loading mail mailSetup meeting-counting meeting-evening meeting-groups meeting-restored members membersOnly mixing
-  network older organisation path people progress providers questions restored simulated statutes tasks trusteeMail webkit
+  network nominations older organisation path people progress providers questions restored simulated statutes tasks trusteeMail webkit
 `
   .trim()
   .split(/\s+/)

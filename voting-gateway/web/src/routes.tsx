@@ -22,6 +22,7 @@ interface AppRoute {
 export const routes: readonly AppRoute[] = [
   { path: '/vote', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
   { path: '/vote/:id', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
+  { path: '/vote/:id/nominations/*?', access: 'public', page: lazy(() => import('./pages/nominations')) },
   { path: '/app/login', access: 'public', page: lazy(() => withTexts('signIn', () => import('./pages/Login'))) },
   { path: '/app/signed-in', access: 'public', page: lazy(() => withTexts('signIn', () => import('./pages/signIn/SignedIn'))) },
   { path: '/app/account', access: 'member', page: lazy(() => withTexts('signIn', () => withTexts('security', () => withTexts('people', () => import('./pages/account/Account'))))) },

@@ -27,7 +27,7 @@ export function Shell({ children }: { children: ReactNode }) {
   // A projector shows its page and nothing else.
   const [isScreen] = useRoute('/app/meetings/:id/screen');
   // Letters have a letterhead of their own, and their addresses must stay in the envelope's window.
-  const [isLetters] = useRoute('/app/admin/:id/letters');
+  const [isLetters] = useRoute('/app/admin/*/letters');
   if (isScreen) return <main>{children}</main>;
   return (
     <div className={isLetters ? 'frame frame-bare' : 'frame'}>

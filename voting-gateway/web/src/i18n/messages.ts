@@ -27,6 +27,8 @@ export interface Sections {
   minutes: typeof import('../locales/en/minutes.json');
   mistakes: typeof import('../locales/en/mistakes.json');
   network: typeof import('../locales/en/network.json');
+  nominate: typeof import('../locales/en/nominate.json');
+  nominations: typeof import('../locales/en/nominations.json');
   notice: typeof import('../locales/en/notice.json');
   organisation: typeof import('../locales/en/organisation.json');
   paper: typeof import('../locales/en/paper.json');

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import { lazy } from 'react';
+import { lazy, Suspense } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../styles/elections.css';
 import { hasFixedDates } from 'voting-sdk/api/dates';
-import { isCancelled, isOver } from 'voting-sdk/api/phases';
+import { isCancelled } from 'voting-sdk/api/phases';
 import type { Account, ElectionListItem, Receipt } from 'voting-sdk/api/types';
 import { useLive } from '../app/live';
 import { withTexts } from '../i18n/sections';
@@ -12,19 +12,17 @@ import { electionsQuery, groupOf, titleIn, type Group } from '../services/electi
 import { reduceElections, withLive } from '../services/live';
 import { lastReceipts } from '../services/receipts';
 import { useAccount } from '../session';
-import { isOwnAccount } from '../session/person';
 import { ButtonLink } from '../ui/Button';
 import { formatNumber } from '../ui/format';
 import { useRegion } from '../ui/hooks';
 import { Loaded } from '../ui/Loaded';
-import { Notice } from '../ui/Notice';
 import { Page } from '../ui/Page';
 import { CodeCard } from './CodeCard';
 import { Grouped } from './elections/Grouped';
 import { PhaseChip } from './elections/PhaseChip';
 import { RelativeTime, TimeText } from '../ui/TimeText';
 
-const NotOnRoll = lazy(() => withTexts('signIn', () => import('./signIn/NotOnRoll')));
+const OwnNotices = lazy(() => import('./OwnNotices'));
 
 const GoneNotices = lazy(() => withTexts('restore', () => import('./restore/GoneNotices')));
 
@@ -38,7 +36,7 @@ export default function Elections() {
   return (
     <Page title={t('elections.title')}>
       {!account && <CodeCard />}
-      {isOwnAccount(account) && query.data && <OnNoRoll account={account} list={withLive(query.data, live.data)} />}
+      <Suspense>{account && query.data && <OwnNotices account={account} list={withLive(query.data, live.data)} />}</Suspense>
       {account && query.data && <GoneElections account={account} list={query.data} />}
       <Loaded query={query}>{(list) => <Groups list={withLive(list, live.data)} isComplete={account !== null} />}</Loaded>
     </Page>
@@ -54,19 +52,6 @@ const isRecent = ({ recorded_at: at }: Receipt): boolean => Date.now() - Date.pa
 function GoneElections({ account, list }: { account: Account; list: ElectionListItem[] }) {
   const receipts = lastReceipts(account.id, (election) => !list.some(({ id }) => id === election)).filter(isRecent);
   return receipts.length > 0 && <GoneNotices receipts={receipts} />;
-}
-
-/** Explains to a voter why none of the current elections is theirs. People with other roles may not have come to vote. */
-function OnNoRoll({ account, list }: { account: Account; list: ElectionListItem[] }) {
-  const t = useTranslations('elections');
-  const current = list.filter(({ phase }) => !isOver(phase));
-  const [first] = current;
-  if (!first || current.some(({ eligible }) => eligible) || account.roles.some((role) => role !== 'voter')) return null;
-  return (
-    <Notice title={t('onNoRoll')}>
-      <NotOnRoll account={account} electionId={first.id} />
-    </Notice>
-  );
 }
 
 /** A visitor's list lacks the elections that are for members only, so it cannot say that there are none. */

@@ -21,5 +21,6 @@ it('a link survives mail programs', () => {
         const link = `<https://example.org/vote/vote/${electionId}${hash}${secret.replaceAll('-', hyphen)}${after}`;
         expect(parseLink(link), link).toEqual({ electionId, secret });
       }
+  expect(parseLink(`https://example.org/vote/${electionId}/nominations#${secret}.`)).toEqual({ electionId, secret });
   expect([parseLink(`/vote/${electionId}.`), parseLink(`/vote/${electionId}#.`), parseLink(secret)]).toEqual([null, null, null]);
 });

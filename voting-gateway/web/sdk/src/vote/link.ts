@@ -38,8 +38,8 @@ export function repairLink(text: string): string {
   return start + bare(election) + (secret && `#${secret}`);
 }
 
-/** Splits a whole voting link. Returns null for any other text. */
+/** Splits a whole voting link, also that of a call for nominations. Returns null for any other text. */
 export function parseLink(text: string): { electionId: string; secret: string } | null {
-  const [, electionId, secret] = /\/vote\/([0-9a-f]+)#(.+)$/.exec(repairLink(text)) ?? [];
+  const [, electionId, secret] = /\/vote\/([0-9a-f]+)(?:\/nominations)?#(.+)$/.exec(repairLink(text)) ?? [];
   return electionId === undefined || secret === undefined ? null : { electionId, secret };
 }

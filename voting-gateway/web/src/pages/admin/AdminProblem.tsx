@@ -21,13 +21,14 @@ export function AdminProblem({ error, onRetry, onFix, current }: AdminProblemPro
   const t = useTranslations();
   const problem = problemFrom(error);
   const step = stepOf(problem);
-  const key = `admin.problems.${problem.code}` as MessageKey;
-  if (!t.has(key)) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
+  // Only the pages of nominations have the first two tables.
+  const key = ['nominations', 'nominate', 'admin'].map((section) => `${section}.problems.${problem.code}` as MessageKey).find((one) => t.has(one));
+  if (key === undefined) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>
-      <p>{problem.field === undefined || problem.code === 'invalid_proceeding' ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>
-      {/* Only the gateway knows why it refused a definition or a step of a meeting, and which authorities are outdated. */}
-      {['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order'].includes(problem.code) && <p lang="en">{problem.detail}</p>}
+      <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>
+      {/* Only the gateway knows why it refused a definition, a nomination or a step of a meeting, and which authorities are outdated. */}
+      {['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open'].includes(problem.code) && <p lang="en">{problem.detail}</p>}
       {problem.requestId && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onFix && step && (step !== current || problem.field !== undefined) && (
         <Button onClick={() => onFix(step, problem.field)}>

@@ -9,6 +9,7 @@ import { RuleLines } from '../elections/RuleLines';
 import { Attachments } from '../files';
 import { useRule } from '../vote/words';
 import { contestField } from './fieldPath';
+import { asShown } from './kinds';
 import { nounOf, useNoun } from './nouns';
 import { languageName, untranslated } from './translations';
 import { Choices } from './words/Choices';
@@ -106,7 +107,7 @@ function QuestionWords({ contest, place, terms }: { contest: CurrentContest; pla
 
 function Instructions({ contest }: { contest: CurrentContest }) {
   const t = useTranslations('vote');
-  const rule = useRule(contest);
+  const rule = useRule(asShown(contest));
   return (
     <div className="words-rules">
       <p>

@@ -17,7 +17,7 @@ export function pathOf({ name, state, issues }: Task, election: Pick<Election, '
   const base = `/app/admin/${election.id}`;
   if (EDITED.includes(name) && isChangeable(election)) return `${base}/edit?step=${issues[0]?.step ?? name}`;
   if (name === 'questions') return `${base}/ballot`;
-  if (name === 'voters') return `${base}/voters`;
+  if (name === 'voters' || name === 'nominations') return `${base}/${name}`;
   if (state === 'later') return null;
   if (name === 'invite' || name === 'tell') return `${base}/mail`;
   if (name === 'letters' || name === 'paper') return `${base}/${name}`;
@@ -47,6 +47,12 @@ export function TaskButton({ action, task, election, isMain = false }: TaskButto
     case 'lettersOut':
     case 'lettersBack':
       return <LettersButton id={election.id} out={action === 'lettersOut'} />;
+    case 'nominations':
+      return (
+        <ButtonLink to={`${base}/nominations`} variant={variant}>
+          {t(`nominations.deeds.${task.nominations?.step ?? 'wait'}`)}
+        </ButtonLink>
+      );
     case 'edit':
       return (
         <ButtonLink to={pathOf(task, election) ?? `${base}/edit`} variant={variant}>

@@ -13,6 +13,7 @@ import { BothZones } from '../../ui/TimeText';
 import { Turnout } from '../elections/Turnout';
 import { CeremonyActions } from './CeremonyActions';
 import { useIssueText } from './IssueList';
+import { SummaryText } from './nominations/NominationsLink';
 import { pathOf, TaskButton } from './TaskButton';
 import { TrusteeLinks } from './TrusteeLinks';
 import { mainActionOf, nextOf, type Note, type Task } from './tasks';
@@ -81,6 +82,7 @@ function Item({ task, isNext, hasMain, election, voted, roll, onChanged }: ItemP
           <p key={`${issue.question ?? ''} ${issue.code}`}>{issueText(issue)}</p>
         ))}
         {name === 'open' && phase === 'open' && <Turnout phase={phase} voted={voted} roll={roll} isOnlineOnly={!!election.paper} />}
+        {task.nominations && <SummaryText summary={task.nominations} />}
         {note.textKey && <TaskDescription note={note} election={election} />}
         {name === 'key' && state !== 'done' && <Visits election={election} />}
         {actions[0] === 'trustees' && sealing && <TrusteeLinks title={election.title} sealing={sealing} />}

@@ -2,8 +2,9 @@
 import { usesScores } from 'voting-sdk/ballot/form';
 import { distinctPart } from 'voting-sdk/ballot/text';
 import { type Audience, isRestricted, isSameRule } from './audience';
-import { contestOf, optionsOf } from './draft';
+import { contestOf, optionsOf, placesOf } from './draft';
 import { contestField } from './fieldPath';
+import { asShown } from './kinds';
 import { fillsSeats, MAX_DENOMINATOR, requiredOf } from './majority';
 import { maxOptions, maxSeats, supportedRules } from './methods';
 import type { Draft, QuestionDraft } from './model';
@@ -23,6 +24,7 @@ export type IssueCode =
   | 'questionTitle'
   | 'motionTitle'
   | 'noOption'
+  | 'nominations'
   | 'manyOptions'
   | 'sameOption'
   | 'optionName'
@@ -106,7 +108,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   const names = contest.options.map(({ name }) => name);
   const candidates = optionsOf(draft).filter(({ isReopen }) => !isReopen);
   if (contest.title === '') add(contest.motion ? 'motionTitle' : 'questionTitle', 'title');
-  if (candidates.length === 0) add('noOption', 'options');
+  if (candidates.length === 0 && !draft.isNominated) add('noOption', 'options');
   if (names.length > maxOptions(contest.method)) add('manyOptions', 'options', maxOptions(contest.method));
   const distinct = names.map(distinctPart);
   const twice = distinct.findIndex((name, place) => distinct.indexOf(name) < place);
@@ -115,9 +117,11 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   const nameless = draft.options.findIndex(({ name, photo, statement, isReopen }) => name.trim() === '' && (isReopen || photo !== null || statement !== null));
   if (nameless >= 0 && !contest.motion) found.push({ code: 'optionName', field: 'options', item: nameless + 1 });
   found.push(...textIssues(draft));
-  if (candidates.length === 0) return found;
-  if (!isWhole(contest.min, 1, contest.max) || !isWhole(contest.max, 1, names.length)) add('limits', 'max', names.length);
-  const seats = maxSeats(contest.method, names.length);
+  if (candidates.length === 0 && !draft.isNominated) return found;
+  const places = placesOf(draft);
+  const most = draft.max === null && contest.max === 0 ? places : contest.max;
+  if (!isWhole(contest.min, 1, most) || !isWhole(most, 1, places)) add('limits', 'max', places);
+  const seats = maxSeats(contest.method, places);
   if (!isWhole(contest.seats, 1, seats)) add('seats', 'seats', seats);
   if (usesScores(contest.method) && !isWhole(contest.max_score, 1, 100)) add('score', 'max_score');
   if (!isWhole(contest.thresholds.quorum_percent, 0, 100)) add('quorum', 'quorum_percent');
@@ -127,7 +131,7 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   if (required === null || found.length > 0) return found;
   // Scores do not express approval, so they cannot give a majority of all who may vote.
   if (usesScores(contest.method) && (required.base === 'entitled' || required.base === 'present')) add('majorityScores', 'majority');
-  else if (!fillsSeats(required, contest.seats, contest.max)) add('majoritySeats', 'majority');
+  else if (!fillsSeats(required, contest.seats, most)) add('majoritySeats', 'majority');
   return found;
 }
 
@@ -176,7 +180,7 @@ function withNoun(issue: Issue, { questions }: Draft): Issue {
 
 function secrecyIssues(draft: Draft): Issue[] {
   if (draft.secrecy === 'open') return [];
-  const found: Issue[] = ballotExcesses(draft.questions.map(contestOf)).map((excess) => ({ step: 'questions', ...excess }));
+  const found: Issue[] = ballotExcesses(draft.questions.map(contestOf).map(asShown)).map((excess) => ({ step: 'questions', ...excess }));
   if (draft.secrecy === 'guarded') found.push(...trusteeIssues(draft, (name) => bytes(name) > MAX_TITLE_BYTES).map((issue) => ({ step: 'rules' as const, ...issue })));
   if (!isWhole(minBallotsOf(draft), 1, Number.MAX_SAFE_INTEGER)) found.push({ step: 'rules', code: 'minBallots' });
   return found;
@@ -201,6 +205,7 @@ export function audienceIssues(draft: Draft, audiences: readonly Audience[]): Is
 /** Returns all issues that prevent publication. */
 export function publishIssues(draft: Draft, now: number, voters: RollFacts & { waiting: boolean; audiences?: readonly Audience[] }): Issue[] {
   const found = [...draftIssues(draft, now), ...rollIssues(draft, voters)];
+  if (draft.questions.some(({ isNominated }) => isNominated)) found.push({ step: 'check', code: 'nominations' });
   if (voters.waiting) found.push({ step: 'voters', code: 'listWaits' });
   else if (voters.onRoll === 0) found.push({ step: 'voters', code: 'noVoters' });
   else found.push(...audienceIssues(draft, voters.audiences ?? []));

@@ -7,13 +7,13 @@ import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
 import { isDraft } from 'voting-sdk/api/phases';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Contest, Election, Method, NewContest, NewElection, TieRule } from 'voting-sdk/api/types';
-import { usesScores } from 'voting-sdk/ballot/form';
+import { isPartyList, usesScores } from 'voting-sdk/ballot/form';
 import { isMotion, defaultTies } from '../elections/answers';
 import { hasTrustees } from '../sealed/sealing';
 import { audienceFrom, audienceToApi, EVERYONE, type StoredElection } from './audience';
 import { kindOf, RULES, usualMax } from './kinds';
 import { majorityFrom, majorityToApi, USUAL_FRACTION } from './majority';
-import { supportedRules } from './methods';
+import { maxOptions, supportedRules } from './methods';
 import type { AudienceDraft, Draft, Kind, OptionDraft, QuestionDraft } from './model';
 import { applicableSettings, settingsFrom, settingsToApi } from './settings';
 import { atWall, exactly, NEVER, utcOf } from './moment';
@@ -24,7 +24,7 @@ import { toWall } from './zones';
 /** Contest fields that stay optional, because some methods refuse them. */
 type Settings = 'unranked' | 'earlier_stages' | 'tie_order' | 'required_majority';
 /** Contest fields that are undefined, and so not sent, unless the question uses them. */
-type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | 'by_head' | 'audience';
+type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | 'by_head' | 'nominated' | 'audience';
 /**
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save.
@@ -48,6 +48,7 @@ export const newQuestion = (): QuestionDraft => ({
   attachments: [],
   audience: EVERYONE,
   isByHead: false,
+  isNominated: false,
   seats: null,
   min: null,
   max: null,
@@ -73,8 +74,15 @@ export const isWritten = ({ name, description, photo, statement }: OptionDraft):
   name.trim() !== '' || description.trim() !== '' || photo !== null || statement !== null;
 
 /** Returns the options that stand on the ballot, in the places that the API knows them by. */
-export const optionsOf = ({ kind, options, answers }: Pick<QuestionDraft, 'kind' | 'options' | 'answers'>): OptionDraft[] =>
-  (kind === 'formalMotion' ? answers : options).filter(({ name }) => name.trim() !== '');
+export const optionsOf = ({ kind, options, answers, isNominated }: Pick<QuestionDraft, 'kind' | 'options' | 'answers' | 'isNominated'>): OptionDraft[] =>
+  (kind !== 'formalMotion' ? options : isNominated ? [] : answers).filter(({ name }) => name.trim() !== '');
+
+/** Returns how many options a question has, or can come to have through nominations. */
+export const placesOf = (question: QuestionDraft): number => (question.isNominated ? maxOptions(question.method) : optionsOf(question).length);
+
+/** Whether members can nominate for a question of this kind. */
+export const isForPeople = ({ kind, method }: Pick<QuestionDraft, 'kind' | 'method'>): boolean =>
+  kind === null ? !isPartyList(method) : kind === 'post' || kind === 'seats';
 
 /** Adds "re-open nominations" under this name as the last option, or removes it for null. */
 export function withReopen(options: readonly OptionDraft[], name: string | null): OptionDraft[] {
@@ -84,12 +92,14 @@ export function withReopen(options: readonly OptionDraft[], name: string | null)
 
 /** Chooses a count method directly. */
 export function asMethod(question: QuestionDraft, method: Method): QuestionDraft {
-  return { ...question, kind: null, method, options: supportedRules(method).reopen ? question.options : withReopen(question.options, null) };
+  const isNominated = question.isNominated && isForPeople(question) && !isPartyList(method);
+  return { ...question, kind: null, method, isNominated, options: supportedRules(method).reopen ? question.options : withReopen(question.options, null) };
 }
 
 /** Applies a preset. A motion gets `answers` as its options, unless the user has typed others. */
 export function asKind(question: QuestionDraft, kind: Kind, answers: readonly string[]): QuestionDraft {
   const preset = { ...asMethod(question, RULES[kind].method), ...RULES[kind], kind };
+  preset.isNominated &&= isForPeople(preset);
   const named = (names: readonly string[]): OptionDraft[] => names.map((name) => ({ ...newOption(), name }));
   if (kind === 'formalMotion') return { ...preset, answers: named(answers) };
   const isFilledIn = preset.options.every((option) => !isWritten(answers.includes(option.name) ? { ...option, name: '' } : option));
@@ -135,6 +145,7 @@ function optionsFrom({ options, withdrawn, reopen, presentations }: Contest): Op
 function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft {
   const { method, options, seats, thresholds } = contest;
   const kind = kindOf(contest);
+  const isNominated = contest.nominated ?? false;
   return {
     key: newKey(),
     title: contest.title,
@@ -146,9 +157,10 @@ function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft 
     attachments: contest.attachments ?? [],
     audience,
     isByHead: contest.by_head ?? false,
+    isNominated,
     seats: nullIfDefault(contest.seats, 1),
     min: nullIfDefault(contest.min, 1),
-    max: nullIfDefault(contest.max, usualMax({ kind, method, seats }, options.length)),
+    max: nullIfDefault(contest.max, usualMax({ kind, method, seats, isNominated }, options.length)),
     maxScore: usesScores(method) ? nullIfDefault(contest.max_score, 5) : null,
     allowBlank: contest.allow_blank,
     ...majorityFrom(contest),
@@ -235,6 +247,7 @@ function extrasOf(question: QuestionDraft): Omit<Pick<ContestRequest, Extras>, '
     reopen: reopen < 0 ? undefined : reopen,
     presentations: unlessEmpty(presentations),
     by_head: question.isByHead || undefined,
+    nominated: question.isNominated || undefined,
   };
 }
 
@@ -263,7 +276,8 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
     ties,
     thresholds: { majority: required.majority, quorum_percent: quorum, quorum_of: quorumOf, ties },
     order: canShuffle(question) ? question.order : 'listed',
-    ...(tied === 'listed' && { tie_order: options.map(({ name }) => name) }),
+    // An order for ties can be drawn only once the candidates are known.
+    ...(tied === 'listed' && !question.isNominated && { tie_order: options.map(({ name }) => name) }),
     ...settingsToApi(applicableSettings(method, question.settings, false)),
     withdrawn: options.flatMap(({ withdrawn }, place) => (withdrawn ? [place] : [])),
     ...extrasOf(question),

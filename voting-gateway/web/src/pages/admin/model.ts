@@ -56,6 +56,8 @@ export interface QuestionDraft {
   audience: AudienceDraft;
   /** Whether every voter has one vote, whatever their weight on the roll. */
   isByHead: boolean;
+  /** Whether members' nominations are to fill it. A formal motion then only keeps a place for theirs. */
+  isNominated: boolean;
   seats: number | null;
   min: number | null;
   max: number | null;

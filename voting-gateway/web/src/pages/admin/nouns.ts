@@ -17,13 +17,13 @@ const OF_KIND: Record<Kind, Noun> = {
   lists: 'list',
 };
 
-/** Without a kind, only seats, statements or "re-open nominations" show that a question is about people. */
+/** Without a kind, only seats, statements, nominations or "re-open nominations" show that a question is about people. */
 export function nounOf(contest: Contest, kind: Kind | null = kindOf(contest)): Noun {
   const { method, seats, options, reopen, presentations } = contest;
   if (kind !== null) return OF_KIND[kind];
   if (isPartyList(method)) return 'list';
   if (isMotion(options.map(({ name }) => name))) return 'answer';
-  const isForPeople = method === 'instant-runoff' || method.endsWith('-stv') || seats > 1;
+  const isForPeople = method === 'instant-runoff' || method.endsWith('-stv') || seats > 1 || contest.nominated;
   return isForPeople || typeof reopen === 'number' || presentations?.some(({ statement }) => statement) ? 'candidate' : 'option';
 }
 

@@ -7,16 +7,17 @@ import type { Mailing, Mailings } from '../mail/service';
 import { hasAwaited, hasTooFew, hasTrustees, stepOf } from '../sealed/sealing';
 import type { Issue, Step } from './checklist';
 import { isChangeable } from './draft';
+import type { Summary } from './nominations/summary';
 import type { Reach } from './service';
 
 /** In chronological order. */
-export type TaskName = 'questions' | 'dates' | 'voters' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'paper' | 'decrypt' | 'count' | 'result' | 'tell';
+export type TaskName = 'questions' | 'dates' | 'voters' | 'nominations' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'paper' | 'decrypt' | 'count' | 'result' | 'tell';
 
 /** `going`: in progress, automatically or by other people. */
 type TaskState = 'done' | 'todo' | 'going' | 'later';
 
 /** An action that a task offers the organiser. */
-export type TaskAction = 'trustees' | 'edit' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'certify' | 'publish';
+export type TaskAction = 'trustees' | 'edit' | 'nominations' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'certify' | 'publish';
 
 type NoteKey = 'dates' | keyof Messages['admin']['tasks']['say'];
 
@@ -38,6 +39,8 @@ export interface Task {
   /** The draft's issues that block this task. */
   issues: Issue[];
   actions: TaskAction[];
+  /** What the task for nominations says, in place of a note. */
+  nominations?: Summary;
 }
 
 /** The inputs of the task list. */
@@ -51,6 +54,8 @@ export interface TaskInputs {
   roll: number;
   reach: Reach;
   mails: Pick<Mailings, 'can_send' | 'mailings'>;
+  /** Only if nominations are wanted. */
+  nominations?: Summary;
   /** The issues that prevent publication. */
   issues: Issue[];
   now: number;
@@ -63,15 +68,18 @@ const task = (name: TaskName, state: TaskState, note: Note = {}, actions: TaskAc
 
 /** Returns the tasks that apply to an election. */
 export function tasksOf(inputs: TaskInputs): Task[] {
-  const { election, mails } = inputs;
+  const { election, mails, nominations } = inputs;
   // The server alone needs no task of the organiser's.
   const sealing = hasTrustees(election) ? election.sealing : undefined;
+  const isNominating = nominations !== undefined && nominations.step !== 'closed';
   const all = [
     wizardTask('questions', ['basics', 'questions'], questionsNote(election), inputs),
     wizardTask('dates', ['dates'], { textKey: 'dates' }, inputs),
     wizardTask('voters', ['voters'], votersNote(inputs), inputs),
-    sealing && keyTask(sealing, inputs),
-    publishTask(inputs),
+    nominations && nominationsTask(nominations),
+    // Both fix the ballot.
+    sealing && (isNominating ? task('key', 'later') : keyTask(sealing, inputs)),
+    isNominating ? task('publish', 'later') : publishTask(inputs),
     mails.can_send && inviteTask(inputs),
     lettersTask(inputs),
     openTask(inputs),
@@ -113,6 +121,12 @@ function votersNote({ reach, mails, election }: TaskInputs): Note {
 function wizardTask(name: TaskName, steps: Step[], note: Note, { election, issues }: TaskInputs): Task {
   const found = isChangeable(election) ? issues.filter(({ step }) => steps.includes(step)) : [];
   return found.length > 0 ? task(name, 'todo', {}, ['edit'], found) : task(name, 'done', note);
+}
+
+function nominationsTask(nominations: Summary): Task {
+  const { step } = nominations;
+  const state = step === 'closed' ? 'done' : step === 'wait' ? 'going' : 'todo';
+  return { ...task('nominations', state, {}, step === 'closed' ? [] : ['nominations']), nominations };
 }
 
 const isKeyMade = (sealing: Sealing, phase: string): boolean => hasReached(phase, 'scheduled') || (phase === 'ready' && stepOf(sealing) === null);

@@ -12,6 +12,7 @@ import { mailingsQuery } from '../mail/service';
 import { hasTrustees } from '../sealed/sealing';
 import { publishIssues } from './checklist';
 import { draftFrom, isChangeable } from './draft';
+import { summaryOf, useNominations } from './nominations/summary';
 import { audiencesQuery, reachQuery } from './service';
 import { type Task, tasksOf } from './tasks';
 import { isWeighted } from './useRollFacts';
@@ -46,8 +47,10 @@ export function useTasks(election: Election): LiveTasks {
   const hasCountedPaper = election.paper !== undefined && (election.phase === 'tallied' || election.phase === 'published');
   const { data: result } = useQuery({ ...resultsQuery(election.id), enabled: hasCountedPaper });
   const votedInAll = hasCountedPaper ? result?.total_votes : undefined;
-  if (reach === undefined || mails === undefined) return { ...turnout, tasks: undefined, error: reachError ?? mailError };
+  const called = useNominations(election);
+  if (reach === undefined || mails === undefined || called.isLoading) return { ...turnout, tasks: undefined, error: reachError ?? mailError };
   const roll = { onRoll: reach.by_mail + reach.by_letter + reach.own_key, isWeighted: isWeighted(election), waiting: false, audiences };
   const issues = isChangeable(election) ? publishIssues(draftFrom(election, localZone()), now, roll) : [];
-  return { ...turnout, tasks: tasksOf({ election, secrecy, ...turnout, votedInAll, reach, mails, issues, now }), error: null };
+  const nominations = summaryOf(called.data, isChangeable(election) && election.contests.some(({ nominated }) => nominated), mails.can_send && reach.by_mail > 0);
+  return { ...turnout, tasks: tasksOf({ election, secrecy, nominations, ...turnout, votedInAll, reach, mails, issues, now }), error: null };
 }

@@ -16,13 +16,24 @@ interface UploadButtonProps {
 }
 
 /** A button that lets the user pick a file, and uploads it. */
-export function UploadButton({ kind, label, children, onStored }: UploadButtonProps): ReactNode {
-  const t = useTranslations('files');
-  const picker = useRef<HTMLInputElement>(null);
+export function UploadButton({ onStored, ...button }: UploadButtonProps): ReactNode {
   // The form may change during an upload, and an older callback would undo that.
   const latest = useRef(onStored);
   latest.current = onStored;
-  const sending = useMutation({ mutationFn: (file: File) => upload(file, kind) });
+  const sending = useMutation({ mutationFn: (file: File) => upload(file, button.kind) });
+  const send = (file: File): void => sending.mutate(file, { onSuccess: (stored) => latest.current(stored, file) });
+  return <PickButton {...button} sending={sending} onPick={send} />;
+}
+
+interface PickButtonProps extends Omit<UploadButtonProps, 'onStored'> {
+  sending: { isPending: boolean; error: unknown };
+  onPick: (file: File) => void;
+}
+
+/** The same button, for a file that its caller sends elsewhere. */
+export function PickButton({ kind, label, children, sending, onPick }: PickButtonProps): ReactNode {
+  const t = useTranslations('files');
+  const picker = useRef<HTMLInputElement>(null);
   return (
     <>
       <Button busy={sending.isPending} aria-label={sending.isPending ? undefined : label} onClick={() => picker.current?.click()}>
@@ -35,11 +46,11 @@ export function UploadButton({ kind, label, children, onStored }: UploadButtonPr
         accept={ACCEPT[kind]}
         onChange={({ target }) => {
           const [file] = target.files ?? [];
-          if (file) sending.mutate(file, { onSuccess: (stored) => latest.current(stored, file) });
+          if (file) onPick(file);
           target.value = '';
         }}
       />
-      {sending.error && <FileProblem error={sending.error} kind={kind} />}
+      {sending.error !== null && <FileProblem error={sending.error} kind={kind} />}
     </>
   );
 }

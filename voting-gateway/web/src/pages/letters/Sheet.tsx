@@ -36,7 +36,7 @@ export const regionOf = (locale: string, country: string | undefined): string =>
 export function Sheet({ election, to, hasBallot = false, children }: SheetProps) {
   const label = useTranslations('admin.letters')('of', { name: to.name || to.label });
   const t = createTranslator({ locale: to.locale, messages: to.texts });
-  const { name, address, country, contact, email, phone, logo } = useOrganisation();
+  const { name, country, contact, email, phone } = useOrganisation();
   const office = name || election.created_by;
   const region = regionOf(to.locale, country);
   const ways = [email, phone].filter(Boolean).join(', ');
@@ -53,29 +53,7 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
       aria-label={label}
       style={children || corrected || asksAgain ? { ...SIDE, gap: '2.5mm' } : SIDE}
     >
-      <header
-        style={{
-          display: 'flex',
-          flexWrap: 'wrap',
-          justifyContent: 'space-between',
-          alignItems: 'start',
-          gap: '4mm',
-          minBlockSize: '32mm',
-        }}
-      >
-        <p style={{ ...LINES, flex: '1 1 60mm' }}>
-          <b>{office}</b>
-          {address && `\n${address}`}
-        </p>
-        {logo && (
-          <img
-            src={`${BASE}/organisation/logo?sha256=${logo.sha256}`}
-            alt=""
-            style={{ maxInlineSize: '65mm', maxBlockSize: '22mm' }}
-          />
-        )}
-      </header>
-      <address style={{ ...LINES, minBlockSize: '30mm' }}>{[to.name, to.postal].filter(Boolean).join('\n') || to.label}</address>
+      <Letterhead office={office} to={to} />
       <p style={{ textAlign: 'end' }}>
         {new Date().toLocaleDateString(region, { day: 'numeric', month: 'long', year: 'numeric' })}
       </p>
@@ -114,5 +92,37 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
       {whom && <p>{t('ask', { contact: whom })}</p>}
       <p style={LINES}>{`${t('closing')}\n${office}`}</p>
     </article>
+  );
+}
+
+/** The sender, and the address where a window envelope shows it. */
+export function Letterhead({ office, to }: { office: string; to: Pick<Addressee, 'name' | 'label' | 'postal'> }) {
+  const { address, logo } = useOrganisation();
+  return (
+    <>
+      <header
+        style={{
+          display: 'flex',
+          flexWrap: 'wrap',
+          justifyContent: 'space-between',
+          alignItems: 'start',
+          gap: '4mm',
+          minBlockSize: '32mm',
+        }}
+      >
+        <p style={{ ...LINES, flex: '1 1 60mm' }}>
+          <b>{office}</b>
+          {address && `\n${address}`}
+        </p>
+        {logo && (
+          <img
+            src={`${BASE}/organisation/logo?sha256=${logo.sha256}`}
+            alt=""
+            style={{ maxInlineSize: '65mm', maxBlockSize: '22mm' }}
+          />
+        )}
+      </header>
+      <address style={{ ...LINES, minBlockSize: '30mm' }}>{[to.name, to.postal].filter(Boolean).join('\n') || to.label}</address>
+    </>
   );
 }

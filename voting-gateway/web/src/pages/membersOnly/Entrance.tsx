@@ -2,12 +2,15 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { isKey } from 'voting-sdk/ballot/input';
 import { enterWith } from 'voting-sdk/vote/enter';
-import { Link, useLocation, useParams } from 'wouter';
+import { Link, Redirect, useLocation, useParams } from 'wouter';
 import { currentPath, detour } from '../../app/detour';
 import { wallet } from '../../services/wallet';
 import { session, useAccount } from '../../session';
 import { Page } from '../../ui/Page';
+import { Skeleton } from '../../ui/Skeleton';
 import { CodeForm } from '../meeting/phone/CodeForm';
+import { listPath } from '../nominations/addresses';
+import { useHasNominations } from '../nominations/useHasNominations';
 
 interface EntranceProps {
   /** Loads the page's election again. */
@@ -21,6 +24,7 @@ export default function Entrance({ onEntered, children }: EntranceProps) {
   const { id } = useParams<{ id?: string }>();
   const [, navigate] = useLocation();
   const account = useAccount();
+  const hasNominations = useHasNominations(id);
   const enter = async (secret: string): Promise<void> => {
     // A code finds its own election. A key cannot.
     const electionId = isKey(secret) ? id : undefined;
@@ -29,6 +33,8 @@ export default function Entrance({ onEntered, children }: EntranceProps) {
     // A sign-in empties the cache of responses after the next render.
     setTimeout(onEntered);
   };
+  if (hasNominations === undefined) return <Skeleton />;
+  if (hasNominations && id) return <Redirect to={listPath(id)} replace />;
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
       {children}

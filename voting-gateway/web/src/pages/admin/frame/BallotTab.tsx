@@ -6,6 +6,7 @@ import { useLocation, useParams } from 'wouter';
 import { ButtonLink } from '../../../ui/Button';
 import { BallotWords } from '../BallotWords';
 import { isChangeable } from '../draft';
+import { NominationsLink, NominationsNotice } from '../nominations/NominationsLink';
 import { editorAddress } from '../refusal';
 import { ActButton } from '../ActButton';
 import { WithdrawalRequests, WithdrawButton } from '../Withdrawals';
@@ -28,10 +29,12 @@ function Ballot({ election }: { election: Election }): ReactNode {
   return (
     <div className="stack">
       {isRunning && <WithdrawalRequests id={id} />}
+      <NominationsNotice election={election} />
       <div className="row">
         {isChangeable(election) && <ButtonLink to={`/app/admin/${id}/edit?step=questions`}>{t('edit')}</ButtonLink>}
         {(phase === 'scheduled' || phase === 'open') && <ActButton act="correct" />}
         {isRunning && <WithdrawButton election={election} />}
+        <NominationsLink election={election} />
       </div>
       <BallotWords ballot={election} onChange={isChangeable(election) ? (field) => navigate(editorAddress(id, field)) : undefined} />
     </div>

@@ -14,6 +14,9 @@ const NotInPractice = lazy(() => import('../../practice/NotInPractice'));
 /** The pages that make a new election or meeting. */
 const CREATING = ['/app/admin/new', '/app/admin/meetings/new', '/app/admin/meetings/:id/copy'];
 
+const withNominations = (load: () => Promise<{ default: ComponentType }>): ComponentType =>
+  lazy(() => withTexts('files', () => withTexts('nominate', () => withTexts('nominations', load))));
+
 /** The first match wins. Every page has the texts `admin` and `desk`. */
 const PAGES: readonly [path: string, page: ComponentType][] = [
   ['/app/admin', lazy(() => withTexts('start', () => import('../today/Today')))],
@@ -24,6 +27,8 @@ const PAGES: readonly [path: string, page: ComponentType][] = [
   ['/app/admin/:id', lazy(() => import('./OverviewTab'))],
   ['/app/admin/:id/edit', Wizard],
   ['/app/admin/:id/ballot', lazy(() => import('./BallotTab'))],
+  ['/app/admin/:id/nominations', withNominations(() => import('../nominations/Office'))],
+  ['/app/admin/:id/nominations/letters', withNominations(() => import('../nominations/Letters'))],
   ['/app/admin/:id/voters', lazy(() => import('./VotersTab'))],
   ['/app/admin/:id/letters', lazy(() => import('../../letters/Letters'))],
   ['/app/admin/:id/paper/:view?', lazy(() => withTexts('paper', () => import('../../paper/Paper')))],

@@ -10,6 +10,7 @@ import { Page } from '../../../ui/Page';
 import { Restored } from '../../meeting/Restored';
 import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
 import { LateRequests } from '../LateVoters';
+import { NominationsLink, NominationsNotice } from '../nominations/NominationsLink';
 import { Afterwards } from './after/Afterwards';
 import { Beforehand } from './before/Beforehand';
 import { MeetingChip } from './MeetingChip';
@@ -30,6 +31,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
     <aside className="stack" aria-label={t('chair.pages.aside')}>
       {isDraft(phase) && <ButtonLink to={`/app/admin/meetings/${id}/edit`}>{t('chair.new.edit')}</ButtonLink>}
       {!isDraft(phase) && !isOver(phase) && <MeetingPages meeting={meeting} hasTabs={phase !== 'open'} />}
+      {isOver(phase) && <NominationsLink election={election} />}
       {!isOver(phase) && <p className="small muted">{t('chair.takeOver')}</p>}
       <Helpers id={id} title={t('chair.team')} />
     </aside>
@@ -38,6 +40,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
     <>
       <Restored meeting={meeting} reader="chair" />
       {!isDraft(phase) && !isOver(phase) && <LateRequests id={id} />}
+      {!isOver(phase) && <NominationsNotice election={election} />}
     </>
   );
   if (phase !== 'open') {

@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { secrecyQuery } from '../../../services/secrecy';
-import { Button } from '../../../ui/Button';
+import { Button, ButtonLink } from '../../../ui/Button';
 import { Dialog } from '../../../ui/Dialog';
 import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
@@ -18,6 +18,7 @@ import { Fold } from '../fields';
 import { IssueList } from '../IssueList';
 import type { Draft } from '../model';
 import { utcOf } from '../moment';
+import { officePath, useNominations } from '../nominations/summary';
 import { ProxyLimits } from '../ProxyLimits';
 import { stepOfField } from '../refusal';
 import { RemedyNotices } from '../remedies';
@@ -52,6 +53,7 @@ const SETTINGS = ['dates', 'voters', 'rules'] as const;
 /** The last step: the open issues, every word that voters will read, the settings and the publish button. */
 export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepProps) {
   const t = useTranslations('admin.check');
+  const deeds = useTranslations('admin.nominations.deeds');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
   const [asking, setAsking] = useState(false);
@@ -61,6 +63,8 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const audiences = useAudiences(state);
   const issues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
   const isReady = issues.length === 0;
+  const isNominating = issues.some(({ code }) => code === 'nominations');
+  const { data: called } = useNominations(isNominating ? saved : null);
   const guarded = draft.secrecy === 'guarded' ? saved : null;
   const terms = useQuery({ ...secrecyQuery(guarded ?? { id: '', context: '', phase: 'draft' }), enabled: guarded !== null });
   const hasCeremony = draft.secrecy === 'guarded' && !terms.data?.shared_key;
@@ -127,10 +131,16 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       {state.isDirty && isReady && <p className="muted small">{t('unsavedFirst')}</p>}
       <div className="wizard-foot">
         {back}
-        <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isReady} onClick={() => setAsking(true)}>
-          {t(hasCeremony ? 'begin' : 'publish')}
-        </Button>
-        {id !== null && reach && <PublishAndInvite id={id} state={state} reach={reach} isReady={isReady} />}
+        {isNominating && id !== null ? (
+          <ButtonLink to={officePath(id)} variant="primary" large>
+            {deeds(called ? 'wait' : 'call')}
+          </ButtonLink>
+        ) : (
+          <Button variant={reach ? 'secondary' : 'primary'} large aria-disabled={!isReady} onClick={() => setAsking(true)}>
+            {t(hasCeremony ? 'begin' : 'publish')}
+          </Button>
+        )}
+        {id !== null && reach && !isNominating && <PublishAndInvite id={id} state={state} reach={reach} isReady={isReady} />}
       </div>
       <Dialog
         open={asking}

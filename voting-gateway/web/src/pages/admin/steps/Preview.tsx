@@ -8,6 +8,7 @@ import { linked, Wording } from '../../elections/Extras';
 import { ContestField } from '../../vote/ContestField';
 import { EMPTY } from '../../vote/selection';
 import { contestOf } from '../draft';
+import { asShown } from '../kinds';
 import type { Draft } from '../model';
 import { nounOf, useNoun } from '../nouns';
 import { AudienceWords, hasOwnTerms } from './AudienceWords';
@@ -70,7 +71,7 @@ export function Phone({ draft, place }: PreviewProps) {
   const t = useTranslations();
   const question = draft.questions[place];
   if (!question) return null;
-  const contest = contestOf(question);
+  const contest = asShown(contestOf(question));
   const count = draft.questions.length;
   const title = draft.title.trim();
   const over = [(count > 1 || title !== contest.title) && title, count > 1 && t('vote.question', { number: place + 1, count })].filter(Boolean);
@@ -90,15 +91,16 @@ export function Phone({ draft, place }: PreviewProps) {
           </div>
         )}
         {/* The key resets the trial choices when the ballot's shape changes. */}
-        {contest.options.length > 0 ? <TrialBallot key={shape} contest={contest} /> : <Empty noun={nounOf(contest, question.kind)} />}
+        {contest.options.length > 0 ? <TrialBallot key={shape} contest={contest} /> : <Empty contest={contest} noun={nounOf(contest, question.kind)} />}
       </Suspense>
     </div>
   );
 }
 
-function Empty({ noun }: { noun: ReturnType<typeof nounOf> }) {
-  const t = useTranslations('admin.questions');
-  return <p className="empty small">{t('previewEmpty', { many: useNoun(noun)('many') })}</p>;
+function Empty({ contest: { nominated, motion }, noun }: { contest: Contest; noun: ReturnType<typeof nounOf> }) {
+  const t = useTranslations('admin');
+  const many = useNoun(noun)('many');
+  return <p className="empty small">{nominated ? t(`nominations.editor.${motion ? 'motions' : 'candidates'}.none`) : t('questions.previewEmpty', { many })}</p>;
 }
 
 function TrialBallot({ contest }: { contest: Contest }) {

@@ -17,6 +17,7 @@ import { nounOf } from '../nouns';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
 import { MoreFields, TextFields } from './MoreFields';
+import { NominatedField } from './NominatedField';
 import { OptionsEditor } from './OptionsEditor';
 import type { QuestionFieldsProps, QuestionUpdate } from './questionFields';
 import { RuleFields, WayFields } from './RuleFields';
@@ -86,7 +87,7 @@ export function QuestionCard({ question, place, count, issues, preview, onUpdate
         <WayFields {...fields} />
       </div>
       {isMotion ? (
-        <TextFields {...fields} onUpdate={onUpdate} />
+        !question.isNominated && <TextFields {...fields} onUpdate={onUpdate} />
       ) : (
         <OptionsEditor
           id={contestField(place, 'options')}
@@ -95,13 +96,14 @@ export function QuestionCard({ question, place, count, issues, preview, onUpdate
           error={errorOf('longName', 'longNote', 'sameOption', 'optionName', 'manyOptions')}
           onUpdate={onUpdate}
         >
-          {noun !== 'answer' && noun !== 'date' && (
+          {noun !== 'answer' && noun !== 'date' && !(question.isNominated && question.options.length === 0) && (
             <Suspense>
               <AllPhotos options={question.options} onUpdate={onUpdate} />
             </Suspense>
           )}
         </OptionsEditor>
       )}
+      <NominatedField {...fields} />
       <RuleFields {...fields} />
       {children}
       <MoreFields {...fields} onUpdate={onUpdate} onAudience={onAudience} onDuplicate={onDuplicate} />

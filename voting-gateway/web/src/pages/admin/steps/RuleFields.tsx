@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from 'voting-sdk/api/enums';
 import { factsOf, formOf } from 'voting-sdk/ballot/form';
 import { CheckField, Fold, NumberField, SelectField } from '../fields';
-import { canShuffle, optionsOf, tiesOf } from '../draft';
+import { canShuffle, placesOf, tiesOf } from '../draft';
 import { contestField } from '../fieldPath';
 import { EDITABLE, marksEachSeat, RANKED_BY, usualMax } from '../kinds';
 import { maxSeats, supportedRules } from '../methods';
@@ -53,7 +53,7 @@ export function WayFields({ question, place, errorOf, onChange }: QuestionFields
           error={errorOf('seats')}
           value={question.seats}
           defaultValue={1}
-          max={maxSeats(method, Math.max(1, optionsOf(question).length))}
+          max={maxSeats(method, Math.max(1, placesOf(question)))}
           onChange={(seats) => onChange({ seats })}
         />
       )}
@@ -90,7 +90,7 @@ function LimitFields({ question, place, errorOf, onChange }: QuestionFieldsProps
   const { kind, method } = question;
   const form = formOf(method);
   const asksLimits = supportedRules(method).limits && (kind === null || form === 'ranking' || EDITABLE[kind].limits);
-  const options = Math.max(1, optionsOf(question).length);
+  const options = Math.max(1, placesOf(question));
   return (
     <>
       {asksLimits && (
@@ -101,7 +101,7 @@ function LimitFields({ question, place, errorOf, onChange }: QuestionFieldsProps
             hint={t(marksEachSeat(question) ? 'mostHint.seats' : factsOf(method).singleChoice ? 'mostHint.one' : 'mostHint.all')}
             error={errorOf('limits')}
             value={question.max}
-            defaultValue={usualMax(question, options)}
+            defaultValue={usualMax(question, options) || undefined}
             max={options}
             onChange={(max) => onChange({ max })}
           />
@@ -162,8 +162,8 @@ function TieFields({ question, place, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
   const takes = supportedRules(question.method);
   const hasCastingVote = useContext(HasCastingVote);
-  const ties = question.ties === 'fail' && !takes.ties ? 'lot' : tiesOf(question);
-  const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => takes.ties || rule !== 'fail');
+  const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => (takes.ties || rule !== 'fail') && !(question.isNominated && rule === 'listed'));
+  const ties = rules.find((rule) => rule === tiesOf(question)) ?? 'lot';
   return (
     <>
       <SelectField

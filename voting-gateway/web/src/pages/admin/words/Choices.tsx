@@ -15,7 +15,9 @@ const PHOTO_PIXELS = 44;
 export function Choices({ contest, place }: { contest: CurrentContest; place: number }) {
   const t = useTranslations();
   const { options, presentations, motion } = contest;
-  if (options.length === 0) return <p className="muted">{t('admin.words.missing')}</p>;
+  if (options.length === 0) {
+    return <p className="muted">{t(contest.nominated ? `admin.nominations.editor.${motion ? 'motions' : 'candidates'}.none` : 'admin.words.missing')}</p>;
+  }
   const hasProse = presentations?.some(({ statement }) => statement) || options.some(({ description }) => description);
   const layout = hasProse ? '' : presentations?.length ? ' words-grid' : ' words-line';
   return (

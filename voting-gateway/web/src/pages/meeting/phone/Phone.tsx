@@ -8,6 +8,7 @@ import { session, useAccount } from '../../../session';
 import { Skeleton } from '../../../ui/Skeleton';
 import { Erased } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
+import { Calls } from '../../nominations/Calls';
 import { hasMinutes, type Meeting } from '../api';
 import { MeetingNotice } from '../notice/MeetingNotice';
 import { CodeForm } from './CodeForm';
@@ -46,7 +47,12 @@ export default function Phone() {
 
 function Own({ meeting, accountId }: { meeting: Meeting; accountId: string }) {
   const seat = useOwnSeat(meeting.id, accountId);
-  return <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance meeting={meeting} />} />;
+  return (
+    <>
+      {meeting.phase === 'scheduled' && <Calls only={meeting.id} />}
+      <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance meeting={meeting} />} />
+    </>
+  );
 }
 
 function Entrance({ meeting }: { meeting: Meeting }) {

@@ -6,6 +6,7 @@ import { withTexts } from '../../../../i18n/sections';
 import { Skeleton } from '../../../../ui/Skeleton';
 import type { Meeting } from '../../../meeting/api';
 import { Fold } from '../../fields';
+import { NominationsLink } from '../../nominations/NominationsLink';
 import { Groups } from '../Groups';
 import { Members, NextStep } from '../Preparation';
 import { CopyNotes } from './CopyNotes';
@@ -26,7 +27,9 @@ export function Beforehand({ meeting, election }: { meeting: Meeting; election: 
       {beganEmpty && <Members meeting={meeting} />}
       <NextStep meeting={meeting} election={election} />
       <TimeAndPlace meeting={meeting} />
-      <PlannedAgenda meeting={meeting} />
+      <PlannedAgenda meeting={meeting}>
+        <NominationsLink election={election} />
+      </PlannedAgenda>
       <div className="stack-tight">
         <NoticePreview meeting={meeting} />
         <Groups meeting={meeting} />

@@ -15,7 +15,8 @@ import { TopicEditor } from './TopicEditor';
 /** What can be edited besides the items, which go by their ids. Each is also the `data-focus` of its button. */
 const [NEW_VOTE, NEW_TOPIC, ORDER] = ['new-vote', 'new-topic', 'order'];
 
-export function PlannedAgenda({ meeting }: { meeting: Meeting }) {
+/** `children` are further ways to fill it. */
+export function PlannedAgenda({ meeting, children }: { meeting: Meeting; children?: ReactNode }) {
   const t = useTranslations('chair.agenda');
   const root = useRef<HTMLElement>(null);
   const refocus = useRefocus(root);
@@ -66,6 +67,7 @@ export function PlannedAgenda({ meeting }: { meeting: Meeting }) {
           {begin(NEW_VOTE, t('add'))}
           {begin(NEW_TOPIC, t('addTopic'))}
           {items.length > 1 && begin(ORDER, t('order.begin'))}
+          {children}
         </div>
       )}
     </section>

@@ -5,6 +5,7 @@ import { Button } from '../../../../ui/Button';
 import type { Meeting, MeetingVote } from '../../../meeting/api';
 import type { AgendaItem } from '../../../meeting/business';
 import { ActionDialog } from '../../ActionDialog';
+import { useIsNominating } from '../../nominations/summary';
 import { type NoticeItem, removeTopic } from '../agendaService';
 import { CancelVote } from '../Cancel';
 import { openVote, useRefresh } from '../service';
@@ -41,7 +42,9 @@ export function PlannedVote({ vote, ...props }: ItemProps & { vote: MeetingVote 
   const t = useTranslations('chair');
   const { meeting, item, wording } = props;
   const { id, phase } = meeting;
+  const isNominating = useIsNominating(id, vote.id);
   const facts = [
+    isNominating && t('agenda.nominating'),
     t(vote.secret ? 'voting.secret' : 'voting.named'),
     vote.audience && t('groups.only', { name: vote.audience }),
     vote.ahead && t('agenda.isAhead', { count: vote.voted }),
@@ -59,7 +62,7 @@ export function PlannedVote({ vote, ...props }: ItemProps & { vote: MeetingVote 
   );
   return (
     <Card {...props} facts={facts} first={early} last={<CancelVote id={id} vote={vote} />}>
-      {wording && !vote.ahead && <SoleCandidates id={id} item={wording} />}
+      {wording && !vote.ahead && !isNominating && <SoleCandidates id={id} item={wording} />}
     </Card>
   );
 }

@@ -19,7 +19,7 @@ const alone = (names: string[], seats: number): string[] => (names.length === 1 
 export function soleCandidateOf(question: QuestionDraft): string[] {
   const { options, withdrawn, reopen, motion, seats } = contestOf(question);
   const standing = options.filter((_, place) => !withdrawn.includes(place)).map(({ name }) => name);
-  return motion || reopen !== undefined ? [] : alone(standing, seats);
+  return motion || question.isNominated || reopen !== undefined ? [] : alone(standing, seats);
 }
 
 /** Returns the two answers in the organiser's language. */

@@ -1,0 +1,167 @@
+/** One nomination, as a member or its nominee sees it, with what they can do about it. */
+import { type ReactNode, useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { useLocation } from 'wouter';
+import { Button, ButtonLink } from '../../ui/Button';
+import { Dialog } from '../../ui/Dialog';
+import { Icon } from '../../ui/Icon';
+import { toast } from '../../ui/toasts';
+import { editPath } from './addresses';
+import { hasEnded, isMotion, kindOf, lackOf, needsOf } from './facts';
+import { NominationProblem } from './NominationProblem';
+import { NomineePhoto } from './NomineePhoto';
+import { consent, type Nomination, type NominationList, support, useChange, withdraw } from './service';
+import { Prose } from './Words';
+
+/** A motion up to this many characters is shown at once. */
+const SHORT_MOTION = 400;
+
+interface CardProps {
+  list: NominationList;
+  nomination: Nomination;
+}
+
+export function Card({ list, nomination }: CardProps): ReactNode {
+  const t = useTranslations('nominate');
+  const heading = useRef<HTMLHeadingElement>(null);
+  const { name, text, reason, mine } = nomination;
+  const kind = kindOf(nomination);
+  const part = mine.nominee ? 'nominee' : mine.proposer ? 'proposer' : mine.supports ? 'supporter' : undefined;
+  const label = t('card.read', { kind });
+  return (
+    <li className="card stack">
+      <div className="row" style={{ flexWrap: 'nowrap' }}>
+        <NomineePhoto nomination={nomination} />
+        <div>
+          <h3 ref={heading} className="field-legend" tabIndex={-1}>
+            {name}
+          </h3>
+          <p className="muted small">
+            <Status list={list} nomination={nomination} />
+          </p>
+        </div>
+      </div>
+      {reason && <p>{t('card.reason', { reason })}</p>}
+      {isMotion(nomination) && text.length <= SHORT_MOTION ? (
+        <Prose text={text} />
+      ) : (
+        text && (
+          <details className="more">
+            <summary aria-label={`${label}: ${name}`}>{label}</summary>
+            <Prose text={text} />
+          </details>
+        )
+      )}
+      {part && !hasEnded(nomination) && (
+        <p className="small">
+          <Icon name="check" /> {t(`card.own.${part}`, { kind })}
+        </p>
+      )}
+      {/* The button that was pressed goes away, so the name takes the focus. */}
+      <Actions list={list} nomination={nomination} onEnded={() => heading.current?.focus()} />
+    </li>
+  );
+}
+
+function Status({ list, nomination }: CardProps): ReactNode {
+  const t = useTranslations('nominate.status');
+  const { status } = nomination;
+  if (status === 'admitted' && list.meeting && isMotion(nomination)) return t('onAgenda');
+  return t(status, { count: lackOf(list, nomination) });
+}
+
+function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => void }): ReactNode {
+  const t = useTranslations('nominate');
+  const [, navigate] = useLocation();
+  const { number, name, text, photo, status, revision, mine } = nomination;
+  const kind = kindOf(nomination);
+  const needed = needsOf(list, nomination).supporters;
+  const supporting = useChange((access, given: boolean) => support(access, number, { given, revision }));
+  const accepting = useChange((access) => consent(access, number, { accepted: true }));
+  const edit = editPath(list.election, number);
+  // A proposer takes back the whole nomination, rather than their support.
+  const canSupport = mine.may_support && needed > 0 && !(mine.proposer && mine.supports);
+  const canStandDown = mine.nominee && status !== 'proposed' && !hasEnded(nomination) && list.stage !== 'closed';
+  const obstacle = needed > 0 && !mine.nominee && !hasEnded(nomination) && list.stage !== 'closed' && mine.obstacle;
+  const supportLabel = t(mine.supports ? 'card.takeBack' : needed > 2 ? 'card.support' : 'card.second', { kind });
+  const toggleSupport = (): void =>
+    supporting.mutate(!mine.supports, { onSuccess: ({ mine }) => toast(t(mine.supports ? 'said.supported' : 'said.tookBack')) });
+  const buttons = [
+    canSupport && (
+      <Button
+        key="support"
+        variant={mine.supports ? 'quiet' : 'secondary'}
+        aria-label={`${supportLabel}: ${name}`}
+        busy={supporting.isPending}
+        onClick={toggleSupport}
+      >
+        {supportLabel}
+      </Button>
+    ),
+    mine.may_accept && status === 'declined' && (
+      <Button key="accept" busy={accepting.isPending} onClick={() => accepting.mutate(undefined, { onSuccess: () => navigate(edit) })}>
+        {t('card.standAfterAll')}
+      </Button>
+    ),
+    mine.may_edit && status !== 'proposed' && (
+      <ButtonLink key="edit" to={edit}>
+        {t(text || photo ? 'card.edit' : 'card.complete', { kind })}
+      </ButtonLink>
+    ),
+    (canStandDown || (mine.may_withdraw && !mine.nominee)) && (
+      <EndButton key="end" nomination={nomination} act={canStandDown ? 'standDown' : 'withdraw'} onEnded={onEnded} />
+    ),
+  ].filter(Boolean);
+  return (
+    <>
+      {obstacle && <p className="small muted">{t(`obstacles.${obstacle}`, { kind })}</p>}
+      {buttons.length > 0 && <div className="row">{buttons}</div>}
+      <NominationProblem error={supporting.error ?? accepting.error} />
+    </>
+  );
+}
+
+interface EndButtonProps {
+  nomination: Nomination;
+  act: 'decline' | 'standDown' | 'withdraw';
+  onEnded?: () => void;
+}
+
+/** Ends a nomination, after asking. */
+export function EndButton({ nomination, act, onEnded }: EndButtonProps): ReactNode {
+  const t = useTranslations();
+  const [isAsking, setIsAsking] = useState(false);
+  const { number, name } = nomination;
+  const values = { name, kind: kindOf(nomination) };
+  const close = (): void => setIsAsking(false);
+  const ending = useChange(async (access) => {
+    await (act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: false }));
+    close();
+    toast(t(`nominate.end.${act}.said`));
+    setTimeout(() => onEnded?.());
+  });
+  const action = t(`nominate.end.${act}.action`);
+  return (
+    <>
+      <Button variant="quiet" aria-label={act === 'withdraw' ? `${action}: ${name}` : undefined} onClick={() => setIsAsking(true)}>
+        {action}
+      </Button>
+      <Dialog
+        open={isAsking}
+        title={t(`nominate.end.${act}.ask`, values)}
+        onDismiss={close}
+        actions={
+          <>
+            <Button variant="primary" busy={ending.isPending} onClick={() => ending.mutate()}>
+              {action}
+            </Button>
+            <Button onClick={close}>{t('common.cancel')}</Button>
+          </>
+        }
+      >
+        <p>{t(`nominate.end.${act}.body`, values)}</p>
+        <NominationProblem error={ending.error} />
+      </Dialog>
+    </>
+  );
+}

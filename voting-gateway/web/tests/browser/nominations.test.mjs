@@ -1,0 +1,105 @@
+// From the call for nominations to a ballot, with one link for each member.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from '@playwright/test';
+import { audit } from './audit.mjs';
+import { closeWindows, test } from './fixtures.mjs';
+import { castVote, openWindow, PEOPLE, startSession, sticksOut, voted, WEB } from './harness.mjs';
+import { officeAt } from './office.mjs';
+
+const PHONE = { viewport: { width: 390, height: 844 } };
+const ROLL = ['Ann Archer', 'Ben Baker', 'Cyd Clark'].map((name) => ({ name, email: `${name.slice(0, 3).toLowerCase()}@nominations.example` }));
+
+test.afterAll(closeWindows);
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const follow = (page, name) => page.getByRole('link', { name, exact: true }).click();
+const answer = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+
+/** Waits for a text, and checks the page that has it. */
+async function check(page, text) {
+  await page.getByText(text).first().waitFor();
+  await audit(page, text);
+  assert.deepEqual(await sticksOut(page), [], text);
+}
+
+/** Returns the path in the first mail to a member, which is the call. */
+async function mailedLink(office, { email }) {
+  const find = async () => (await office.api('GET', '/outbox')).mails.find(({ to }) => to === email);
+  await expect.poll(find).toBeDefined();
+  const { text } = await office.api('GET', `/outbox/${(await find()).id}`);
+  return text.match(/\/vote\/\w+\/nominations#\S+/)[0];
+}
+
+test('members nominate, second and vote with the link in the call', async ({ browser, demo }) => {
+  const office = await officeAt(demo.url);
+  const contests = [{ title: 'Chair', method: 'plurality', options: [{ name: 'Zoë Okafor' }], nominated: true }];
+  const id = await office.draft('Officers', { secrecy: 'open', candidates: undefined, contests }, ROLL);
+  const desk = await openWindow(browser, demo.url, { viewport: { width: 1280, height: 800 } });
+  const phone = await openWindow(browser, demo.url, PHONE);
+  const [organiser, member] = [desk.page, phone.page];
+
+  await startSession(organiser, PEOPLE.admin, `/app/admin/${id}`);
+  await follow(organiser, 'Call for nominations');
+  await expect(organiser.getByRole('button', { name: 'Open nominations' })).toBeInViewport({ ratio: 1 });
+  await organiser.getByText('Seconders and other rules').click();
+  await organiser.getByLabel('What support does a nomination need?').selectOption('seconder');
+  await check(organiser, 'A candidate needs 2 supporters.');
+  await press(organiser, 'Open nominations');
+  await press(organiser, 'Email the call');
+  await answer(organiser, 'Send');
+  const [ann, ben, cyd] = await Promise.all(ROLL.map((one) => mailedLink(office, one)));
+
+  await member.goto(ann);
+  await check(member, 'Nominations are open until');
+  await follow(member, 'Propose a candidate: Chair');
+  await member.getByLabel('Another member').check();
+  await member.getByLabel('Find the member').fill('ben');
+  await member.getByLabel('Ben Baker').check();
+  await check(member, 'Who are you proposing?');
+  await press(member, 'Send the nomination');
+  await member.getByText('Has not accepted yet').waitFor();
+
+  await member.goto(ben);
+  await check(member, 'Ann Archer has proposed you');
+  await press(member, 'Yes, I will stand');
+  const [chooser] = await Promise.all([member.waitForEvent('filechooser'), press(member, 'Add a photo')]);
+  await chooser.setFiles(join(WEB, '../tests/photos/sideways-gps.jpg'));
+  await expect.poll(() => member.getByRole('img', { name: 'Photo of Ben Baker' }).evaluate((photo) => photo.naturalWidth)).toBeGreaterThan(0);
+  await member.getByLabel('Statement').fill('I will mend the roof.');
+  await member.reload();
+  await check(member, '5 of 300 words');
+  await press(member, 'Save');
+  await member.getByText('Needs 1 more supporter').waitFor();
+
+  await member.goto(cyd);
+  await press(member, 'Second this nomination: Ben Baker');
+  await check(member, 'You support this nomination.');
+
+  await organiser.reload();
+  await press(organiser, 'Details: Ben Baker');
+  await check(organiser, 'Ready for your decision.');
+  await press(organiser, 'Admit: Ben Baker');
+  await organiser.getByText('2 on the ballot, for 1 seat').waitFor();
+  await press(organiser, 'Close nominations');
+  await check(organiser, 'Closing cannot be undone.');
+  await answer(organiser, 'Close nominations');
+  const [download] = await Promise.all([organiser.waitForEvent('download'), press(organiser, 'Download the record')]);
+  assert.match(readFileSync(await download.path(), 'utf8'), /Cyd Clark/);
+  await member.reload();
+  await check(member, 'Nominations are closed.');
+
+  await follow(organiser, 'Review the election');
+  await press(organiser, 'Announce the election');
+  await answer(organiser, 'Announce the election');
+  await office.until(id, ({ phase }) => phase === 'scheduled');
+  await office.api('POST', `/elections/${id}/open`);
+
+  await member.goto(ann);
+  await member.getByRole('img', { name: 'Photo of Ben Baker' }).waitFor();
+  await member.getByRole('radio', { name: 'Ben Baker' }).check();
+  await castVote(member);
+  await voted(member);
+  assert.deepEqual([...desk.faults, ...phone.faults], []);
+});

@@ -1,0 +1,348 @@
+// Calling for nominations, proposing, seconding, accepting, deciding and closing.
+import { expect, it } from 'vitest';
+import type { Election, Schemas } from 'voting-sdk/api/types';
+import {
+  all,
+  allByLabel,
+  allByRole,
+  allByText,
+  alter,
+  answer,
+  api,
+  arrivesAt,
+  choose,
+  dialogCloses,
+  draft,
+  eventually,
+  field,
+  fill,
+  find,
+  follow,
+  gone,
+  heading,
+  openTab,
+  options,
+  type Person,
+  press,
+  saveAndReach,
+  sees,
+  settled,
+  shownText,
+  signIn,
+  signOut,
+  stored,
+  switchLanguage,
+  tick,
+  toggle,
+  toStep,
+  visit,
+} from './kit';
+
+type List = Schemas['NominationList'];
+type Nomination = Schemas['Nomination'];
+
+const WITH_ACCOUNTS = 'name,email\nAlice Archer,alice@example.com\nBob Baker,bob@example.com\nCarol Clark,carol@example.com';
+const BY_LETTER = 'name,member number,postal address\nDora Post,17,1 High Street';
+const CHAIR = { title: 'Chair', method: 'plurality', options: [], nominated: true };
+
+const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();
+const route = (id: string, rest = ''): string => `/elections/${id}/nominations${rest}`;
+const listOf = (id: string): Promise<List> => api('GET', route(id));
+const propose = (id: string, body: object, by: Person = 'admin'): Promise<Nomination> => api('POST', route(id), body, by);
+const admit = (id: string, { number }: Nomination) => api('POST', route(id, `/${number}/decision`), { admitted: true });
+const namesOn = async (id: string): Promise<string[][]> => (await stored(id)).contests.map((one) => one.options.map(({ name }) => name));
+
+async function withRoll(creating: Promise<string>): Promise<string> {
+  const id = await creating;
+  for (const list of [WITH_ACCOUNTS, BY_LETTER]) await api('POST', `/elections/${id}/voters`, list);
+  return id;
+}
+
+async function called(title: string, call: object = {}, contests: object[] = [CHAIR]): Promise<string> {
+  const id = await withRoll(draft(title, { contests }));
+  await api('PUT', route(id), { deadline: inHours(5), ...call });
+  return id;
+}
+
+/** Letters are the only place that lists the codes of a draft. */
+const codeOfDora = async (id: string): Promise<string> =>
+  (await api<Schemas['NominationLetters']>('GET', route(id, '/letters'))).letters[0]?.code ?? '';
+
+async function open(person: Person, id: string): Promise<void> {
+  await signIn(person);
+  await visit(person === 'admin' ? `/app/admin/${id}/nominations` : `/vote/${id}/nominations`);
+}
+
+it('a question without candidates is saved, called for with one deadline, and mailed', async () => {
+  const id = await withRoll(draft('Board'));
+  await signIn('admin');
+  await visit(`/app/admin/${id}/edit?step=questions`);
+  expect(allByLabel('Collect nominations for this question'), 'a filled question does not ask').toEqual([]);
+  await press('Add a question');
+  await fill('The question', 'Committee');
+  await choose('Kind of vote', 'seats');
+  await tick('Collect nominations for this question');
+  await sees('Candidates appear here as you admit their nominations.');
+  await saveAndReach('Dates');
+  expect((await stored(id)).contests[1]).toMatchObject({ nominated: true, options: [], seats: 2, max: 2 });
+
+  await toStep('Checklist');
+  await sees('The ballot is waiting for nominations.');
+  await follow('Call for nominations');
+  await arrivesAt(`/app/admin/${id}/nominations`);
+  expect((await field('Candidates for “Committee”')).checked).toBe(true);
+  await sees('No seconder is needed.');
+  await toggle('Seconders and other rules');
+  await choose('What support does a nomination need?', 'seconder');
+  await tick('People who are not members can stand');
+  await sees('A candidate needs 2 supporters. The proposer counts as one, but the candidate does not.');
+  await fill('Deadline', '2001-01-01T10:00');
+  await press('Open nominations');
+  await sees('The deadline must be in the future.');
+  await fill('Deadline', '2099-01-01T10:00');
+  await sees('Voting is set to open before this deadline');
+  await press('Open nominations');
+  await sees('The members have not been told yet.');
+  const rules = { supporters: 2, outsiders: true };
+  expect((await listOf(id)).call).toMatchObject({ posts: [{ question: 1 }], motions: false, rules });
+
+  await openTab('Overview');
+  await sees('The members have not been emailed yet.');
+  await follow('Send the call for nominations');
+  await press('Email the call');
+  await sees('3 members get the call');
+  await answer('Send');
+  await sees('The call was emailed on');
+  await follow('Print 1 letter');
+  expect(shownText(await find('article', 'Letter to Dora Post'))).toContain(await codeOfDora(id));
+  await openTab('Overview');
+  await find('link', 'See the nominations');
+  expect(allByRole('link', 'Review the election')).toEqual([]);
+});
+
+it('an election without nominations shows only a quiet way in, and needs its members first', async () => {
+  const id = await draft('Plain');
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  expect(allByText(/nominat/i)).toEqual([]);
+  await openTab('Ballot');
+  await follow('Collect nominations');
+  await find('link', 'Add the members');
+});
+
+it('a member proposes another, who accepts and writes a statement, and a third seconds', async () => {
+  const id = await called('Officers', { rules: { supporters: 2, word_limit: 5 } });
+  await signIn('alice');
+  await visit('/app/elections');
+  await follow('Go to the nominations: Officers');
+  await follow('Propose a candidate: Chair');
+  expect(allByLabel('Someone who is not a member')).toEqual([]);
+  await tick('Another member');
+  await press('Send the nomination');
+  await sees('Find the member, and choose them from the list.');
+  await fill('Find the member', 'bak');
+  await tick('Bob Baker');
+  await press('Send the nomination');
+  await sees('Has not accepted yet');
+
+  await open('carol', id);
+  await sees('No candidates so far.');
+
+  await open('bob', id);
+  await sees('Alice Archer has proposed you for “Chair”.');
+  await press('Yes, I will stand');
+  await heading('Your statement and photo');
+  await fill('Statement', 'One two three four five six');
+  await sees('This is 1 word too long.');
+  await press('Save');
+  await fill('Statement', 'I will listen.');
+  await visit(`/vote/${id}/nominations/edit-1`);
+  await sees('3 of 5 words');
+  await press('Save');
+  await sees('Needs 1 more supporter');
+  expect(allByRole('button', /^Second/)).toEqual([]);
+
+  await open('carol', id);
+  await toggle('Read the statement');
+  await sees('I will listen.');
+  await press('Second this nomination: Bob Baker');
+  await sees('Waiting for the organisers’ decision');
+  await press('Take back my support: Bob Baker');
+  await sees('Needs 1 more supporter');
+  await switchLanguage('fr');
+  await sees('Il manque 1 soutien');
+});
+
+it('a nominee who is no member answers with their own link, and can change their mind', async () => {
+  const id = await called('Auditor', { rules: { outsiders: true } });
+  await open('alice', id);
+  await follow('Propose a candidate: Chair');
+  await tick('Someone who is not a member');
+  await fill('Name on the ballot', 'Eve Extern');
+  await fill('Their email address', 'eve');
+  await press('Send the nomination');
+  await sees('Enter an email address');
+  await fill('Their email address', 'eve@example.net');
+  await press('Send the nomination');
+  await sees('Has not accepted yet');
+
+  await open('admin', id);
+  await press('Details: Eve Extern');
+  await press('Show their link');
+  const { pathname, hash } = new URL(shownText(await sees('#nominee.')));
+  signOut();
+  await visit(pathname + hash);
+  expect(location.hash).toBe('');
+  await press('Decline');
+  await answer('Decline');
+  await sees('Not standing');
+  await press('Stand after all');
+  await press('Save');
+  await sees('Waiting for the organisers’ decision');
+  expect(allByText(/Propose a candidate|you will vote/)).toEqual([]);
+
+  await visit(`${pathname}#nominee.1.${'0'.repeat(32)}`);
+  await heading('This link does not work');
+});
+
+it('the office records paper, sees what is lacking, and refuses only with a reason', async () => {
+  const id = await called('Trustees', { rules: { supporters: 2 } });
+  await propose(id, { post: 1 }, 'alice');
+  await open('admin', id);
+  await press('Record a paper nomination');
+  await answer('Record it');
+  await sees('Say who is to stand.');
+  await fill('Nominee', 'Dora');
+  await answer(/^Dora Post/);
+  await fill('Proposed by (optional)', 'Bob');
+  await answer(/^Bob Baker/);
+  await answer('Record it');
+  await sees('Has not accepted yet. Has 1 of 2 supporters.');
+  expect(allByRole('button', /^Admit/)).toEqual([]);
+  await press('Details: Dora Post');
+  await press('Record consent');
+  await answer('Record consent');
+  await press('Add a supporter');
+  await fill('Member', 'Carol');
+  await answer(/^Carol Clark/);
+  await answer('Add a supporter');
+  await press('Admit: Dora Post');
+  await sees('1 on the ballot, for 1 seat');
+  expect(await namesOn(id)).toEqual([['Dora Post']]);
+
+  await press('Refuse: Alice Archer');
+  await answer('Refuse');
+  await sees('Give a reason.');
+  await fill('Reason', 'Subscription unpaid.');
+  await answer('Refuse');
+  await sees('Refused. Reason: Subscription unpaid.');
+
+  // The editor has the candidate, and saving it keeps the question waiting.
+  await visit(`/app/admin/${id}/edit?step=questions`);
+  expect(all('.option-line input.input').map((input) => (input as HTMLInputElement).value)).toEqual(['Dora Post']);
+  await open('alice', id);
+  await sees('Reason: Subscription unpaid.');
+});
+
+it('closing asks what happens with too few candidates, and waits for decisions', async () => {
+  const id = await called('Few', {}, [CHAIR, { title: 'Venue', method: 'plurality', options: options('Hall', 'Park') }]);
+  await propose(id, { post: 1 }, 'alice');
+  await open('admin', id);
+  await press('Close nominations');
+  await sees('1 nomination is waiting for your decision.');
+  await tick(/^Extend the deadline/);
+  await answer('Choose a new deadline');
+  await press('Cancel');
+  await press('Admit: Alice Archer');
+  await sees('1 on the ballot, for 1 seat');
+  await press('Close nominations');
+  await sees('The record will show that you closed early.');
+  await tick(/^Declare them elected/);
+  await answer('Close nominations');
+  await find('button', 'Download the record');
+  await sees('Elected unopposed, without a vote.');
+  await find('link', 'Review the election');
+  expect(await namesOn(id)).toEqual([['Hall', 'Park']]);
+});
+
+it('one link leads to the nominations, then says when voting opens, and then leads to the election', async () => {
+  const id = await called('One link');
+  const code = await codeOfDora(id);
+  signOut();
+  await visit(`/vote/${id}#${code}`);
+  await heading('Nominations');
+  await follow('Propose a candidate: Chair');
+  await press('Stand for election');
+  await heading('Your statement and photo');
+  await admit(id, (await listOf(id)).nominations[0] as Nomination);
+  await api('POST', route(id, '/close'), { early: true });
+
+  signOut();
+  await visit(`/vote/${id}/nominations#${code}`);
+  await sees('Nominations are closed.');
+  await sees(/^Voting opens on .* Keep your link or access code: you will vote with the same one\.$/);
+  expect(allByRole('link', /^Propose/)).toEqual([]);
+
+  await api('POST', `/elections/${id}/publish`, {});
+  signOut();
+  await visit(`/vote/${id}/nominations#${code}`);
+  await arrivesAt(`/app/elections/${id}`);
+});
+
+it('a motion goes from a member onto the agenda of an announced meeting', async () => {
+  const id = await withRoll(api<Election>('POST', '/meetings', { title: 'AGM of the motions' }).then((meeting) => meeting.id));
+  await api('POST', `/elections/${id}/publish`, {});
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await follow('Collect nominations or motions');
+  expect((await field('Motions')).checked).toBe(true);
+  await press('Open nominations');
+  await sees('No motions so far.');
+
+  await signIn('bob');
+  await visit(`/app/meetings/${id}`);
+  await follow(/^Go to the nominations/);
+  for (const title of ['Buy a boat', 'Sell the hall']) {
+    await follow('Propose a motion');
+    await fill('Title of the motion', title);
+    await press('Send the motion');
+    await sees('Enter the wording of the motion.');
+    await fill('Wording', `That we ${title.toLowerCase()}.`);
+    await press('Send the motion');
+    await find('heading', title);
+  }
+  await press('Withdraw: Sell the hall');
+  await answer('Withdraw');
+  await dialogCloses();
+  await sees('Withdrawn');
+
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await sees('1 nomination is waiting for your decision.');
+  await follow('See the nominations');
+  await press('Admit: Buy a boat');
+  await gone(() => allByRole('button', /^Admit/));
+  await openTab('Agenda');
+  await find('heading', 'Buy a boat');
+});
+
+it('a motion that was reworded after it was read is not seconded', async () => {
+  const id = await called('Reworded', { motions: true, rules: { supporters: 2 } });
+  const { number } = await propose(id, { name: 'Fees', text: 'Raise them by 1%.' }, 'alice');
+  await open('bob', id);
+  await api('PUT', route(id, `/${number}`), { text: 'Double them.' }, 'alice');
+  await press('Second this motion: Fees');
+  await sees('This nomination has just changed.');
+  await sees('Double them.');
+  expect((await listOf(id)).nominations[0]?.support).toBe(1);
+});
+
+it('after the deadline, the task list asks for closing', async () => {
+  const id = await called('Late');
+  alter<List>(route(id), (list) => ({ ...list, stage: 'deciding' }));
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await follow('Finish the nominations');
+  await settled();
+  await eventually(() => expect(all('main .button-primary').map((one) => shownText(one))).toEqual(['Close nominations']));
+});
