@@ -6,7 +6,7 @@ use voting_core::Canonical as _;
 use crate::support;
 use crate::support::{Person, Stub, bundle, nobody};
 
-const COMMANDS: [&[&str]; 59] = [
+const COMMANDS: &[&[&str]] = &[
     &["backup", "drill"],
     &["backup", "claim"],
     &["move", "out"],
@@ -72,7 +72,7 @@ const COMMANDS: [&[&str]; 59] = [
 #[test]
 fn every_command_has_help_with_examples_on_stdout() {
     let person = Person::at(&nobody());
-    for command in COMMANDS {
+    for &command in COMMANDS {
         let help = person.run(&[command, &["--help"]].concat()).exits(0);
         assert!(help.stderr.is_empty() && help.stdout.contains("Usage: voting"), "{command:?}: {help:?}");
         assert!(command == ["elections"] || help.stdout.contains("Examples:"), "{command:?} has no examples");
