@@ -8,6 +8,7 @@ use serde_json::{Value, from_value, json};
 use voting_api::{NewNomination, NewPractice, NominationDecision, NominationStatus, NominationSupport, NomineeConsent, RollSource};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
+use voting_core::Canonical as _;
 use voting_core::seams::{Condition, KeyClass};
 use voting_core::testing::key;
 use voting_gateway::backup::{self, Metadata, Options};

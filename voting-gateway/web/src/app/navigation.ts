@@ -28,7 +28,8 @@ export function mainEntries(account: Account | null): readonly Entry[] {
 }
 
 /** Organisers vote too. Their own pages are in the account's menu. */
-export const ownEntries = (account: Account | null): readonly Entry[] => (isOrganiser(account) ? [[START_PAGE, 'nav.ballots'], RESULTS, CHECK] : []);
+export const ownEntries = (account: Account | null): readonly Entry[] =>
+  isOrganiser(account) ? [[START_PAGE, 'nav.ballots'], RESULTS, CHECK] : [];
 
 /** Returns the entry that a page belongs to. */
 export function entryOf(location: string, isSetting: boolean): string {

@@ -20,7 +20,12 @@ const candidates = (...names) => names.map((name) => ({ name }));
 const QUESTIONS = [
   { title: 'Chair', method: 'plurality', options: candidates('Ada Lovelace', 'Bob Fairley') },
   { title: 'Treasurer', method: 'plurality', options: candidates('Cyd Mensah', 'Dan Pryce') },
-  { title: 'Board', method: 'approval', seats: 4, options: candidates('Eve Abbott', 'Fay Usman', 'Gus Vance', 'Hal Jessop', 'Ida Pike', 'Jo Dowd') },
+  {
+    title: 'Board',
+    method: 'approval',
+    seats: 4,
+    options: candidates('Eve Abbott', 'Fay Usman', 'Gus Vance', 'Hal Jessop', 'Ida Pike', 'Jo Dowd'),
+  },
   { title: 'Approve the accounts', motion: true },
   { title: 'Replace the roof', motion: true },
 ];
@@ -96,7 +101,9 @@ test('an election’s pages, from the draft to the result', async () => {
   for (const name of ['basics', 'questions', 'dates', 'voters', 'rules', 'check']) {
     // The editor keeps its heading from step to step, so come from another page.
     await goTo('/app/settings');
-    await check([[`${at}/edit?step=${name}`, name === 'check' ? /announce/i : /continue|next/i, name === 'voters' ? SEEN_LIST : {}]]);
+    await check([
+      [`${at}/edit?step=${name}`, name === 'check' ? /announce/i : /continue|next/i, name === 'voters' ? SEEN_LIST : {}],
+    ]);
   }
 
   await office.api('POST', `${api}/publish`, {});
@@ -130,7 +137,8 @@ test('an election’s pages, from the draft to the result', async () => {
 test('a meeting’s pages, from the draft to the minutes', async () => {
   const { id } = await office.api('POST', '/meetings', { title: 'Annual meeting' });
   const [api, at] = [`/meetings/${id}`, `/app/admin/meetings/${id}`];
-  for (const question of QUESTIONS) await office.api('POST', `${api}/votes`, { title: question.title, contests: [question], when: 'later' });
+  for (const question of QUESTIONS)
+    await office.api('POST', `${api}/votes`, { title: question.title, contests: [question], when: 'later' });
   await step(`/elections/${id}/voters`, CSV);
   await check([
     [at, 'Announce the meeting'],

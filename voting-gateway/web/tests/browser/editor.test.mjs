@@ -212,7 +212,11 @@ test('with 200 voters and five questions, each step shows its main action and fi
     { title: 'Board', method: 'plurality', seats: 4, max: 4, options },
     { title: 'Chair', method: 'instant-runoff', options },
     { title: 'Youth seat', method: 'plurality', options, by_head: true },
-    ...['Boathouse', 'Dues'].map((title) => ({ title, motion: true, text: 'The club buys the boathouse from Dan. '.repeat(5).trim() })),
+    ...['Boathouse', 'Dues'].map((title) => ({
+      title,
+      motion: true,
+      text: 'The club buys the boathouse from Dan. '.repeat(5).trim(),
+    })),
   ];
   const voters = Array.from({ length: 200 }, (_, at) => ({ email: `member${at}@example.org` }));
   const id = await office.draft('Long evening', { candidates: undefined, contests, secrecy: 'secret' }, voters);

@@ -9,7 +9,10 @@ import { castVote, openWindow, PEOPLE, startSession, sticksOut, voted, WEB } fro
 import { officeAt } from './office.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
-const ROLL = ['Ann Archer', 'Ben Baker', 'Cyd Clark'].map((name) => ({ name, email: `${name.slice(0, 3).toLowerCase()}@nominations.example` }));
+const ROLL = ['Ann Archer', 'Ben Baker', 'Cyd Clark'].map((name) => ({
+  name,
+  email: `${name.slice(0, 3).toLowerCase()}@nominations.example`,
+}));
 
 test.afterAll(closeWindows);
 
@@ -66,7 +69,9 @@ test('members nominate, second and vote with the link in the call', async ({ bro
   await press(member, 'Yes, I will stand');
   const [chooser] = await Promise.all([member.waitForEvent('filechooser'), press(member, 'Add a photo')]);
   await chooser.setFiles(join(WEB, '../tests/photos/sideways-gps.jpg'));
-  await expect.poll(() => member.getByRole('img', { name: 'Photo of Ben Baker' }).evaluate((photo) => photo.naturalWidth)).toBeGreaterThan(0);
+  await expect
+    .poll(() => member.getByRole('img', { name: 'Photo of Ben Baker' }).evaluate((photo) => photo.naturalWidth))
+    .toBeGreaterThan(0);
   await member.getByLabel('Statement').fill('I will mend the roof.');
   await member.reload();
   await check(member, '5 of 300 words');

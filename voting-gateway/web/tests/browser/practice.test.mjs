@@ -10,11 +10,19 @@ test.afterAll(closeWindows);
 const leftovers = (page) =>
   page.evaluate(async () => {
     const databases = (await indexedDB.databases()).map(({ name }) => name);
-    return [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...databases].filter((name) => name.includes('/practice/'));
+    return [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...databases].filter((name) =>
+      name.includes('/practice/'),
+    );
   });
 
 test('a first practice vote takes five presses, and nothing of it stays', JOURNEY, async ({ browser, demo: { url } }) => {
-  const { id } = await call(url, 'POST', '/elections', { title: 'Rehearsed', candidates: ['Ada', 'Bob'], secrecy: 'open' }, PEOPLE.admin);
+  const { id } = await call(
+    url,
+    'POST',
+    '/elections',
+    { title: 'Rehearsed', candidates: ['Ada', 'Bob'], secrecy: 'open' },
+    PEOPLE.admin,
+  );
   const { context, page, faults } = await openWindow(browser, url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}`);
   const banner = (tab) => tab.getByRole('complementary', { name: 'Practice' });
@@ -40,6 +48,9 @@ test('a first practice vote takes five presses, and nothing of it stays', JOURNE
   await ballot.goto(link);
   await ballot.getByRole('heading', { level: 1, name: 'This practice has ended' }).waitFor();
   for (const tab of [page, ballot]) await test.expect.poll(() => leftovers(tab)).toEqual([]);
-  assert.deepEqual((await context.cookies()).map(({ name }) => name), ['refresh']);
+  assert.deepEqual(
+    (await context.cookies()).map(({ name }) => name),
+    ['refresh'],
+  );
   assert.deepEqual(faults, []);
 });

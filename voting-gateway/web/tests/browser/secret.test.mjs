@@ -153,7 +153,7 @@ test('takes a club from an empty server to a secret ranked result, with no step 
   await page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
   await isPlain(page, 'the finished overview');
   await openTab(page, 'Result');
-    await page.getByRole('link', { name: 'Result page' }).click();
+  await page.getByRole('link', { name: 'Result page' }).click();
   await page.getByText('Grace is elected.').waitFor();
   await page.getByText('whoever operates it could have decrypted ballots').waitFor();
   await isPlain(page, 'the result');

@@ -156,7 +156,18 @@ it('speaks German', async () => {
   await heading('Heute');
   expect(localStorage.getItem('voting.locale'), 'the choice outlasts the page').toBe('de');
   const tabs = ['ballot', 'voters', 'mail', 'result'].map((tab) => `admin/${open}/${tab}`);
-  for (const path of ['log', 'settings', 'admin', 'admin/elections', ...tabs, 'admin/new', 'admin/new?step=check', ...steps, `admin/${id}`, `admin/${open}`]) {
+  for (const path of [
+    'log',
+    'settings',
+    'admin',
+    'admin/elections',
+    ...tabs,
+    'admin/new',
+    'admin/new?step=check',
+    ...steps,
+    `admin/${id}`,
+    `admin/${open}`,
+  ]) {
     await visit(`/app/${path}`);
     expect(shownText(await find('main')), `${path} lacks words`).not.toMatch(/(admin|desk)\.\w/);
   }

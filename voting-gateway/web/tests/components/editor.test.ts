@@ -43,10 +43,12 @@ const PIXELS = [
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGNgOHECAAJcAZHdB/PRAAAAAElFTkSuQmCC',
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGM4wXACAAMkAZGwgErnAAAAAElFTkSuQmCC',
 ];
-const photo = (name: string, at: number): File => new File([Uint8Array.from(atob(PIXELS[at] ?? ''), (byte) => byte.charCodeAt(0))], name, { type: 'image/png' });
+const photo = (name: string, at: number): File =>
+  new File([Uint8Array.from(atob(PIXELS[at] ?? ''), (byte) => byte.charCodeAt(0))], name, { type: 'image/png' });
 
 const choosePhotos = (files: File[]): Promise<void> => user.upload(all('input[type=file][multiple]')[0] as HTMLElement, files);
-const photosOf = ({ options: names, presentations }: Contest) => names.map((_, place) => presentations?.find(({ option }) => option === place)?.photo);
+const photosOf = ({ options: names, presentations }: Contest) =>
+  names.map((_, place) => presentations?.find(({ option }) => option === place)?.photo);
 const focused = (id: string): Promise<void> => eventually(() => expect(document.activeElement?.id).toBe(id));
 
 /** Records the hashes under which the gateway stores uploads. */
@@ -130,7 +132,13 @@ it('swaps two photos with one choice, and keeps the order when a file is refused
 
 const WORDING = 'The club buys the boathouse.\nIt pays from the reserve.';
 const TWO = [
-  { title: 'Board', method: 'plurality', seats: 2, max: 2, options: [{ name: 'Ada', description: 'Since 2020' }, ...options('Bob', 'Eve')] },
+  {
+    title: 'Board',
+    method: 'plurality',
+    seats: 2,
+    max: 2,
+    options: [{ name: 'Ada', description: 'Since 2020' }, ...options('Bob', 'Eve')],
+  },
   { title: 'Boathouse', motion: true, text: WORDING },
 ];
 
@@ -192,8 +200,12 @@ it('ends with every word that voters will read, and leads from each to its field
   await toggle('Offer the ballot in other languages');
 
   await sees('More training for beginners.');
-  expect(shownText(await find('region', '1. Board'))).toMatch(/Choose up to 2\. Most votes win, 2 seats\..*Ada Since 2020 Bob Statement: More training.* Eve/);
-  expect(shownText(await find('region', '2. Boathouse'))).toMatch(/Deutsch ?: Bootshaus.*The club buys the boathouse\. It pays from the reserve\..*For Against Abstain/);
+  expect(shownText(await find('region', '1. Board'))).toMatch(
+    /Choose up to 2\. Most votes win, 2 seats\..*Ada Since 2020 Bob Statement: More training.* Eve/,
+  );
+  expect(shownText(await find('region', '2. Boathouse'))).toMatch(
+    /Deutsch ?: Bootshaus.*The club buys the boathouse\. It pays from the reserve\..*For Against Abstain/,
+  );
   expect(allByText('For all members', all('.words')[0])).toHaveLength(1);
   await press('Change: Translations');
   await field('The election is written in');

@@ -33,7 +33,8 @@ let title: string;
 const part = () => find('region', title);
 const member = (label: string) => api<Schemas['MemberRecord']>('GET', `/members/${encodeURIComponent(label)}`);
 const mailsTo = async (address: string): Promise<number> =>
-  (await api<Schemas['OutboxList']>('GET', '/outbox')).mails.filter(({ to, subject }) => to === address && subject.includes(title)).length;
+  (await api<Schemas['OutboxList']>('GET', '/outbox')).mails.filter(({ to, subject }) => to === address && subject.includes(title))
+    .length;
 
 async function invite(): Promise<void> {
   await api('POST', `/elections/${id}/mailings`, { kind: 'invitation' });
@@ -150,7 +151,10 @@ it('mails a lost code from the home page, or says whom to ask', async () => {
   await eventually(async () => expect(await mailsTo('ann@members.example')).toBe(2));
 
   intercept('POST', '/auth/lost-code', async () =>
-    Response.json({ code: 'no_mail_server', status: 409 }, { status: 409, headers: { 'content-type': 'application/problem+json' } }),
+    Response.json(
+      { code: 'no_mail_server', status: 409 },
+      { status: 409, headers: { 'content-type': 'application/problem+json' } },
+    ),
   );
   await press('Send me my link');
   await sees('This service cannot send emails');

@@ -50,7 +50,8 @@ const route = (id: string, rest = ''): string => `/elections/${id}/nominations${
 const listOf = (id: string): Promise<List> => api('GET', route(id));
 const propose = (id: string, body: object, by: Person = 'admin'): Promise<Nomination> => api('POST', route(id), body, by);
 const admit = (id: string, { number }: Nomination) => api('POST', route(id, `/${number}/decision`), { admitted: true });
-const namesOn = async (id: string): Promise<string[][]> => (await stored(id)).contests.map((one) => one.options.map(({ name }) => name));
+const namesOn = async (id: string): Promise<string[][]> =>
+  (await stored(id)).contests.map((one) => one.options.map(({ name }) => name));
 
 async function withRoll(creating: Promise<string>): Promise<string> {
   const id = await creating;

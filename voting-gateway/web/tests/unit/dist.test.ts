@@ -12,7 +12,7 @@ const dist = process.env.WEB_DIST || committed;
 const KB = 1_000;
 const FIRST_LOAD_JS = 131 * KB;
 /** The styles of all pages together. */
-const ALL_CSS = 14.6 * KB;
+const ALL_CSS = 17.2 * KB;
 /** The ballot route, beyond the election list. */
 const BALLOT_JS = 21 * KB;
 /** The sealing worker, with its own copy of the curve. */

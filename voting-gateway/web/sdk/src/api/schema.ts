@@ -473,8 +473,8 @@ export interface paths {
         /**
          * Send all of a voter's links again
          * @description For somebody who has lost their code, and need not know the election. Mails the invitation of each current election and
-         *     meeting that has this address on its roll, and whose invitations were mailed. The response is the same if there is none.
-         *     It works three times for an address, and then once in four hours.
+         *     meeting that has this address on its roll, and whose invitations were mailed. For a draft, it mails the open call for
+         *     nominations. The response is the same if there is none. It works three times for an address, and then once in four hours.
          */
         post: operations["resendAllLinks"];
         delete?: never;
@@ -1405,7 +1405,8 @@ export interface paths {
          * Send a voting link again
          * @description Mails the invitation to the voters who have this address on the roll. The response is the same if there are none. It works
          *     once the organiser has mailed invitations: three times for an address, and then once in four hours. A members-only
-         *     election sends the mail too, but always responds with `unknown_election`.
+         *     election sends the mail too, but always responds with `unknown_election`. So does a draft, whose mail is its call for
+         *     nominations.
          */
         post: operations["resendLink"];
         delete?: never;
@@ -1707,15 +1708,31 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
-        put?: never;
+        /**
+         * Get an election's nominations
+         * @description For those who run the election or meeting, the members on its roll, and nominees. It works for a draft too, and so do
+         *     members' access codes once there is a call. A nominee who is no member sends all that follows the `#` of their link as the
+         *     bearer token. Only those who run it see who supports what.
+         */
+        get: operations["getNominations"];
+        /**
+         * Call for nominations, or change the call
+         * @description For those who run the draft or the meeting, until nominations are closed. The roll must have its members. The questions that
+         *     it names cannot be put to the vote until then. A post stays in the call once somebody is nominated for it, and so do motions.
+         */
+        put: operations["callForNominations"];
         /**
          * Propose a candidate or a motion
          * @description For members until the deadline, and for those who run the election until nominations are closed. A nominee who has yet to
          *     accept is asked by mail. A member can make 20 nominations, and 60 changes or searches a minute.
          */
         post: operations["proposeNomination"];
-        delete?: never;
+        /**
+         * Call off nominations
+         * @description For those who run the election, until nominations are closed. Deletes the call and every nomination. What has been admitted
+         *     stays on the ballot.
+         */
+        delete: operations["callOffNominations"];
         options?: never;
         head?: never;
         patch?: never;
@@ -4058,7 +4075,8 @@ export interface paths {
         put?: never;
         /**
          * Export one member's data
-         * @description For administrators. Returns their entry in the member list and on every roll, and the records of mails to them.
+         * @description For administrators. Returns their entry in the member list and on every roll, the records of mails to them, and their part
+         *     in nominations.
          */
         post: operations["exportMember"];
         delete?: never;
@@ -8710,6 +8728,11 @@ export interface components {
             exported_at: string;
             /** @description Their entry in the member list. */
             member_list?: components["schemas"]["MemberItem"] & unknown;
+            /**
+             * @description The nominations in which they are the nominee, the proposer or a supporter. Omitted if there are none.
+             * @default []
+             */
+            nominations: components["schemas"]["MemberNomination"][];
             /** @description Their entries on the rolls of elections and meetings. */
             rolls: components["schemas"]["RollEntry"][];
         };
@@ -8762,6 +8785,20 @@ export interface components {
             label: string;
             /** @description Their name. */
             name: string;
+        };
+        /**
+         * MemberNomination
+         * @description One member's part in a nomination, for the export of their data.
+         */
+        MemberNomination: {
+            /** @description The id of the election or the meeting. */
+            election: string;
+            /** @description What the record says about the member, in English: that they stood, proposed it or supported it. */
+            entries: string[];
+            /** @description The candidate's name, or the motion's title. */
+            name: string;
+            /** @description Its title. */
+            title: string;
         };
         /**
          * MemberPage
@@ -16946,6 +16983,82 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getNominations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    callForNominations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NominationCall"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["NominationList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     proposeNomination: {
         parameters: {
             query?: never;
@@ -16972,6 +17085,40 @@ export interface operations {
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Nomination"];
                 };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    callOffNominations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];

@@ -19,7 +19,9 @@ function ignoreUnknown(error: unknown): void {
 const request = (id: string | undefined, email: string): Promise<void> =>
   id === undefined
     ? expectSuccess(publicApi.POST('/auth/lost-code', { body: { email } }))
-    : expectSuccess(publicApi.POST('/elections/{id}/links/resend', { params: { path: { id } }, body: { email } })).catch(ignoreUnknown);
+    : expectSuccess(publicApi.POST('/elections/{id}/links/resend', { params: { path: { id } }, body: { email } })).catch(
+        ignoreUnknown,
+      );
 
 /** Has an election's invitation sent again. */
 export default function ResendLink(props: { electionId: string; email?: string }) {

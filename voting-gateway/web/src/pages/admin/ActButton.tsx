@@ -50,7 +50,10 @@ export function Acts({ election, voted, children }: { election: Election; voted:
   );
 }
 
-export function ActButton({ act, ...look }: { act: Act | Remedy } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
+export function ActButton({
+  act,
+  ...look
+}: { act: Act | Remedy } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
   const t = useTranslations('admin.overview');
   const ask = useContext(AskContext);
   const press = ({ currentTarget }: MouseEvent): void => {

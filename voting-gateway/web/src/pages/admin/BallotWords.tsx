@@ -45,7 +45,9 @@ export function BallotWords({ ballot, onChange, below, termsOf }: BallotWordsPro
           {languages && (
             <Row label={t('translations')} field="languages">
               {languages.translations.map((texts) => (
-                <p key={texts.language}>{t('translated', { language: languageName(texts.language), count: untranslated(ballot, texts) })}</p>
+                <p key={texts.language}>
+                  {t('translated', { language: languageName(texts.language), count: untranslated(ballot, texts) })}
+                </p>
               ))}
             </Row>
           )}

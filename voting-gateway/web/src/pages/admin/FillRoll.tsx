@@ -107,7 +107,12 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
       {error && <AdminProblem error={error} />}
       {filling.isPending && <JobProgress label={t('filling')} />}
       <div>
-        <Button variant={onRoll ? 'secondary' : 'primary'} busy={filling.isPending} aria-disabled={!isReady} onClick={() => filling.mutate()}>
+        <Button
+          variant={onRoll ? 'secondary' : 'primary'}
+          busy={filling.isPending}
+          aria-disabled={!isReady}
+          onClick={() => filling.mutate()}
+        >
           {t('fill')}
         </Button>
       </div>

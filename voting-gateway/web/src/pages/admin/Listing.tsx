@@ -45,7 +45,9 @@ export function Listing({ kind, all }: ListingProps): ReactNode {
   const finished = found.filter(({ phase }) => isOver(phase)).reverse();
   return (
     <div className="stack-wide">
-      {all.length >= MIN_SEARCHED && <Field label={t(`${kind}.search`)} type="search" value={search} onChange={({ target }) => setSearch(target.value)} />}
+      {all.length >= MIN_SEARCHED && (
+        <Field label={t(`${kind}.search`)} type="search" value={search} onChange={({ target }) => setSearch(target.value)} />
+      )}
       {found.length === 0 && (
         <p className="empty" role="status">
           {t('nothingFound')}

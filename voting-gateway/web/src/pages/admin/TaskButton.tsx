@@ -68,13 +68,23 @@ export function TaskButton({ action, task, election, isMain = false }: TaskButto
   }
 }
 
-const PAGES = { check: '/edit?step=check', write: '/mail', remind: '/mail?kind=reminder', letters: '/letters', paper: '/paper', ballots: '/paper/ballots' } as const;
+const PAGES = {
+  check: '/edit?step=check',
+  write: '/mail',
+  remind: '/mail?kind=reminder',
+  letters: '/letters',
+  paper: '/paper',
+  ballots: '/paper/ballots',
+} as const;
 
 /** Lets the organiser record that the letters were posted. */
 export function LettersButton({ id, out }: { id: string; out: boolean }): ReactNode {
   const t = useTranslations('admin.tasks.deeds');
   const queries = useQueryClient();
-  const noting = useMutation({ mutationFn: () => noteLetters(id, out), onSuccess: (reach) => queries.setQueryData(reachQuery(id).queryKey, reach) });
+  const noting = useMutation({
+    mutationFn: () => noteLetters(id, out),
+    onSuccess: (reach) => queries.setQueryData(reachQuery(id).queryKey, reach),
+  });
   const note = (): void => void (noting.isPending || noting.mutate());
   return (
     <>

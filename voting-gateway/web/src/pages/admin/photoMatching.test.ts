@@ -3,7 +3,10 @@ import { inNameOrder, matchPhotos } from './photoMatching';
 
 /** Returns each file's owner, with a question mark if it was only placed in order. A name with a star has a photo. */
 function owners(files: string[], names: string[]): (string | null)[] {
-  const matches = matchPhotos(files, names.map((name) => ({ name, hasPhoto: name.endsWith('*') })));
+  const matches = matchPhotos(
+    files,
+    names.map((name) => ({ name, hasPhoto: name.endsWith('*') })),
+  );
   return matches.map(({ owner, isByName }) => (owner === null ? null : `${names[owner]}${isByName ? '' : '?'}`));
 }
 

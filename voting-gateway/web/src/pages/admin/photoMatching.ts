@@ -15,7 +15,8 @@ interface Candidate {
 const PLAIN: Record<string, string> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
 const SPELT_OUT: Record<string, string> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' };
 
-const respelt = (word: string, letters: Record<string, string>): string => [...word].map((letter) => letters[letter] ?? letter).join('');
+const respelt = (word: string, letters: Record<string, string>): string =>
+  [...word].map((letter) => letters[letter] ?? letter).join('');
 const plain = (word: string): string => respelt(word, PLAIN).normalize('NFD').replace(/\p{M}/gu, '');
 
 function wordsOf(text: string): string[] {

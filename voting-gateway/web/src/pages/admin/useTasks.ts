@@ -42,15 +42,33 @@ export function useTasks(election: Election): LiveTasks {
   const turnout = useTurnout(election);
   const { data: reach, error: reachError } = useQuery({ ...reachQuery(election.id), refetchInterval: POLL_MS });
   const { data: mails, error: mailError } = useQuery({ ...mailingsQuery(election.id), refetchInterval: POLL_MS });
-  const { data: secrecy } = useQuery({ ...secrecyQuery(election), enabled: hasTrustees(election), placeholderData: keepPreviousData });
+  const { data: secrecy } = useQuery({
+    ...secrecyQuery(election),
+    enabled: hasTrustees(election),
+    placeholderData: keepPreviousData,
+  });
   const { data: audiences } = useQuery(audiencesQuery(isChangeable(election) ? election : null));
   const hasCountedPaper = election.paper !== undefined && (election.phase === 'tallied' || election.phase === 'published');
   const { data: result } = useQuery({ ...resultsQuery(election.id), enabled: hasCountedPaper });
   const votedInAll = hasCountedPaper ? result?.total_votes : undefined;
   const called = useNominations(election);
-  if (reach === undefined || mails === undefined || called.isLoading) return { ...turnout, tasks: undefined, error: reachError ?? mailError };
-  const roll = { onRoll: reach.by_mail + reach.by_letter + reach.own_key, isWeighted: isWeighted(election), waiting: false, audiences };
+  if (reach === undefined || mails === undefined || called.isLoading)
+    return { ...turnout, tasks: undefined, error: reachError ?? mailError };
+  const roll = {
+    onRoll: reach.by_mail + reach.by_letter + reach.own_key,
+    isWeighted: isWeighted(election),
+    waiting: false,
+    audiences,
+  };
   const issues = isChangeable(election) ? publishIssues(draftFrom(election, localZone()), now, roll) : [];
-  const nominations = summaryOf(called.data, isChangeable(election) && election.contests.some(({ nominated }) => nominated), mails.can_send && reach.by_mail > 0);
-  return { ...turnout, tasks: tasksOf({ election, secrecy, nominations, ...turnout, votedInAll, reach, mails, issues, now }), error: null };
+  const nominations = summaryOf(
+    called.data,
+    isChangeable(election) && election.contests.some(({ nominated }) => nominated),
+    mails.can_send && reach.by_mail > 0,
+  );
+  return {
+    ...turnout,
+    tasks: tasksOf({ election, secrecy, nominations, ...turnout, votedInAll, reach, mails, issues, now }),
+    error: null,
+  };
 }

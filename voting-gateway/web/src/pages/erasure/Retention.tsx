@@ -48,7 +48,9 @@ function Form({ current }: { current: number | undefined }): ReactElement {
           onChange={({ target }) => setTyped(target.value)}
         />
         <div className="row">
-          <Button type="submit" variant="primary">{t('save')}</Button>
+          <Button type="submit" variant="primary">
+            {t('save')}
+          </Button>
           {current !== undefined && (
             <Button variant="quiet" busy={turningOff.isPending} onClick={() => turningOff.mutate()}>
               {t('turnOff')}

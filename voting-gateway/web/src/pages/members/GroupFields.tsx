@@ -12,7 +12,10 @@ export interface GroupCell {
 }
 
 export const cellsOf = (columns: GroupColumn[], groups: MemberGroup[]): GroupCell[] =>
-  columns.map(({ name }) => ({ column: name, text: groups.flatMap(({ column, value }) => (column === name ? [value] : [])).join('; ') }));
+  columns.map(({ name }) => ({
+    column: name,
+    text: groups.flatMap(({ column, value }) => (column === name ? [value] : [])).join('; '),
+  }));
 
 export const groupsOf = (cells: GroupCell[]): MemberGroup[] =>
   cells.flatMap(({ column, text }) => text.split(';').flatMap((value) => (value.trim() ? [{ column, value: value.trim() }] : [])));
@@ -28,10 +31,19 @@ export function GroupFields({ columns, cells, onChange }: GroupFieldsProps): Rea
   const t = useTranslations('members.form');
   const id = useId();
   return cells.flatMap((cell, at) => {
-    const set = (changes: Partial<GroupCell>): void => onChange(cells.map((other) => (other === cell ? { ...cell, ...changes } : other)));
+    const set = (changes: Partial<GroupCell>): void =>
+      onChange(cells.map((other) => (other === cell ? { ...cell, ...changes } : other)));
     const list = `${id}-${at}`;
     const heading = (
-      <Field key={`${list}-heading`} label={t('column')} placeholder={t('columnExample')} required={cell.text.trim() !== ''} autoFocus value={cell.column} onChange={({ target }) => set({ column: target.value })} />
+      <Field
+        key={`${list}-heading`}
+        label={t('column')}
+        placeholder={t('columnExample')}
+        required={cell.text.trim() !== ''}
+        autoFocus
+        value={cell.column}
+        onChange={({ target }) => set({ column: target.value })}
+      />
     );
     const values = (
       <div key={list}>

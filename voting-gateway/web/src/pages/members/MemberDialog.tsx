@@ -19,7 +19,11 @@ import { cellsOf, GroupFields, groupsOf } from './GroupFields';
 import { addMember, changeMember, type Member, refreshMembers, removeMember } from './service';
 
 /** Two fields side by side, where there is room. */
-const PAIRS = { display: 'grid', gridTemplateColumns: 'repeat(auto-fit, minmax(min(13rem, 100%), 1fr))', gap: 'var(--s12) var(--s16)' } as const;
+const PAIRS = {
+  display: 'grid',
+  gridTemplateColumns: 'repeat(auto-fit, minmax(min(13rem, 100%), 1fr))',
+  gap: 'var(--s12) var(--s16)',
+} as const;
 const FIELDS = ['number', 'name', 'email', 'postal', 'weight'] as const;
 type FieldName = (typeof FIELDS)[number];
 
@@ -48,14 +52,22 @@ export function MemberDialog({ member, onSaved, onLeave }: MemberDialogProps): R
         <Removal member={member} onRemoved={() => onSaved(undefined)} onLeave={() => setIsRemoving(false)} />
       ) : (
         <Loaded query={summary} blocks={1}>
-          {({ columns }) => <Form member={member} columns={columns} onSaved={onSaved} onRemove={() => setIsRemoving(true)} onLeave={leave} />}
+          {({ columns }) => (
+            <Form member={member} columns={columns} onSaved={onSaved} onRemove={() => setIsRemoving(true)} onLeave={leave} />
+          )}
         </Loaded>
       )}
     </Dialog>
   );
 }
 
-function Form({ member, columns, onSaved, onRemove, onLeave }: MemberDialogProps & { columns: GroupColumn[]; onRemove: () => void }): ReactElement {
+function Form({
+  member,
+  columns,
+  onSaved,
+  onRemove,
+  onLeave,
+}: MemberDialogProps & { columns: GroupColumn[]; onRemove: () => void }): ReactElement {
   const t = useTranslations('members.form');
   const words = useTranslations();
   const queries = useQueryClient();
@@ -74,7 +86,10 @@ function Form({ member, columns, onSaved, onRemove, onLeave }: MemberDialogProps
       if (!member) return addMember(label, { ...typed, groups: groupsOf(cells) });
       // Only what was changed here is applied, so that a second attempt keeps what somebody else has changed meanwhile.
       const changed = Object.entries(typed).filter(([field, value]) => value !== first.facts[field as keyof typeof typed]);
-      return changeMember(member, { ...Object.fromEntries(changed), ...(cells === first.cells ? {} : { groups: groupsOf(cells) }) });
+      return changeMember(member, {
+        ...Object.fromEntries(changed),
+        ...(cells === first.cells ? {} : { groups: groupsOf(cells) }),
+      });
     },
     onSuccess: (saved) => {
       toast(t(saved.is_new ? 'added' : saved.outdated_rolls.length > 0 ? 'savedBefore' : 'saved'));

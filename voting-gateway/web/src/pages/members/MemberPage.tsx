@@ -41,7 +41,10 @@ function Contents({ card, isForOne }: { card: Card; isForOne: boolean }): ReactE
   const [isEditing, setIsEditing] = useState(false);
   const { member } = card;
   const only = isForOne ? card.elections[0] : undefined;
-  const back = only && { to: only.is_meeting ? `/app/admin/meetings/${only.id}/door` : `/app/admin/${only.id}/voters`, label: only.title };
+  const back = only && {
+    to: only.is_meeting ? `/app/admin/meetings/${only.id}/door` : `/app/admin/${only.id}/voters`,
+    label: only.title,
+  };
   const saved = (label: string | undefined): void => {
     setIsEditing(false);
     if (label !== member?.label) navigate(label === undefined ? '/app/members' : cardPath(label, only?.id), { replace: true });

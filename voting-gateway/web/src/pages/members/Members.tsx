@@ -49,9 +49,14 @@ function List({ isAdmin, isImporting }: { isAdmin: boolean; isImporting: boolean
   const total = query.data?.total;
   const toList = (): void => navigate(LIST, { replace: true });
   const contents = (summary: MemberSummary): ReactElement => {
-    if (summary.total === 0) return isAdmin ? <ImportMembers summary={summary} onImported={toList} /> : <p className="empty">{t('empty')}</p>;
+    if (summary.total === 0)
+      return isAdmin ? <ImportMembers summary={summary} onImported={toList} /> : <p className="empty">{t('empty')}</p>;
     // A new version starts without the filters of the old one.
-    return isImporting ? <ImportMembers summary={summary} onCancel={toList} onImported={toList} /> : <MemberTable key={summary.version} summary={summary} />;
+    return isImporting ? (
+      <ImportMembers summary={summary} onCancel={toList} onImported={toList} />
+    ) : (
+      <MemberTable key={summary.version} summary={summary} />
+    );
   };
   return (
     <Page

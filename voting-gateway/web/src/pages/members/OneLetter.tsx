@@ -38,7 +38,10 @@ export default function OneLetter({ election: id, label, language }: OneLetterPr
   return (
     <>
       <div className="no-print">
-        <Page title={t('admin.letters.of', { name: to?.name || label })} back={{ to: cardPath(label, id), label: t('members.card.back') }}>
+        <Page
+          title={t('admin.letters.of', { name: to?.name || label })}
+          back={{ to: cardPath(label, id), label: t('members.card.back') }}
+        >
           <Loaded query={query}>
             {() => (
               <div className="stack">

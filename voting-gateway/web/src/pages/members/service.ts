@@ -42,7 +42,8 @@ export async function refreshMembers(queries: QueryClient): Promise<void> {
 const ifMatch = (label: string, version: string) => ({ params: { path: { label }, header: { 'If-Match': `"${version}"` } } });
 
 /** Fails if the label is taken. */
-export const addMember = (label: string, body: MemberDetails) => responseBody(api.PUT('/members/{label}', { ...ifMatch(label, 'none'), body }));
+export const addMember = (label: string, body: MemberDetails) =>
+  responseBody(api.PUT('/members/{label}', { ...ifMatch(label, 'none'), body }));
 
 /** Fails if somebody else has changed the member since they were read. */
 export function changeMember(member: Member, changes: Partial<MemberDetails>) {
@@ -51,7 +52,8 @@ export function changeMember(member: Member, changes: Partial<MemberDetails>) {
   return responseBody(api.PUT('/members/{label}', { ...ifMatch(label, version), body }));
 }
 
-export const removeMember = ({ label, version }: Member): Promise<void> => expectSuccess(api.DELETE('/members/{label}', ifMatch(label, version)));
+export const removeMember = ({ label, version }: Member): Promise<void> =>
+  expectSuccess(api.DELETE('/members/{label}', ifMatch(label, version)));
 
 /** Puts a member on a draft's roll, or asks a second organiser to add them. */
 export const addToRoll = (id: string, member: string, reason?: string) =>

@@ -16,7 +16,11 @@ export function useStageText({ stage, call }: NominationList): string {
   return hasMoreTime ? `${text} ${t('moreTime', { at: inFull(last, region) })}` : text;
 }
 
-export function CallRules({ list: { call, for_candidates: candidates, for_motions: motions } }: { list: NominationList }): ReactNode {
+export function CallRules({
+  list: { call, for_candidates: candidates, for_motions: motions },
+}: {
+  list: NominationList;
+}): ReactNode {
   return (
     <>
       {candidates && <RuleSentences kind="candidate" rules={call.rules} needed={candidates.supporters} />}

@@ -99,7 +99,11 @@ function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => voi
       </Button>
     ),
     mine.may_accept && status === 'declined' && (
-      <Button key="accept" busy={accepting.isPending} onClick={() => accepting.mutate(undefined, { onSuccess: () => navigate(edit) })}>
+      <Button
+        key="accept"
+        busy={accepting.isPending}
+        onClick={() => accepting.mutate(undefined, { onSuccess: () => navigate(edit) })}
+      >
         {t('card.standAfterAll')}
       </Button>
     ),

@@ -6,8 +6,8 @@ import { toast } from '../../ui/toasts';
 import { listPath } from './addresses';
 import { isMotion, kindOf, needsOf } from './facts';
 import { NomineePhotoInput } from './NomineePhoto';
-import { type Nomination, type NominationList, reword, useChange } from './service';
 import { Step } from './Step';
+import { type Nomination, type NominationList, reword, useChange } from './service';
 import { useWords, WordsFields } from './Words';
 
 /** A nominee's statement and photo, or a motion's new wording. */
@@ -24,7 +24,8 @@ export function Edit({ list, nomination }: { list: NominationList; nomination: N
     toast(t('said.saved'));
     navigate(listPath(list.election), { replace: true });
   };
-  const losesSupport = needed > 0 && (isMotion(nomination) ? support > 1 : support > 0 && state.words.name.trim() !== nomination.name);
+  const losesSupport =
+    needed > 0 && (isMotion(nomination) ? support > 1 : support > 0 && state.words.name.trim() !== nomination.name);
   return (
     <Step
       title={t('edit.title', { kind })}

@@ -72,7 +72,9 @@ function Loader({ access, isByLink }: { access: Access; isByLink: boolean }): Re
   return (
     <AccessContext value={access}>
       <LoadedPage query={query} title={t('title')}>
-        {(list) => (list === null || (isByLink && isForVoting(list)) ? <Redirect to={ballotPath(access.id)} replace /> : <View list={list} />)}
+        {(list) =>
+          list === null || (isByLink && isForVoting(list)) ? <Redirect to={ballotPath(access.id)} replace /> : <View list={list} />
+        }
       </LoadedPage>
     </AccessContext>
   );

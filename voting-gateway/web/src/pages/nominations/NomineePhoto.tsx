@@ -21,7 +21,13 @@ export function NomineePhoto({ nomination }: { nomination: Nomination }): ReactN
   }, [picture]);
   if (nomination.photo === undefined) return null;
   if (address === undefined) return <span style={SQUARE} />;
-  return <img src={address} alt={t('of', { name: nomination.name })} style={{ ...SQUARE, objectFit: 'cover', objectPosition: '50% 25%' }} />;
+  return (
+    <img
+      src={address}
+      alt={t('of', { name: nomination.name })}
+      style={{ ...SQUARE, objectFit: 'cover', objectPosition: '50% 25%' }}
+    />
+  );
 }
 
 /** Adds, replaces or removes the photo at once. */

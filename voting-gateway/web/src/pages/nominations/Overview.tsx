@@ -69,7 +69,13 @@ function Asked({ list, nomination, isMain }: { list: NominationList; nomination:
       <p>{proposer?.name ? t('by', { name: proposer.name, title }) : t('for', { title })}</p>
       <p>{t('consent')}</p>
       <div className="row">
-        <Button variant={isMain ? 'primary' : 'secondary'} large className="stretch" busy={accepting.isPending} onClick={() => accepting.mutate()}>
+        <Button
+          variant={isMain ? 'primary' : 'secondary'}
+          large
+          className="stretch"
+          busy={accepting.isPending}
+          onClick={() => accepting.mutate()}
+        >
           {t('accept')}
         </Button>
         <EndButton nomination={nomination} act="decline" onEnded={() => document.querySelector('h1')?.focus()} />
@@ -98,7 +104,10 @@ function PartView({ list, part, hasOthers, isMain }: PartProps): ReactNode {
   // The organiser may have entered candidates whom nobody had to propose.
   const entered = list.me?.member ? candidates.filter((name) => !nominations.some((one) => one.name === name)) : [];
   const action = t('propose.begin', { kind });
-  const facts = [seats > 1 && t('seats', { count: seats }), isOpen(list) && supporters > 0 && t('rules.supporters', { kind, count: supporters })];
+  const facts = [
+    seats > 1 && t('seats', { count: seats }),
+    isOpen(list) && supporters > 0 && t('rules.supporters', { kind, count: supporters }),
+  ];
   const isEmpty = nominations.length + entered.length === 0;
   if (isEmpty && hasOthers && !mayPropose) return null;
   return (

@@ -8,15 +8,21 @@ import { toast } from '../../ui/toasts';
 import { editPath, listPath } from './addresses';
 import { hasEnded, needsOf } from './facts';
 import { MemberSearch } from './MemberSearch';
-import { type FoundMember, type NewNomination, type NominationList, type NominationPost, propose, useChange } from './service';
 import { Step } from './Step';
+import { type FoundMember, type NewNomination, type NominationList, type NominationPost, propose, useChange } from './service';
 import { focusError, useWords, WordsFields } from './Words';
 
 type Who = 'self' | 'member' | 'outsider';
 
 const isAddress = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text.trim());
 
-export function ProposeCandidate({ list, post: { number: post, title } }: { list: NominationList; post: NominationPost }): ReactNode {
+export function ProposeCandidate({
+  list,
+  post: { number: post, title },
+}: {
+  list: NominationList;
+  post: NominationPost;
+}): ReactNode {
   const t = useTranslations('nominate');
   const [, navigate] = useLocation();
   // Fixed, so that the choices do not change while the answer to this form arrives.
@@ -27,7 +33,11 @@ export function ProposeCandidate({ list, post: { number: post, title } }: { list
   const [isTried, setIsTried] = useState(false);
   const sending = useChange((access, body: NewNomination) => propose(access, body));
   const asksName = who === 'outsider' || (who === 'self' && !list.me?.name);
-  const lacks = { member: who === 'member' && !member, name: asksName && !name.trim(), email: who === 'outsider' && !isAddress(email) };
+  const lacks = {
+    member: who === 'member' && !member,
+    name: asksName && !name.trim(),
+    email: who === 'outsider' && !isAddress(email),
+  };
   const submit = (): void => {
     setIsTried(true);
     if (Object.values(lacks).some(Boolean)) return focusError();
@@ -45,9 +55,17 @@ export function ProposeCandidate({ list, post: { number: post, title } }: { list
     });
   };
   return (
-    <Step title={t('propose.begin', { kind: 'candidate' })} lead={title} action={t(who === 'self' ? 'propose.submit.self' : 'propose.submit.other')} sending={sending} onSubmit={submit}>
+    <Step
+      title={t('propose.begin', { kind: 'candidate' })}
+      lead={title}
+      action={t(who === 'self' ? 'propose.submit.self' : 'propose.submit.other')}
+      sending={sending}
+      onSubmit={submit}
+    >
       {choices.length > 1 && <WhoField choices={choices} value={who} onChange={setWho} />}
-      {who === 'member' && <MemberSearch chosen={member} error={isTried && lacks.member ? t('search.missing') : undefined} onChoose={setMember} />}
+      {who === 'member' && (
+        <MemberSearch chosen={member} error={isTried && lacks.member ? t('search.missing') : undefined} onChoose={setMember} />
+      )}
       {asksName && (
         <Field
           label={t('words.name', { kind: 'candidate' })}

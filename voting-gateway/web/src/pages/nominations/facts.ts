@@ -4,7 +4,8 @@ import type { Nomination, NominationList, NominationNeeds } from './service';
 export const isMotion = ({ post }: Pick<Nomination, 'post'>): boolean => post === undefined;
 
 /** The value of `{kind, select, …}` in the texts. */
-export const kindOf = (nomination: Pick<Nomination, 'post'>): 'motion' | 'candidate' => (isMotion(nomination) ? 'motion' : 'candidate');
+export const kindOf = (nomination: Pick<Nomination, 'post'>): 'motion' | 'candidate' =>
+  isMotion(nomination) ? 'motion' : 'candidate';
 
 /** Whether it will not be on the ballot, unless somebody changes their mind. */
 export const hasEnded = ({ status }: Nomination): boolean => ['refused', 'declined', 'withdrawn', 'lapsed'].includes(status);

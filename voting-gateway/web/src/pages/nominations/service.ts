@@ -65,7 +65,11 @@ export const photoQuery = (access: Access, { number, photo }: Nomination) =>
     queryKey: ['nominee-photo', access.id, number, photo],
     queryFn: (): Promise<Blob> =>
       responseBody(
-        clientOf(access).GET('/elections/{id}/nominations/{number}/photo', { ...ofOne(access, number), parseAs: 'blob', cache: 'no-cache' }),
+        clientOf(access).GET('/elections/{id}/nominations/{number}/photo', {
+          ...ofOne(access, number),
+          parseAs: 'blob',
+          cache: 'no-cache',
+        }),
       ),
     staleTime: Number.POSITIVE_INFINITY,
   });

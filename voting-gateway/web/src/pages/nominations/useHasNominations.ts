@@ -8,6 +8,9 @@ import { nominationsQuery } from './service';
  */
 export function useHasNominations(id = ''): boolean | undefined {
   const account = useAccount();
-  const { data, isLoading } = useQuery({ ...nominationsQuery({ id }), enabled: account !== null && (account.election_id ?? id) === id });
+  const { data, isLoading } = useQuery({
+    ...nominationsQuery({ id }),
+    enabled: account !== null && (account.election_id ?? id) === id,
+  });
   return isLoading ? undefined : data?.announced === false;
 }

@@ -28,7 +28,9 @@ export function Ballots({ id }: { id: string }) {
           {(election) => (
             <div className="stack">
               <VoterPages election={election} page="paper" />
-              <Loaded query={query}>{({ versions }) => <Form election={election} versions={versions} chosen={chosen} onChoose={setChosen} />}</Loaded>
+              <Loaded query={query}>
+                {({ versions }) => <Form election={election} versions={versions} chosen={chosen} onChoose={setChosen} />}
+              </Loaded>
             </div>
           )}
         </ElectionFrame>

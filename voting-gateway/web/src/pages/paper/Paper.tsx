@@ -2,8 +2,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useParams } from 'wouter';
 import type { Election } from 'voting-sdk/api/types';
+import { useParams } from 'wouter';
 import { Button, ButtonLink } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';

@@ -9,8 +9,8 @@ import { tabStorage } from '../../storage';
 import { Page } from '../../ui/Page';
 import { Skeleton } from '../../ui/Skeleton';
 import { AdminProblem } from '../admin/AdminProblem';
-import { REAL_BASE } from './place';
 import { PracticeDesk } from './PracticeDesk';
+import { REAL_BASE } from './place';
 import { enterPractice } from './service';
 
 /** The practice has no passwords, so the tab keeps the key for after a sign-out. */

@@ -140,7 +140,8 @@ export const answer = async (button: Name): Promise<void> =>
 /** Opens or closes a folded section. */
 export const toggle = async (summary: Name): Promise<void> => user.click(await sees(summary, 'summary'));
 
-export const toggleMenu = async (): Promise<void> => user.click(await only('menu', () => all('.header-end .menu > summary'), isUsable));
+export const toggleMenu = async (): Promise<void> =>
+  user.click(await only('menu', () => all('.header-end .menu > summary'), isUsable));
 
 const usableField = (label: Name, within?: HTMLElement) =>
   only(`usable field “${label}”`, () => allByLabel(label, within), isUsable) as Promise<HTMLInputElement>;

@@ -4,11 +4,11 @@ import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
 import { useLocation, useParams } from 'wouter';
 import { ButtonLink } from '../../../ui/Button';
+import { ActButton } from '../ActButton';
 import { BallotWords } from '../BallotWords';
 import { isChangeable } from '../draft';
 import { NominationsLink, NominationsNotice } from '../nominations/NominationsLink';
 import { editorAddress } from '../refusal';
-import { ActButton } from '../ActButton';
 import { WithdrawalRequests, WithdrawButton } from '../Withdrawals';
 import { ElectionFrame } from './ElectionFrame';
 
@@ -36,7 +36,10 @@ function Ballot({ election }: { election: Election }): ReactNode {
         {isRunning && <WithdrawButton election={election} />}
         <NominationsLink election={election} />
       </div>
-      <BallotWords ballot={election} onChange={isChangeable(election) ? (field) => navigate(editorAddress(id, field)) : undefined} />
+      <BallotWords
+        ballot={election}
+        onChange={isChangeable(election) ? (field) => navigate(editorAddress(id, field)) : undefined}
+      />
     </div>
   );
 }

@@ -11,9 +11,9 @@ import { electionQuery } from '../../../services/elections';
 import { ButtonLink } from '../../../ui/Button';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
-import { Forbidden } from '../../Forbidden';
 import { PhaseChip } from '../../elections/PhaseChip';
 import { useErasedAt } from '../../erasure/service';
+import { Forbidden } from '../../Forbidden';
 import { PractiseButton } from '../../practice/PractiseButton';
 import { pollInterval } from '../../sealed/sealing';
 import { ActButton, Acts } from '../ActButton';
@@ -84,7 +84,11 @@ function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNo
         title={election.title}
         list={{ to: '/app/admin/elections', label: t('nav.elections') }}
         state={<PhaseChip phase={phase} />}
-        tabs={names.map((name) => ({ to: `/app/admin/${id}${TABS[name]}`, label: t(`desk.tabs.${name}`), isCurrent: name === tab }))}
+        tabs={names.map((name) => ({
+          to: `/app/admin/${id}${TABS[name]}`,
+          label: t(`desk.tabs.${name}`),
+          isCurrent: name === tab,
+        }))}
         actions={
           <>
             {!hasOwnAction && <MainAction election={election} />}

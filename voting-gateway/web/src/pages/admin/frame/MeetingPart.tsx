@@ -36,7 +36,11 @@ export default function MeetingPart({ election, meeting: id, tab, hasOwnAction, 
   return (
     <MeetingLoader id={id}>
       {(loaded) => (
-        <MeetingFrame {...loaded} tab={tab === 'messages' ? 'messages' : tab === 'ballot' ? 'agenda' : 'members'} hasOwnAction={hasOwnAction}>
+        <MeetingFrame
+          {...loaded}
+          tab={tab === 'messages' ? 'messages' : tab === 'ballot' ? 'agenda' : 'members'}
+          hasOwnAction={hasOwnAction}
+        >
           {children}
         </MeetingFrame>
       )}

@@ -1,11 +1,11 @@
 /** An election's tab Overview: its tasks, its rules and who runs it. */
 import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Redirect, useParams } from 'wouter';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
 import { isCancelled, isDraft } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
+import { Redirect, useParams } from 'wouter';
 import { HOME } from '../../../basePath';
 import { withTexts } from '../../../i18n/sections';
 import { CopyButton } from '../../../ui/CopyButton';
@@ -30,7 +30,12 @@ import { ElectionFrame } from './ElectionFrame';
 const Helpers = lazy(() => withTexts('people', () => import('../../people/Helpers')));
 
 /** Saved links may name a part that another tab has. */
-const TAB_OF_PART: Record<string, string> = { '#roll': 'voters', '#proxy-list': 'voters', '#erasure': 'result', '#public': 'result' };
+const TAB_OF_PART: Record<string, string> = {
+  '#roll': 'voters',
+  '#proxy-list': 'voters',
+  '#erasure': 'result',
+  '#public': 'result',
+};
 
 export default function OverviewTab(): ReactNode {
   const { id = '' } = useParams();

@@ -48,7 +48,10 @@ function Result({ election }: { election: Election }): ReactNode {
 
 function PublicPages({ election: { id, phase } }: { election: Election }): ReactNode {
   const t = useTranslations('admin.overview');
-  const loading = useMutation({ mutationFn: () => getBundle(id), onSuccess: (bundle) => saveFile(bundle, `election-${id}.bundle`) });
+  const loading = useMutation({
+    mutationFn: () => getBundle(id),
+    onSuccess: (bundle) => saveFile(bundle, `election-${id}.bundle`),
+  });
   return (
     <section className="card stack" aria-labelledby="public">
       <h2 id="public" className="h3">

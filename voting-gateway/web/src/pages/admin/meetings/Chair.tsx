@@ -45,11 +45,21 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   );
   if (phase !== 'open') {
     return (
-      <MeetingFrame meeting={meeting} election={election} isLost={isLost} tab="agenda" hasOwnAction={isDraft(phase) && meeting.roll.voters === 0}>
+      <MeetingFrame
+        meeting={meeting}
+        election={election}
+        isLost={isLost}
+        tab="agenda"
+        hasOwnAction={isDraft(phase) && meeting.roll.voters === 0}
+      >
         {notices}
         <div className="two-columns">
           <div className="stack-wide">
-            {isOver(phase) ? <Afterwards meeting={meeting} election={election} /> : <Beforehand meeting={meeting} election={election} />}
+            {isOver(phase) ? (
+              <Afterwards meeting={meeting} election={election} />
+            ) : (
+              <Beforehand meeting={meeting} election={election} />
+            )}
           </div>
           {aside}
         </div>

@@ -144,7 +144,12 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     <div className="stack-wide">
       <LeaveGuard active={!isSame(draft, first)} />
       {missing.length > 0 && (
-        <IssueList title={t('missing')} issues={missing} current="questions" onFix={(_, field) => field && unlessUploading(() => opened.show(field))} />
+        <IssueList
+          title={t('missing')}
+          issues={missing}
+          current="questions"
+          onFix={(_, field) => field && unlessUploading(() => opened.show(field))}
+        />
       )}
       <InMeeting value={true}>
         <HasCastingVote value={meeting.rules?.casting_vote ?? false}>

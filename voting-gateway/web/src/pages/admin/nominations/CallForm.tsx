@@ -71,7 +71,8 @@ function Form({ election, stored, ballots, opens, onLeave }: FormProps): ReactNo
   const saving = useMutation({ mutationFn: () => saveCall(access, callToApi(draft, zone)).then(refresh), onSuccess: onLeave });
   const change = (changes: Partial<CallDraft>): void => setDraft({ ...draft, ...changes });
   const issues = callIssues(draft, zone, Date.now());
-  const errorOf = (issue: (typeof issues)[number]) => (isTried && issues.includes(issue) ? t(`nominations.call.issues.${issue}`) : undefined);
+  const errorOf = (issue: (typeof issues)[number]) =>
+    isTried && issues.includes(issue) ? t(`nominations.call.issues.${issue}`) : undefined;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setIsTried(true);
@@ -87,10 +88,18 @@ function Form({ election, stored, ballots, opens, onLeave }: FormProps): ReactNo
         <h2 className="h3">{t('nominations.call.title')}</h2>
         <div className="pairs">
           <Subjects questions={questionsOf(ballots)} draft={draft} error={errorOf('subject')} onChange={change} />
-          <MomentField label={t('nominations.call.deadline')} moment={deadline} zone={zone} error={errorOf('deadline')} onChange={(deadline) => change({ deadline })} />
+          <MomentField
+            label={t('nominations.call.deadline')}
+            moment={deadline}
+            zone={zone}
+            error={errorOf('deadline')}
+            onChange={(deadline) => change({ deadline })}
+          />
         </div>
         {opens && last && Date.parse(last) > Date.parse(opens) && (
-          <Notice tone="warning">{t('nominations.call.late', { meeting: String(!!election.meeting), at: inFull(opens, region) })}</Notice>
+          <Notice tone="warning">
+            {t('nominations.call.late', { meeting: String(!!election.meeting), at: inFull(opens, region) })}
+          </Notice>
         )}
         <div>
           <Fold title={t('nominations.call.rules')} isUsed={errorOf('supportDeadline') !== undefined}>
@@ -166,11 +175,27 @@ function Extras({ draft, zone, error, onChange }: PartProps & { zone: string }):
   const hasBoth = motions && posts.length > 0;
   return (
     <div className="stack">
-      <CheckField label={t('moreTime')} checked={supportDeadline !== null} onChange={(has) => onChange({ supportDeadline: has ? deadline : null })} />
+      <CheckField
+        label={t('moreTime')}
+        checked={supportDeadline !== null}
+        onChange={(has) => onChange({ supportDeadline: has ? deadline : null })}
+      />
       {supportDeadline && (
-        <MomentField label={t('supportDeadline')} moment={supportDeadline} zone={zone} error={error} onChange={(supportDeadline) => onChange({ supportDeadline })} />
+        <MomentField
+          label={t('supportDeadline')}
+          moment={supportDeadline}
+          zone={zone}
+          error={error}
+          onChange={(supportDeadline) => onChange({ supportDeadline })}
+        />
       )}
-      {hasBoth && <CheckField label={t('ownRules')} checked={motionRules !== null} onChange={(has) => onChange({ motionRules: has ? {} : null })} />}
+      {hasBoth && (
+        <CheckField
+          label={t('ownRules')}
+          checked={motionRules !== null}
+          onChange={(has) => onChange({ motionRules: has ? {} : null })}
+        />
+      )}
       {hasBoth && motionRules && (
         <fieldset className="card">
           <legend className="field-legend">{t('motionRules')}</legend>

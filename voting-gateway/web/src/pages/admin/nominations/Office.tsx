@@ -18,7 +18,11 @@ const POLL_MS = 10_000;
 export default function Office(): ReactNode {
   const { id = '' } = useParams();
   const access = useMemo(() => ({ id }), [id]);
-  const query = useQuery({ ...nominationsQuery(access), refetchInterval: ({ state }) => (state.data ? POLL_MS : false), staleTime: 0 });
+  const query = useQuery({
+    ...nominationsQuery(access),
+    refetchInterval: ({ state }) => (state.data ? POLL_MS : false),
+    staleTime: 0,
+  });
   return (
     <ElectionFrame id={id} tab="ballot" hasOwnAction={query.data?.stage !== 'closed'} servesMeetings>
       {(election) => (
@@ -39,7 +43,8 @@ function Body({ election, list }: { election: Election; list: NominationList | n
   };
   // A meeting has one call for all its votes.
   if (election.meeting && election.meeting !== election.id) return <Redirect to={officePath(election.meeting)} replace />;
-  if (list === null) return canCall(election) ? <CallForm election={election} onLeave={leave} /> : <p className="empty">{t('tooLate')}</p>;
+  if (list === null)
+    return canCall(election) ? <CallForm election={election} onLeave={leave} /> : <p className="empty">{t('tooLate')}</p>;
   if (isChanging && list.stage !== 'closed') return <CallForm election={election} stored={list.call} onLeave={leave} />;
   return <Progress list={list} onChange={() => setIsChanging(true)} />;
 }

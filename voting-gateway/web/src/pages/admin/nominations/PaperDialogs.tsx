@@ -41,7 +41,8 @@ export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
     const nomination = made ?? (await propose(access, { post, ...subject, proposer: proposer?.label ?? '' }));
     setMade(nomination);
     motion.forget();
-    if (isPost && hasAccepted && nomination.status === 'proposed') await consent(access, nomination.number, { accepted: true, on_paper: true });
+    if (isPost && hasAccepted && nomination.status === 'proposed')
+      await consent(access, nomination.number, { accepted: true, on_paper: true });
   };
   const isReady = (): boolean => {
     setIsTried(true);
@@ -58,12 +59,21 @@ export function PaperNomination({ list, onLeave }: DialogProps): ReactNode {
         />
       )}
       {isPost && list.call.rules?.outsiders && (
-        <CheckField label={t('outsider')} checked={outsider !== null} onChange={(is) => setOutsider(is ? { name: '', email: '' } : null)} />
+        <CheckField
+          label={t('outsider')}
+          checked={outsider !== null}
+          onChange={(is) => setOutsider(is ? { name: '', email: '' } : null)}
+        />
       )}
       {isPost && !outsider && <Picker id={list.election} label={t('nominee')} value={nominee} onChange={setNominee} />}
       {isPost && outsider && (
         <>
-          <Field label={t('nominee')} autoComplete="off" value={outsider.name} onChange={({ target }) => setOutsider({ ...outsider, name: target.value })} />
+          <Field
+            label={t('nominee')}
+            autoComplete="off"
+            value={outsider.name}
+            onChange={({ target }) => setOutsider({ ...outsider, name: target.value })}
+          />
           <Field
             label={t('email')}
             type="email"

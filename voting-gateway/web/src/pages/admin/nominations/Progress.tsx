@@ -112,9 +112,14 @@ function Steps({ list, onChange }: ProgressProps): ReactNode {
 function Delivery({ id, mailing, at }: { id: string; mailing: number; at: string }): ReactNode {
   const t = useTranslations('nominations.mail');
   const region = useRegion();
-  const { data } = useQuery({ ...unsentQuery(id, mailing), refetchInterval: ({ state }) => state.data?.mailing.state === 'going' && POLL_MS });
+  const { data } = useQuery({
+    ...unsentQuery(id, mailing),
+    refetchInterval: ({ state }) => state.data?.mailing.state === 'going' && POLL_MS,
+  });
   const { sent = 0, waiting = 0, refused = 0 } = data?.mailing.counts ?? {};
-  const counts = data ? [t('sent', { count: sent }), waiting > 0 && t('waiting', { count: waiting }), refused > 0 && t('refused', { count: refused })] : [];
+  const counts = data
+    ? [t('sent', { count: sent }), waiting > 0 && t('waiting', { count: waiting }), refused > 0 && t('refused', { count: refused })]
+    : [];
   return <p className="muted">{[t('at', { at: formatDateTime(at, region) }), ...counts].filter(Boolean).join(' ')}</p>;
 }
 
@@ -160,7 +165,9 @@ function PartRows({ list, part }: { list: NominationList; part: Part }): ReactNo
         </h2>
         {post && <p className="small muted">{t('nominations.close.post', { count: post.candidates.length, seats: post.seats })}</p>}
       </div>
-      {outcome && outcome !== 'contested' && outcome !== 'must-extend' && <p>{t(`nominate.outcomes.${outcome}`, { meeting: String(list.meeting) })}</p>}
+      {outcome && outcome !== 'contested' && outcome !== 'must-extend' && (
+        <p>{t(`nominate.outcomes.${outcome}`, { meeting: String(list.meeting) })}</p>
+      )}
       {entered.length > 0 && <p>{t('nominate.entered', { names: formatList(entered, region) })}</p>}
       {nominations.length > 0 ? (
         <ul className="rows">

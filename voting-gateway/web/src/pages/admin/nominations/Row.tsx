@@ -55,7 +55,12 @@ export function Row({ list, nomination }: RowProps): ReactNode {
       </div>
       <div className="row">
         {isRunning && canAdmit && (
-          <Button variant={isNext ? 'primary' : 'secondary'} aria-label={`${t('admit')}: ${name}`} busy={admitting.isPending} onClick={() => admitting.mutate()}>
+          <Button
+            variant={isNext ? 'primary' : 'secondary'}
+            aria-label={`${t('admit')}: ${name}`}
+            busy={admitting.isPending}
+            onClick={() => admitting.mutate()}
+          >
             {t('admit')}
           </Button>
         )}
@@ -89,7 +94,8 @@ function State({ list, nomination }: RowProps): ReactNode {
   const { status, support: count, text, photo } = nomination;
   const isWaiting = status === 'proposed' || status === 'collecting';
   const needed = needsOf(list, nomination).supporters;
-  const lacks = isWaiting || status === 'lapsed' ? lacksOf(list, nomination).map((lack) => t(`lacks.${lack}`, { count, needed })) : [];
+  const lacks =
+    isWaiting || status === 'lapsed' ? lacksOf(list, nomination).map((lack) => t(`lacks.${lack}`, { count, needed })) : [];
   // Neither is required, but the office may want to ask for them before the ballot is fixed.
   const isBare = !isMotion(nomination) && (status === 'ready' || status === 'admitted') && list.stage !== 'closed';
   const extra = isBare && (!text || !photo) && t(`without.${text ? 'photo' : photo ? 'statement' : 'both'}`);
@@ -160,7 +166,12 @@ function Facts({ list, nomination }: RowProps): ReactNode {
                 <li key={`${one.label} ${one.at}`}>
                   {words(one)} {one.uncounted && <b>{t(`uncounted.${one.uncounted}`)}</b>}{' '}
                   {isChangeable && one.on_paper && one.label !== undefined && (
-                    <button type="button" className="link-button" aria-label={`${t('remove')}: ${nameOf(one)}`} onClick={() => removing.mutate(one.label)}>
+                    <button
+                      type="button"
+                      className="link-button"
+                      aria-label={`${t('remove')}: ${nameOf(one)}`}
+                      onClick={() => removing.mutate(one.label)}
+                    >
                       {t('remove')}
                     </button>
                   )}
@@ -189,7 +200,9 @@ function Records({ list, nomination }: RowProps): ReactNode {
         <ChangeDialog
           title={t(`${act}.ask`, { name })}
           action={t(`${act}.action`)}
-          run={(access) => (act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: act === 'accept', on_paper: true }))}
+          run={(access) =>
+            act === 'withdraw' ? withdraw(access, number) : consent(access, number, { accepted: act === 'accept', on_paper: true })
+          }
           focusId={focusId}
           onLeave={leave}
         >
@@ -203,10 +216,14 @@ function Records({ list, nomination }: RowProps): ReactNode {
       <div className="row small">
         {(status === 'proposed' || status === 'declined') && confirmed('accept')}
         {isLive && status !== 'admitted' && needsOf(list, nomination).supporters > 0 && (
-          <Opener label={t('addSupporter')}>{(leave) => <PaperSupporter list={list} nomination={nomination} focusId={focusId} onLeave={leave} />}</Opener>
+          <Opener label={t('addSupporter')}>
+            {(leave) => <PaperSupporter list={list} nomination={nomination} focusId={focusId} onLeave={leave} />}
+          </Opener>
         )}
         {isLive && (kind === 'candidate' || status !== 'admitted') && (
-          <Opener label={t('edit', { kind })}>{(leave) => <PaperWords list={list} nomination={nomination} focusId={focusId} onLeave={leave} />}</Opener>
+          <Opener label={t('edit', { kind })}>
+            {(leave) => <PaperWords list={list} nomination={nomination} focusId={focusId} onLeave={leave} />}
+          </Opener>
         )}
         {isLive && kind === 'candidate' && confirmed('decline')}
         {isLive && status !== 'admitted' && confirmed('withdraw')}

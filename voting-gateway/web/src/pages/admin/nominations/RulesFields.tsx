@@ -25,7 +25,12 @@ const supportOf = ({ supporters = 0, supporter_share: share }: NominationRules):
   share ? 'share' : supporters === 0 ? 'none' : supporters === 2 ? 'seconder' : 'number';
 
 const PRESETS: Record<Support, NominationRules> = {
-  none: { may_support: undefined, supporters_differ_in: undefined, candidates_may_support: undefined, exclusive_support: undefined },
+  none: {
+    may_support: undefined,
+    supporters_differ_in: undefined,
+    candidates_may_support: undefined,
+    exclusive_support: undefined,
+  },
   seconder: { supporters: 2 },
   number: { supporters: 5 },
   share: { supporter_share: { numerator: 1, denominator: 20 } },
@@ -41,7 +46,11 @@ export function RulesFields({ kind, rules, onChange }: RulesProps): ReactNode {
   const groups = (field: 'may_propose' | 'may_stand' | 'may_support'): ReactNode =>
     columns.length > 0 && (
       <Fold title={t(`groups.${field}`)} isUsed={rules[field] !== undefined}>
-        <GroupPicker columns={columns} chosen={rules[field] ?? []} onChange={(chosen) => change({ [field]: chosen.length > 0 ? chosen : undefined })} />
+        <GroupPicker
+          columns={columns}
+          chosen={rules[field] ?? []}
+          onChange={(chosen) => change({ [field]: chosen.length > 0 ? chosen : undefined })}
+        />
       </Fold>
     );
   return (
@@ -56,11 +65,20 @@ export function RulesFields({ kind, rules, onChange }: RulesProps): ReactNode {
         }}
       />
       {support === 'number' && (
-        <NumberField label={t('supporters')} value={rules.supporters ?? null} max={MAX_SUPPORTERS} onChange={(count) => change({ supporters: count ?? undefined })} />
+        <NumberField
+          label={t('supporters')}
+          value={rules.supporters ?? null}
+          max={MAX_SUPPORTERS}
+          onChange={(count) => change({ supporters: count ?? undefined })}
+        />
       )}
-      {rules.supporter_share && <ShareFields share={rules.supporter_share} onChange={(share) => change({ supporter_share: share })} />}
+      {rules.supporter_share && (
+        <ShareFields share={rules.supporter_share} onChange={(share) => change({ supporter_share: share })} />
+      )}
       {support !== 'none' && <SupportFields kind={kind} rules={rules} columns={columns} onChange={change} />}
-      {isPost && <CheckField label={t('outsiders')} checked={rules.outsiders ?? false} onChange={(outsiders) => change({ outsiders })} />}
+      {isPost && (
+        <CheckField label={t('outsiders')} checked={rules.outsiders ?? false} onChange={(outsiders) => change({ outsiders })} />
+      )}
       <NumberField
         label={t('words', { kind })}
         value={rules.word_limit ?? null}
@@ -111,9 +129,17 @@ function SupportFields({ kind, rules, columns, onChange }: RulesProps & { column
   return (
     <>
       <div>
-        <CheckField label={t('exclusive', { kind })} checked={rules.exclusive_support ?? false} onChange={(is) => onChange({ exclusive_support: is })} />
+        <CheckField
+          label={t('exclusive', { kind })}
+          checked={rules.exclusive_support ?? false}
+          onChange={(is) => onChange({ exclusive_support: is })}
+        />
         {kind === 'candidate' && (
-          <CheckField label={t('candidates')} checked={rules.candidates_may_support ?? true} onChange={(may) => onChange({ candidates_may_support: may })} />
+          <CheckField
+            label={t('candidates')}
+            checked={rules.candidates_may_support ?? true}
+            onChange={(may) => onChange({ candidates_may_support: may })}
+          />
         )}
       </div>
       {columns.length > 0 && (

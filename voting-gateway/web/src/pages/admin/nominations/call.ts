@@ -26,13 +26,16 @@ export interface Question {
   isMarked: boolean;
 }
 
-export const isSamePost = (one: CalledPost, other: CalledPost): boolean => one.vote === other.vote && one.question === other.question;
+export const isSamePost = (one: CalledPost, other: CalledPost): boolean =>
+  one.vote === other.vote && one.question === other.question;
 
 export const questionsOf = (ballots: readonly Election[]): Question[] =>
   ballots.flatMap(({ id, meeting, contests }) =>
     contests.flatMap((contest, question) => {
       const isForPeople = !contest.motion && (contest.nominated || ['candidate', 'option'].includes(nounOf(contest)));
-      return isForPeople ? [{ post: { vote: meeting && id, question }, title: contest.title, isMarked: contest.nominated === true }] : [];
+      return isForPeople
+        ? [{ post: { vote: meeting && id, question }, title: contest.title, isMarked: contest.nominated === true }]
+        : [];
     }),
   );
 
@@ -53,7 +56,15 @@ export function newCall(ballots: readonly Election[], opens: string | undefined,
   const isMeeting = ballots.every(({ meeting }) => meeting);
   const posts = (marked.length > 0 || keepsPlace || isMeeting ? marked : questions).map(({ post }) => post);
   const motions = keepsPlace || posts.length === 0;
-  return { deadline: usualDeadline(opens, zone, now), supportDeadline: null, message: '', posts, motions, rules: {}, motionRules: null };
+  return {
+    deadline: usualDeadline(opens, zone, now),
+    supportDeadline: null,
+    message: '',
+    posts,
+    motions,
+    rules: {},
+    motionRules: null,
+  };
 }
 
 export const callFrom = (call: NominationCall): CallDraft => ({

@@ -14,7 +14,8 @@ export const saveCall = (access: Access, body: NominationCall): Promise<Nominati
 
 export const callOff = (access: Access): Promise<void> => expectSuccess(api.DELETE('/elections/{id}/nominations', ofList(access)));
 
-export const mailCall = (access: Access): Promise<NominationList> => responseBody(api.POST('/elections/{id}/nominations/mail', ofList(access)));
+export const mailCall = (access: Access): Promise<NominationList> =>
+  responseBody(api.POST('/elections/{id}/nominations/mail', ofList(access)));
 
 export const closeNominations = (access: Access, early: boolean): Promise<NominationList> =>
   responseBody(api.POST('/elections/{id}/nominations/close', { ...ofList(access), body: { early } }));
@@ -24,7 +25,9 @@ export const getRecord = (access: Access): Promise<Schemas['NominationRecord']> 
 
 /** Decides on the nomination as it is shown. If it has changed since, that is refused. */
 export const decide = (access: Access, { number, revision }: Nomination, admitted: boolean, reason?: string): Promise<Nomination> =>
-  responseBody(api.POST('/elections/{id}/nominations/{number}/decision', { ...ofOne(access, number), body: { admitted, reason, revision } }));
+  responseBody(
+    api.POST('/elections/{id}/nominations/{number}/decision', { ...ofOne(access, number), body: { admitted, reason, revision } }),
+  );
 
 export const getNomineeLink = (access: Access, number: number): Promise<Schemas['NomineeLink']> =>
   responseBody(api.POST('/elections/{id}/nominations/{number}/link', ofOne(access, number)));
@@ -33,7 +36,9 @@ async function getLetters(id: string): Promise<Letter[]> {
   const all: Letter[] = [];
   let after: string | undefined;
   do {
-    const { letters, next } = await responseBody(api.GET('/elections/{id}/nominations/letters', { params: { path: { id }, query: { after } } }));
+    const { letters, next } = await responseBody(
+      api.GET('/elections/{id}/nominations/letters', { params: { path: { id }, query: { after } } }),
+    );
     all.push(...letters);
     after = next;
   } while (after !== undefined);

@@ -43,5 +43,9 @@ export function summaryOf(list: NominationList | null | undefined, isWanted: boo
   if (stage === 'closed') return { step: 'closed', count: countOf('admitted') };
   if (countOf('ready') > 0) return { step: 'decide', count: countOf('ready') };
   const isUnsent = stage === 'proposing' && canMail && list.mailed_at === undefined;
-  return { step: stage === 'deciding' ? 'close' : isUnsent ? 'send' : 'wait', count: nominations.length, at: call.support_deadline ?? call.deadline };
+  return {
+    step: stage === 'deciding' ? 'close' : isUnsent ? 'send' : 'wait',
+    count: nominations.length,
+    at: call.support_deadline ?? call.deadline,
+  };
 }

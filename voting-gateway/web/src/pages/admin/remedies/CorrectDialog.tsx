@@ -100,6 +100,9 @@ function Subjects({ meeting, ...select }: { meeting: string; value: string; onCh
   const t = useTranslations('remedies.correct');
   const { data } = useQuery(meetingQuery(meeting));
   const votes = data?.votes.filter(({ phase }) => phase === 'draft' || phase === 'open') ?? [];
-  const options = [{ value: meeting, label: t('meeting') }, ...votes.map(({ id, title }) => ({ value: id, label: startOf(title) }))];
+  const options = [
+    { value: meeting, label: t('meeting') },
+    ...votes.map(({ id, title }) => ({ value: id, label: startOf(title) })),
+  ];
   return <SelectField label={t('subject')} options={options} {...select} />;
 }

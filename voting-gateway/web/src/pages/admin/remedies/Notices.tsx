@@ -76,7 +76,9 @@ function Tell({ id, news, since = 0 }: { id: string; news: News; since?: number 
   const queries = useQueryClient();
   const { data } = useQuery(mailingsQuery(id));
   const [isAsking, setAsking] = useState(false);
-  const told = data?.mailings.find(({ tells, state, created_at: at }) => tells === news && state !== 'stopped' && Date.parse(at) >= since);
+  const told = data?.mailings.find(
+    ({ tells, state, created_at: at }) => tells === news && state !== 'stopped' && Date.parse(at) >= since,
+  );
   const refresh = (): void => void queries.invalidateQueries({ queryKey: ['mailings', id] });
   const leave = (): void => setAsking(false);
   return (

@@ -49,7 +49,9 @@ export default function AllPhotos({ options, onUpdate }: AllPhotosProps): ReactN
   const apply = (next: Batch, keys: (string | null)[]): void => {
     setBatch(next);
     const photoOf = (key: string) => next.uploads.find(({ owner }) => owner === key)?.sha256 ?? next.before.get(key) ?? null;
-    onUpdate((now) => ({ options: now.options.map((one) => (keys.includes(one.key) ? { ...one, photo: photoOf(one.key) } : one)) }));
+    onUpdate((now) => ({
+      options: now.options.map((one) => (keys.includes(one.key) ? { ...one, photo: photoOf(one.key) } : one)),
+    }));
   };
   const sending = useMutation({
     mutationFn: (files: File[]) => uploadEach(files, setNumber),
@@ -57,16 +59,26 @@ export default function AllPhotos({ options, onUpdate }: AllPhotosProps): ReactN
       const uploads = withOwners(stored, latest.current);
       const good = uploads.filter(({ sha256 }) => sha256 !== null);
       const [byName, left] = [good.filter(({ isByName }) => isByName).length, good.filter(({ owner }) => owner === null).length];
-      const counts = [['byName', byName], ['inOrder', good.length - byName - left], ['left', left]] as const;
+      const counts = [
+        ['byName', byName],
+        ['inOrder', good.length - byName - left],
+        ['left', left],
+      ] as const;
       const outcome = counts.flatMap(([how, count]) => (count > 0 ? [t(how, { count })] : [])).join(' ');
       const before = new Map(latest.current.map(({ key, photo }) => [key, photo]));
-      apply({ uploads, before, outcome }, uploads.map(({ owner }) => owner));
+      apply(
+        { uploads, before, outcome },
+        uploads.map(({ owner }) => owner),
+      );
     },
   });
   /** The photo that the new owner had from this batch goes to the old owner, so that one choice mends a swap. */
   const give = (from: Batch, given: Upload, owner: string | null): void => {
     const swapped = (one: Upload): Upload => (owner !== null && one.owner === owner ? { ...one, owner: given.owner } : one);
-    apply({ ...from, uploads: from.uploads.map((one) => (one === given ? { ...one, owner } : swapped(one))) }, [given.owner, owner]);
+    apply({ ...from, uploads: from.uploads.map((one) => (one === given ? { ...one, owner } : swapped(one))) }, [
+      given.owner,
+      owner,
+    ]);
   };
   const close = (): void => {
     setBatch(undefined);

@@ -68,7 +68,11 @@ function QuestionAudience({ counted, isWanted, ...props }: QuestionAudienceProps
   };
   const issues = counted && roll.onRoll > 0 ? audienceIssues(state.draft, [counted]) : [];
   return (
-    <section id={contestField(place, 'audience')} className={isOpen ? 'check-line stack' : 'check-line spread'} aria-labelledby={heading}>
+    <section
+      id={contestField(place, 'audience')}
+      className={isOpen ? 'check-line stack' : 'check-line spread'}
+      aria-labelledby={heading}
+    >
       <div className="audience-words" aria-live="polite">
         <h2 id={heading} className="check-step check-words">
           {place + 1}. {question.title}

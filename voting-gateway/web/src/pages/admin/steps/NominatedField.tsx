@@ -19,7 +19,18 @@ export function NominatedField({ question, onChange }: QuestionFieldsProps): Rea
   const subject = isMotion ? 'motions' : 'candidates';
   const change = (isOn: boolean): void => {
     const answers = isMotion ? asKind(question, 'formalMotion').answers : question.answers;
-    onChange({ isNominated: isOn, answers, ...(isOn && (isMotion ? { text: '', attachments: [] } : { options: options.filter(isWritten) })) });
+    onChange({
+      isNominated: isOn,
+      answers,
+      ...(isOn && (isMotion ? { text: '', attachments: [] } : { options: options.filter(isWritten) })),
+    });
   };
-  return <CheckField label={t(`${subject}.label`)} hint={isNominated ? t(`${subject}.hint`) : undefined} checked={isNominated} onChange={change} />;
+  return (
+    <CheckField
+      label={t(`${subject}.label`)}
+      hint={isNominated ? t(`${subject}.hint`) : undefined}
+      checked={isNominated}
+      onChange={change}
+    />
+  );
 }

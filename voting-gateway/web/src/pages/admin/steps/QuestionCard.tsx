@@ -11,8 +11,8 @@ import { asMethod, contestOf } from '../draft';
 import { contestField } from '../fieldPath';
 import { SelectField } from '../fields';
 import { useErrorOf } from '../IssueList';
-import { type Kind, KINDS, type QuestionDraft } from '../model';
 import { MoveButtons } from '../MoveButtons';
+import { KINDS, type Kind, type QuestionDraft } from '../model';
 import { nounOf } from '../nouns';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
@@ -40,7 +40,19 @@ interface QuestionCardProps {
   children: ReactNode;
 }
 
-export function QuestionCard({ question, place, count, issues, preview, onUpdate, onAudience, onDuplicate, onMove, onRemove, children }: QuestionCardProps) {
+export function QuestionCard({
+  question,
+  place,
+  count,
+  issues,
+  preview,
+  onUpdate,
+  onAudience,
+  onDuplicate,
+  onMove,
+  onRemove,
+  children,
+}: QuestionCardProps) {
   const t = useTranslations('admin');
   const id = useId();
   const number = place + 1;

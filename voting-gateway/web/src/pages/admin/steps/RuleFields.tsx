@@ -3,9 +3,9 @@ import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from 'voting-sdk/api/enums';
 import { factsOf, formOf } from 'voting-sdk/ballot/form';
-import { CheckField, Fold, NumberField, SelectField } from '../fields';
 import { canShuffle, placesOf, tiesOf } from '../draft';
 import { contestField } from '../fieldPath';
+import { CheckField, Fold, NumberField, SelectField } from '../fields';
 import { EDITABLE, marksEachSeat, RANKED_BY, usualMax } from '../kinds';
 import { maxSeats, supportedRules } from '../methods';
 import { SettingFields } from '../SettingFields';
@@ -116,7 +116,12 @@ function LimitFields({ question, place, errorOf, onChange }: QuestionFieldsProps
           />
         </>
       )}
-      <CheckField id={contestField(place, 'allow_blank')} label={t('blank')} checked={question.allowBlank} onChange={(allowBlank) => onChange({ allowBlank })} />
+      <CheckField
+        id={contestField(place, 'allow_blank')}
+        label={t('blank')}
+        checked={question.allowBlank}
+        onChange={(allowBlank) => onChange({ allowBlank })}
+      />
       {canShuffle(question) && (
         <SelectField
           label={t('order')}
@@ -162,7 +167,9 @@ function TieFields({ question, place, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
   const takes = supportedRules(question.method);
   const hasCastingVote = useContext(HasCastingVote);
-  const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => (takes.ties || rule !== 'fail') && !(question.isNominated && rule === 'listed'));
+  const rules = ([...TIE_RULES, 'listed'] as const).filter(
+    (rule) => (takes.ties || rule !== 'fail') && !(question.isNominated && rule === 'listed'),
+  );
   const ties = rules.find((rule) => rule === tiesOf(question)) ?? 'lot';
   return (
     <>
@@ -174,7 +181,12 @@ function TieFields({ question, place, onChange }: QuestionFieldsProps) {
         options={rules.map((value) => ({ value, label: t(`tieRules.${value}`) }))}
         onChange={(chosen) => onChange({ ties: chosen })}
       />
-      <SettingFields method={question.method} onPaper={false} settings={question.settings} onChange={(settings) => onChange({ settings })} />
+      <SettingFields
+        method={question.method}
+        onPaper={false}
+        settings={question.settings}
+        onChange={(settings) => onChange({ settings })}
+      />
     </>
   );
 }

@@ -9,4 +9,9 @@ export type TodayItem = Schemas['TodayItem'];
 const POLL_MS = 30_000;
 
 /** Every visit asks again, because the organiser usually comes back from dealing with an item. */
-export const todayQuery = queryOptions({ queryKey: ['today'], queryFn: () => responseBody(api.GET('/today')), staleTime: 0, refetchInterval: POLL_MS });
+export const todayQuery = queryOptions({
+  queryKey: ['today'],
+  queryFn: () => responseBody(api.GET('/today')),
+  staleTime: 0,
+  refetchInterval: POLL_MS,
+});

@@ -16,7 +16,11 @@ export function Choices({ contest, place }: { contest: CurrentContest; place: nu
   const t = useTranslations();
   const { options, presentations, motion } = contest;
   if (options.length === 0) {
-    return <p className="muted">{t(contest.nominated ? `admin.nominations.editor.${motion ? 'motions' : 'candidates'}.none` : 'admin.words.missing')}</p>;
+    return (
+      <p className="muted">
+        {t(contest.nominated ? `admin.nominations.editor.${motion ? 'motions' : 'candidates'}.none` : 'admin.words.missing')}
+      </p>
+    );
   }
   const hasProse = presentations?.some(({ statement }) => statement) || options.some(({ description }) => description);
   const layout = hasProse ? '' : presentations?.length ? ' words-grid' : ' words-line';
@@ -25,7 +29,11 @@ export function Choices({ contest, place }: { contest: CurrentContest; place: nu
       {options.map((_, option) => (
         <Choice key={option} contest={contest} place={place} option={option} />
       ))}
-      {motion ? <li className="option-name">{t('vote.abstain')}</li> : contest.allow_blank && <li className="muted">{t('vote.blank')}</li>}
+      {motion ? (
+        <li className="option-name">{t('vote.abstain')}</li>
+      ) : (
+        contest.allow_blank && <li className="muted">{t('vote.blank')}</li>
+      )}
     </ul>
   );
 }

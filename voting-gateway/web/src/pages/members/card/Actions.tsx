@@ -48,7 +48,12 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
     onSuccess: ({ email = '' }) => toast(t('sent', { email })),
     onSettled,
   });
-  const showing = useMutation({ mutationFn: () => handOutLink(election, label), onSuccess: () => setStep('code'), onSettled, gcTime: 0 });
+  const showing = useMutation({
+    mutationFn: () => handOutLink(election, label),
+    onSuccess: () => setStep('code'),
+    onSettled,
+    gcTime: 0,
+  });
   // A step replaces the button that opened it, so the focus goes into the step, and back to that button.
   useEffect(() => {
     const target = step ? 'input, button' : last.current && `[name=${last.current}]`;
@@ -114,7 +119,11 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
   );
 }
 
-function Replace({ election, voter: { label, name }, onLeave }: Pick<ActionsProps, 'election' | 'voter'> & { onLeave: () => void }): ReactElement {
+function Replace({
+  election,
+  voter: { label, name },
+  onLeave,
+}: Pick<ActionsProps, 'election' | 'voter'> & { onLeave: () => void }): ReactElement {
   const t = useTranslations('members.card.replace');
   const queries = useQueryClient();
   const replacing = useMutation({

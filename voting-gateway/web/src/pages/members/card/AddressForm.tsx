@@ -30,7 +30,10 @@ export function AddressForm({ election, voter, member, onLeave }: AddressFormPro
   const [postal, setPostal] = useState(before.postal);
   const [alsoInList, setAlsoInList] = useState(true);
   const [hasNewLink, setHasNewLink] = useState(false);
-  const changes = { ...(email.trim() === before.email ? {} : { email: email.trim() }), ...(postal === before.postal ? {} : { postal }) };
+  const changes = {
+    ...(email.trim() === before.email ? {} : { email: email.trim() }),
+    ...(postal === before.postal ? {} : { postal }),
+  };
   const sends = Boolean(changes.email) && (voter.link === 'mailable' || voter.link === 'no-address');
   const mayHaveArrived = changes.email !== undefined && voter.history.some(({ state }) => state === 'sent');
   const saving = useMutation({

@@ -25,7 +25,9 @@ export function History({ voter: { history, audit_id: auditId, is_letter_out: is
           <Events events={history.slice(MAX_SHOWN)} />
         </Details>
       )}
-      {auditId && history.some(({ kind }) => HANDED_OUT.includes(kind)) && <p className="small muted">{t('auditId', { id: auditId })}</p>}
+      {auditId && history.some(({ kind }) => HANDED_OUT.includes(kind)) && (
+        <p className="small muted">{t('auditId', { id: auditId })}</p>
+      )}
     </div>
   );
 }
@@ -40,7 +42,8 @@ function Events({ events }: { events: CardEvent[] }): ReactElement {
       {events.map(({ kind, at, by = '', email = '', state, reason }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two events may be alike.
         <li key={place}>
-          <span className="muted">{formatMoment(at, region)}</span> · {worded(`members.card.events.${kind}`, 'members.card.events.other', { by })}
+          <span className="muted">{formatMoment(at, region)}</span> ·{' '}
+          {worded(`members.card.events.${kind}`, 'members.card.events.other', { by })}
           {state && `: ${worded(`members.card.states.${state}`, 'members.card.states.skipped', { email })}`}
           {reason && (
             <span className="muted" lang="en" style={{ display: 'block' }}>

@@ -29,7 +29,8 @@ export function Standing({ election, voter, member }: StandingProps): ReactEleme
   return (
     <>
       <p>
-        <strong>{facts.filter(Boolean).join(' ')}</strong> {link === 'mailable' ? t('goesTo', { email: voter.email ?? '' }) : t(`links.${link}`)}
+        <strong>{facts.filter(Boolean).join(' ')}</strong>{' '}
+        {link === 'mailable' ? t('goesTo', { email: voter.email ?? '' }) : t(`links.${link}`)}
       </p>
       {voter.undeliverable && link !== 'over' && <Notice tone="warning">{t('undeliverable', { email: voter.email ?? '' })}</Notice>}
       {voter.outdated.length > 0 && link !== 'over' && <Outdated election={election} voter={voter} />}

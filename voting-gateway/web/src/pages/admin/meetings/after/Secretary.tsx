@@ -34,7 +34,11 @@ export function Secretary({ id }: { id: string }) {
       {(meeting) => (
         <LoadedPage query={text} title={t('title')}>
           {(first) => (
-            <Page title={t('title')} lead={t('lead')} back={{ to: `/app/admin/meetings/${id}${isOver(meeting.phase) ? '/minutes' : ''}`, label: meeting.title }}>
+            <Page
+              title={t('title')}
+              lead={t('lead')}
+              back={{ to: `/app/admin/meetings/${id}${isOver(meeting.phase) ? '/minutes' : ''}`, label: meeting.title }}
+            >
               <Form key={id} meeting={meeting} first={first} />
             </Page>
           )}
