@@ -113,7 +113,9 @@ async fn a_correction_stands_beside_the_original_words_in_pages_mails_and_minute
 
     desk.post(&id, "/close", json!({})).await;
     assert_eq!(desk.refusal(&id, "/corrections", json!({"place": "title", "corrected": "Council"})).await, "wrong_phase");
-    assert_has(&pdf_text(&desk.gateway, &format!("/elections/{id}/minutes.pdf"), None).await, &told);
+    let minutes = pdf_text(&desk.gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
+    assert_has(&minutes, &told);
+    assert_has(&minutes, &["Grace Hopper (corrected"]);
     assert_eq!(desk.refusal(&id, "/replacement", json!({"reason": "We lost."})).await, "wrong_phase");
     desk.gateway.stop().await;
 }

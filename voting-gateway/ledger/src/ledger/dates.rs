@@ -115,8 +115,8 @@ fn settling(verdict: &Verdict) -> String {
 
 fn unconfirmed(verdict: &Verdict) -> String {
     format!(
-        "{}. Elections do not close, and nothing is opened or erased by that date. If it is wrong, set the clock. If it is right, confirm it in the \
-         administration, or with `voting clock confirm`.",
+        "{}. Elections do not close, and nothing is opened or erased by that date. If it is wrong, set the clock. If it is right, confirm it on the \
+         page Today, or with `voting clock confirm`.",
         difference(verdict)
     )
 }

@@ -6,7 +6,9 @@ use voting_api::{
 };
 use voting_core::count::{self, BallotForm, CountMethodId};
 use voting_core::election::ElectionDefinition;
+use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
+use voting_gateway_mail::template;
 use voting_minutes::{
     Base, Choice, Decision, Headcount, Kind, Majority, Purpose, Question, Quorum, Rule, Step, Tie, TieBreak, Unit,
 };
@@ -30,8 +32,9 @@ pub(super) fn of(
         let at = usize::from(option.option);
         let preferences =
             outcome.pairs.as_ref().and_then(|pairs| pairs.preferences.chunks(order.len()).nth(at)).unwrap_or_default();
+        let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
         Choice {
-            name: texts.options.get(at).map_or(&option.name, |translated| &translated.name).clone(),
+            name: marked(name, Wording::Option { question: account.contest, option: option.option }, election, language),
             votes: option.votes,
             share: option.share.clone(),
             total: has_totals.then(|| option.deciding.clone()),
@@ -73,6 +76,18 @@ pub(super) fn of(
         question.wording = format!("{}{gap}{}", question.wording, language.unopened(ballots, effect));
     }
     Some(question)
+}
+
+/// Returns an option's name with its newest correction. A translation stays as it is, because only the original is corrected.
+fn marked(name: &str, place: Wording, election: &ElectionState, language: Language) -> String {
+    let newest = election.corrections().iter().rfind(|made| *made.correction.place() == place);
+    match newest.map(|made| made.correction.corrected()) {
+        Some(new) if new != name && election.original_wording(&place) == Some(name) => {
+            let words = template::Language::of(language.tag()).unwrap_or_default();
+            words.say("result-correction-name", &[("new", new), ("old", name)])
+        }
+        _ => name.to_owned(),
+    }
 }
 
 const fn kind(kind: QuestionKind) -> Kind {

@@ -97,7 +97,7 @@ mail-replacement-button = Zum Stimmzettel
 mail-replacement-text =
     Guten Tag { $name },
 
-    „{ $title }“ musste abgebrochen und neu angesetzt werden. Falls Sie schon abgestimmt haben, zählt Ihre frühere Stimme nicht, und Sie müssen noch einmal abstimmen. Bitte entschuldigen Sie die Umstände.
+    „{ $title }“ musste abgebrochen und neu angesetzt werden. Falls Sie schon abgestimmt haben, müssen Sie noch einmal abstimmen. Bitte entschuldigen Sie die Umstände.
 
     { $period }
 
@@ -314,7 +314,7 @@ mail-account-alert-text =
 
 mail-troubles-begun-subject = { $headline }
 mail-troubles-begun-heading = { $headline }
-mail-troubles-begun-button = Verwaltung öffnen
+mail-troubles-begun-button = Seite „Heute“ öffnen
 mail-troubles-begun-text =
     Guten Tag { $name },
 
@@ -332,7 +332,7 @@ mail-troubles-begun-text =
 
 mail-troubles-over-subject = Behoben: { $headline }
 mail-troubles-over-heading = { $headline }
-mail-troubles-over-button = Verwaltung öffnen
+mail-troubles-over-button = Seite „Heute“ öffnen
 mail-troubles-over-text =
     Guten Tag { $name },
 
@@ -360,7 +360,7 @@ mail-troubles-disk-outcome = Auf seiner Festplatte ist wieder genug Platz.
 mail-troubles-clock-headline = Die Uhr Ihres Wahlservers ist gesprungen
 mail-troubles-clock-problem = Seine Uhr ist gesprungen, das Datum könnte also falsch sein.
 mail-troubles-clock-voters = Bis die Uhrzeit stimmt oder bestätigt ist, lässt sich keine Wahl beenden oder auszählen, auch nicht von Hand, und wegen dieses Datums werden keine Daten gelöscht. Die Stimmabgabe kann unterbrochen sein.
-mail-troubles-clock-action = Prüfen Sie Datum und Uhrzeit des Servers und korrigieren Sie sie, falls nötig. Stimmen sie, bestätigen Sie die Uhrzeit in der Verwaltung.
+mail-troubles-clock-action = Prüfen Sie Datum und Uhrzeit des Servers und korrigieren Sie sie, falls nötig. Stimmen sie, bestätigen Sie die Uhrzeit auf der Seite „Heute“.
 mail-troubles-clock-over = Ihr Wahlserver vertraut seiner Uhr wieder
 mail-troubles-clock-outcome = Wahlen enden wieder planmäßig. War die Stimmabgabe unterbrochen, sollten Sie eine Verlängerung erwägen.
 

@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Wir suchen Kandidatinnen und Kandidaten für: { $posts }.
 mail-nominations-motions = Mitglieder können Anträge stellen.
-mail-nominations-supporters = Jeweils nötige Unterstützungen: { $number }.
+mail-nominations-supporters = Nötige Unterstützungen je Vorschlag: { $number }. Wer den Vorschlag einreicht, zählt mit, außer bei der eigenen Kandidatur.
 mail-nominations-deadline = Reichen Sie Ihre Vorschläge bis { $time } ein.
 mail-nominations-support-deadline = Annehmen oder unterstützen können Sie einen Vorschlag bis { $time }.
 
@@ -31,7 +31,7 @@ mail-nomination-consent-button = Annehmen oder ablehnen
 mail-nomination-consent-text =
     Guten Tag { $name },
 
-    Sie wurden bei „{ $title }“ für „{ $post }“ vorgeschlagen. { $proposer }
+    Sie wurden für „{ $post }“ vorgeschlagen. { $proposer }
 
     Bitte teilen Sie uns bis { $time } mit, ob Sie kandidieren. Wenn Sie annehmen, können Sie einen Text und ein Foto hinzufügen, die mit Ihrem Namen veröffentlicht werden. Vorher wird der Vorschlag den Mitgliedern nicht angezeigt.
 

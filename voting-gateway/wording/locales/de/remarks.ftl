@@ -5,6 +5,7 @@ result-correction-in-question = zu Frage { $number }
 result-correction-in-vote = zu „{ $title }“
 result-correction-replaces = Statt „{ $old }“ muss es „{ $new }“ heißen.
 result-correction-adds = „{ $new }“ wurde ergänzt.
+result-correction-name = { $new } (berichtigt, zuvor { $old })
 result-correction-during-voting = Die Stimmabgabe hatte schon begonnen; manche Stimmen können also vorher abgegeben worden sein.
 
 result-replaces = Diese Wahl ersetzt eine frühere, die abgebrochen wurde.

@@ -100,7 +100,7 @@ mail-replacement-button = Go to your ballot
 mail-replacement-text =
     Hello { $name },
 
-    “{ $title }” had to be stopped and set up again. If you have already voted, your earlier ballot does not count, and you must vote again. We are sorry for the trouble.
+    “{ $title }” had to be stopped and set up again. If you have already voted, you must vote again. We are sorry for the trouble.
 
     { $period }
 
@@ -317,7 +317,7 @@ mail-account-alert-text =
 
 mail-troubles-begun-subject = { $headline }
 mail-troubles-begun-heading = { $headline }
-mail-troubles-begun-button = Open the administration
+mail-troubles-begun-button = Open the page “Today”
 mail-troubles-begun-text =
     Hello { $name },
 
@@ -335,7 +335,7 @@ mail-troubles-begun-text =
 
 mail-troubles-over-subject = Resolved: { $headline }
 mail-troubles-over-heading = { $headline }
-mail-troubles-over-button = Open the administration
+mail-troubles-over-button = Open the page “Today”
 mail-troubles-over-text =
     Hello { $name },
 
@@ -363,7 +363,7 @@ mail-troubles-disk-outcome = There is enough room on its disk again.
 mail-troubles-clock-headline = Your voting server’s clock has jumped
 mail-troubles-clock-problem = Its clock has jumped, so the date may be wrong.
 mail-troubles-clock-voters = Until the time is right or has been confirmed, no election can be closed or counted, not even by hand, and no data is erased because of that date. Voting may be interrupted.
-mail-troubles-clock-action = Check the server’s date and time, and correct them if they are wrong. If they are right, confirm the time on the administration page.
+mail-troubles-clock-action = Check the server’s date and time, and correct them if they are wrong. If they are right, confirm the time on the page “Today”.
 mail-troubles-clock-over = Your voting server trusts its clock again
 mail-troubles-clock-outcome = Elections close on schedule again. If voting was interrupted, consider extending it.
 

@@ -24,7 +24,7 @@ mail-nominations-text =
 
 mail-nominations-posts = We are looking for candidates for: { $posts }.
 mail-nominations-motions = Members can propose motions.
-mail-nominations-supporters = Supporters needed for each: { $number }.
+mail-nominations-supporters = Supporters needed for each proposal: { $number }. Whoever makes the proposal counts as the first, unless they propose themselves.
 mail-nominations-deadline = Send your proposals by { $time }.
 mail-nominations-support-deadline = You can accept or support a nomination until { $time }.
 
@@ -34,7 +34,7 @@ mail-nomination-consent-button = Accept or decline
 mail-nomination-consent-text =
     Hello { $name },
 
-    You have been proposed as a candidate for “{ $post }” in “{ $title }”. { $proposer }
+    You have been proposed as a candidate for “{ $post }”. { $proposer }
 
     Please tell us by { $time } whether you will stand. If you accept, you can add a statement and a photo, which will be published with your name. Until then, members are not shown your nomination.
 

@@ -7,6 +7,7 @@ result-correction-in-question = question { $number }
 result-correction-in-vote = “{ $title }”
 result-correction-replaces = “{ $old }” should read “{ $new }”.
 result-correction-adds = “{ $new }” has been added.
+result-correction-name = { $new } (corrected from { $old })
 result-correction-during-voting = Voting had already begun, so some ballots may have been cast before this.
 
 result-replaces = This election replaces an earlier one, which was cancelled.

@@ -97,7 +97,7 @@ mail-replacement-button = Ir a mi papeleta
 mail-replacement-text =
     Hola, { $name }:
 
-    Ha habido que interrumpir «{ $title }» y convocar la votación de nuevo. Si ya había votado, su voto anterior no cuenta y debe volver a votar. Disculpe las molestias.
+    Ha habido que interrumpir «{ $title }» y convocar la votación de nuevo. Si ya había votado, debe volver a votar. Disculpe las molestias.
 
     { $period }
 
@@ -314,7 +314,7 @@ mail-account-alert-text =
 
 mail-troubles-begun-subject = { $headline }
 mail-troubles-begun-heading = { $headline }
-mail-troubles-begun-button = Abrir la administración
+mail-troubles-begun-button = Abrir la página «Hoy»
 mail-troubles-begun-text =
     Hola, { $name }:
 
@@ -332,7 +332,7 @@ mail-troubles-begun-text =
 
 mail-troubles-over-subject = Resuelto: { $headline }
 mail-troubles-over-heading = { $headline }
-mail-troubles-over-button = Abrir la administración
+mail-troubles-over-button = Abrir la página «Hoy»
 mail-troubles-over-text =
     Hola, { $name }:
 
@@ -360,7 +360,7 @@ mail-troubles-disk-outcome = Vuelve a haber espacio suficiente en su disco.
 mail-troubles-clock-headline = El reloj de su servidor de votación ha dado un salto
 mail-troubles-clock-problem = Su reloj ha dado un salto, por lo que la fecha podría ser incorrecta.
 mail-troubles-clock-voters = Hasta que la hora se corrija o se confirme, no se puede cerrar ni escrutar ninguna votación, ni siquiera manualmente, y no se borra ningún dato a causa de esa fecha. La votación puede quedar interrumpida.
-mail-troubles-clock-action = Compruebe la fecha y la hora del servidor y corríjalas si hace falta. Si son correctas, confirme la hora en la página de administración.
+mail-troubles-clock-action = Compruebe la fecha y la hora del servidor y corríjalas si hace falta. Si son correctas, confirme la hora en la página «Hoy».
 mail-troubles-clock-over = Su servidor de votación vuelve a fiarse de su reloj
 mail-troubles-clock-outcome = Las votaciones vuelven a cerrarse a la hora prevista. Si alguna quedó interrumpida, considere ampliar el plazo.
 

@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Buscamos candidaturas para: { $posts }.
 mail-nominations-motions = Los miembros pueden presentar mociones.
-mail-nominations-supporters = Avales necesarios para cada una: { $number }.
+mail-nominations-supporters = Avales necesarios para cada propuesta: { $number }. Quien la presenta cuenta como primer aval, salvo que se trate de su propia candidatura.
 mail-nominations-deadline = Envíe sus propuestas a más tardar el { $time }.
 mail-nominations-support-deadline = Puede aceptar o avalar una propuesta hasta el { $time }.
 
@@ -31,7 +31,7 @@ mail-nomination-consent-button = Aceptar o rechazar
 mail-nomination-consent-text =
     Hola, { $name }:
 
-    Han propuesto su candidatura para «{ $post }» en «{ $title }». { $proposer }
+    Han propuesto su candidatura para «{ $post }». { $proposer }
 
     Indíquenos a más tardar el { $time } si se presenta. Si acepta, podrá añadir una presentación y una foto, que se publicarán con su nombre. Hasta entonces, su candidatura no se muestra a los miembros.
 

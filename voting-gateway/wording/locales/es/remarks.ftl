@@ -5,6 +5,7 @@ result-correction-in-question = la pregunta { $number }
 result-correction-in-vote = «{ $title }»
 result-correction-replaces = donde dice «{ $old }», debe decir «{ $new }».
 result-correction-adds = se ha añadido «{ $new }».
+result-correction-name = { $new } (corregido, antes { $old })
 result-correction-during-voting = La votación ya había comenzado, por lo que puede haber votos anteriores a la corrección.
 
 result-replaces = Esta votación sustituye a otra anterior, que se canceló.

@@ -97,7 +97,7 @@ mail-replacement-button = Accéder à mon bulletin
 mail-replacement-text =
     Bonjour { $name },
 
-    Le scrutin « { $title } » a dû être interrompu et recommencé. Si vous avez déjà voté, votre bulletin précédent ne compte pas et vous devez voter à nouveau. Veuillez nous excuser pour ce désagrément.
+    Le scrutin « { $title } » a dû être interrompu et recommencé. Si vous avez déjà voté, vous devez voter à nouveau. Veuillez nous excuser pour ce désagrément.
 
     { $period }
 
@@ -314,7 +314,7 @@ mail-account-alert-text =
 
 mail-troubles-begun-subject = { $headline }
 mail-troubles-begun-heading = { $headline }
-mail-troubles-begun-button = Ouvrir l’administration
+mail-troubles-begun-button = Ouvrir la page « Aujourd’hui »
 mail-troubles-begun-text =
     Bonjour { $name },
 
@@ -332,7 +332,7 @@ mail-troubles-begun-text =
 
 mail-troubles-over-subject = Résolu : { $headline }
 mail-troubles-over-heading = { $headline }
-mail-troubles-over-button = Ouvrir l’administration
+mail-troubles-over-button = Ouvrir la page « Aujourd’hui »
 mail-troubles-over-text =
     Bonjour { $name },
 
@@ -360,7 +360,7 @@ mail-troubles-disk-outcome = Il y a de nouveau assez de place sur son disque.
 mail-troubles-clock-headline = L’horloge de votre serveur de vote a fait un saut
 mail-troubles-clock-problem = Son horloge a fait un saut, et la date est peut-être fausse.
 mail-troubles-clock-voters = Tant que l’heure n’est pas corrigée ou confirmée, aucun scrutin ne peut être clos ni dépouillé, même manuellement, et aucune donnée n’est effacée en raison de cette date. Le vote peut être interrompu.
-mail-troubles-clock-action = Vérifiez la date et l’heure du serveur, et corrigez-les si nécessaire. Si elles sont exactes, confirmez l’heure sur la page d’administration.
+mail-troubles-clock-action = Vérifiez la date et l’heure du serveur, et corrigez-les si nécessaire. Si elles sont exactes, confirmez l’heure sur la page « Aujourd’hui ».
 mail-troubles-clock-over = Votre serveur de vote se fie de nouveau à son horloge
 mail-troubles-clock-outcome = Les scrutins se terminent de nouveau à l’heure prévue. Si le vote a été interrompu, pensez à le prolonger.
 

@@ -21,7 +21,7 @@ mail-nominations-text =
 
 mail-nominations-posts = Nous recherchons des candidatures pour : { $posts }.
 mail-nominations-motions = Les membres peuvent déposer des motions.
-mail-nominations-supporters = Nombre de soutiens requis pour chacune : { $number }.
+mail-nominations-supporters = Soutiens requis pour chaque proposition : { $number }. La personne qui la dépose compte comme premier soutien, sauf pour sa propre candidature.
 mail-nominations-deadline = Envoyez vos propositions au plus tard le { $time }.
 mail-nominations-support-deadline = Vous pouvez accepter ou soutenir une proposition jusqu’au { $time }.
 
@@ -31,7 +31,7 @@ mail-nomination-consent-button = Accepter ou refuser
 mail-nomination-consent-text =
     Bonjour { $name },
 
-    Votre candidature a été proposée pour « { $post } » lors de « { $title } ». { $proposer }
+    Votre candidature a été proposée pour « { $post } ». { $proposer }
 
     Merci de nous indiquer au plus tard le { $time } si vous vous présentez. Si vous acceptez, vous pourrez ajouter une profession de foi et une photo, qui seront publiées avec votre nom. D’ici là, votre candidature n’est pas montrée aux membres.
 

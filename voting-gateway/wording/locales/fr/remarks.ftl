@@ -5,6 +5,7 @@ result-correction-in-question = la question { $number }
 result-correction-in-vote = « { $title } »
 result-correction-replaces = au lieu de « { $old } », lire « { $new } ».
 result-correction-adds = « { $new } » a été ajouté.
+result-correction-name = { $new } (rectifié, auparavant { $old })
 result-correction-during-voting = Le vote avait déjà commencé : des bulletins ont pu être déposés auparavant.
 
 result-replaces = Ce scrutin en remplace un autre, qui a été annulé.
