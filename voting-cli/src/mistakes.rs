@@ -3,6 +3,8 @@
 use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
 
+use crate::local_time::localize_times;
+
 /// Describes them in one line each.
 pub(crate) fn describe(election: &Election) -> String {
     let successor =
@@ -10,6 +12,16 @@ pub(crate) fn describe(election: &Election) -> String {
     let draft = election.replacement_draft.as_ref().map(|id| format!("The draft {id} is to replace this election.\n"));
     let corrections = election.corrections.iter().map(correction);
     election.replaces.iter().map(replacement).chain(successor).chain(draft).chain(corrections).collect()
+}
+
+/// Returns the newest correction of an option's name. Both indexes count from 0.
+pub(crate) fn corrected_name(corrections: &[CorrectionModel], question: usize, option: usize) -> Option<&str> {
+    let newest = corrections.iter().rfind(|made| {
+        made.place == WordingPlace::Option
+            && made.question.map(usize::from) == Some(question)
+            && made.option.map(usize::from) == Some(option)
+    });
+    newest.map(|made| made.corrected.as_str())
 }
 
 /// Names a text of an election. `question` counts from 0.
@@ -37,6 +49,7 @@ fn correction(made: &CorrectionModel) -> String {
     let vote = made.vote.as_ref().map(|title| format!(" of `{title}`")).unwrap_or_default();
     let during = if made.during_voting { " Voting had already begun." } else { "" };
     let (place, (old, new)) = (place(made.place, made.question), made.excerpts());
-    let line = format!("Correction to {place}{vote} at {}: `{old}` should read `{new}`.{during} {}", made.at, made.note);
+    let line =
+        format!("Correction to {place}{vote} at {}: `{old}` should read `{new}`.{during} {}", localize_times(&made.at), made.note);
     format!("{}\n", line.trim_end())
 }

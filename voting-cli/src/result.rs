@@ -17,7 +17,17 @@ use crate::{mistakes, restores, units};
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
-    let text = result_text(&result, &result.accounts, &reasons, &Outlook::of(client, election).await)
+    let mut accounts = result.accounts.clone();
+    for account in &mut accounts {
+        let question = usize::from(account.contest);
+        for option in &mut account.options {
+            let corrected = mistakes::corrected_name(&election.full.corrections, question, usize::from(option.option));
+            if let Some(name) = corrected.filter(|name| *name != option.name) {
+                option.name = format!("{name} (corrected from {})", option.name);
+            }
+        }
+    }
+    let text = result_text(&result, &accounts, &reasons, &Outlook::of(client, election).await)
         + units::doubt(result.units)
         + &restores::describe(&election.full.restores)
         + &mistakes::describe(&election.full);

@@ -1,5 +1,6 @@
 //! Converts command-line choices to selections, and selections back to text.
 
+use voting_client::api::CorrectionModel;
 use voting_client::voter::option_named;
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SelectionError};
@@ -11,6 +12,7 @@ use super::Args;
 use crate::decision::ABSTAIN;
 use crate::election::vote_option;
 use crate::exit::{CliError, Exit, Result};
+use crate::mistakes::corrected_name;
 use crate::naming::{find_option, options_in_order};
 
 /// A contest that the voter may answer, with its index in the election.
@@ -18,7 +20,13 @@ pub(super) type OwnQuestion = (usize, Contest);
 
 /// Parses one selection for each of the voter's questions, out of `total` in the election. `order_seed` seeds this voter's order of
 /// the options.
-pub(super) fn choices(args: &Args, questions: &[OwnQuestion], total: usize, order_seed: Digest) -> Result<Vec<Selection>> {
+pub(super) fn choices(
+    args: &Args,
+    questions: &[OwnQuestion],
+    total: usize,
+    order_seed: Digest,
+    corrections: &[CorrectionModel],
+) -> Result<Vec<Selection>> {
     let single = [(BallotForm::Marks, &args.choice), (BallotForm::Ranking, &args.rank), (BallotForm::Scores, &args.score)];
     let single = single.into_iter().find(|(_, given)| !given.is_empty());
     match (single, questions) {
@@ -63,9 +71,26 @@ pub(super) fn choices(args: &Args, questions: &[OwnQuestion], total: usize, orde
                 "give one, or --blank to leave it blank",
             ));
         }
-        selection(contest, lot(order_seed, *at), &given)
+        let given: Vec<_> = given.iter().map(|typed| in_original_words(typed, *at, contest, corrections)).collect();
+        selection(contest, lot(order_seed, *at), &given.iter().map(String::as_str).collect::<Vec<_>>())
     });
     selections.collect()
+}
+
+/// Replaces the corrected names in a choice, a rank or a score by those that the ballot of question `at` is bound to.
+fn in_original_words(typed: &str, at: usize, contest: &Contest, corrections: &[CorrectionModel]) -> String {
+    let mut corrected = contest.clone();
+    for (index, option) in corrected.options.iter_mut().enumerate() {
+        if let Some(name) = corrected_name(corrections, at, index) {
+            name.clone_into(&mut option.name);
+        }
+    }
+    let original = |name: &str| {
+        let index = option_named(contest, name).or_else(|| option_named(&corrected, name))?;
+        contest.options.get(usize::from(index)).map(|option| option.name.clone())
+    };
+    let part = |part: &str| original(part.trim()).unwrap_or_else(|| part.to_owned());
+    original(typed).unwrap_or_else(|| typed.split('=').map(part).collect::<Vec<_>>().join("="))
 }
 
 /// The lot for a voter's order of one contest's options.
@@ -191,7 +216,7 @@ mod tests {
 
     fn marks(contests: &[Contest], line: &[&str]) -> Result<Option<Vec<Selection>>> {
         let args = Line::parse_from(["vote", "e"].iter().chain(line)).args;
-        args.has_choice().then(|| choices(&args, &all(contests), contests.len(), Digest::ZERO)).transpose()
+        args.has_choice().then(|| choices(&args, &all(contests), contests.len(), Digest::ZERO, &[])).transpose()
     }
 
     fn all(contests: &[Contest]) -> Vec<OwnQuestion> {

@@ -1,6 +1,7 @@
 //! `voting vote`: signs a ballot, sends it until its outcome is known, and stores the receipt.
 
 mod choices;
+mod detours;
 mod lost;
 mod meeting;
 
@@ -21,7 +22,7 @@ use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
 use crate::election::describe_secrecy;
-use crate::exit::{CliError, Exit, Result};
+use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
@@ -45,6 +46,9 @@ more votes than others, and those numbers are public. From them and the totals, 
 ///
 /// A choice is the name of an option, or its number as `voting elections show` prints it. In a motion it is For, Against or
 /// Abstain. If some questions are only for a group, you answer just your own. Without a choice, the command lists them.
+///
+/// The link of a replaced election leads into its replacement. A choice by number is not cast there: the command shows the new
+/// ballot and its link instead.
 ///
 /// In a meeting, you vote on the question that is open. Check in first, with `voting meetings check-in`. If you hold proxies, cast
 /// one ballot for each member with --for, or the same for all with --for-all.
@@ -155,7 +159,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let out = &context.out;
     let (voter, booth) = match enter(&args, context).await {
         Ok(entered) => entered,
-        Err(error) => return Err(lost::explain(error, &args.election, context).await),
+        Err(error) => {
+            let error = lost::explain(error, &args.election, context).await;
+            return Err(detours::explain_early(error, &args.election, context).await);
+        }
     };
     let ballots = match &args.for_member {
         Some(name) => vec![meeting::ballot_for(&voter, name).await?],
@@ -193,7 +200,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 /// Returns the voter in the election, or in the meeting's vote, and the booth for their own ballot.
 async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
-    let mut voter = identify_voter(args, context).await?.with_timeout(Duration::from_secs(args.wait));
+    let mut voter = identify_voter(&args.election, args, context).await?;
     let booth = match voter.booth().await {
         Err(Error::Vote(VoteError::IsMeeting { meeting })) => {
             voter = meeting::in_vote(&voter, meeting, args.vote.as_deref(), args.has_choice(), &context.out).await?;
@@ -203,19 +210,7 @@ async fn enter(args: &Args, context: &Context) -> Result<(Voter, Booth)> {
         Ok(_) if args.vote.is_some() => return Err(CliError::usage("only a meeting has votes to choose from", "leave --vote out")),
         booth => booth?,
     };
-    check_not_replaced(booth.election())?;
-    Ok((voter, booth))
-}
-
-/// A replacement may number its options differently, so choices that were made for the earlier election are not cast there.
-fn check_not_replaced(election: &ParsedElection) -> Result<()> {
-    let Some(new) = &election.full.replaced_by else { return Ok(()) };
-    let what = format!("`{}` has been replaced, and no ballot counts in it", election.full.title);
-    let next = format!(
-        "read the new ballot, and vote again in the election {new}. If you have a link, put that id in place of {}",
-        election.id
-    );
-    Err(CliError::new(Exit::Refused, what, next).with_code("cancelled"))
+    detours::follow(voter, booth, args, context).await
 }
 
 /// Casts one ballot. Returns `None` if it is only signed.
@@ -230,7 +225,13 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
     // Settling an earlier ballot needs no questions, so it goes on even if the gateway no longer tells them.
     let questions = booth.questions().map_err(CliError::from);
     let wanted = match args.has_choice() {
-        true => Some(booth.complete(choices(args, &questions.clone()?, election.contests.len(), order_seed)?)?),
+        true => Some(booth.complete(choices(
+            args,
+            &questions.clone()?,
+            election.contests.len(),
+            order_seed,
+            &election.full.corrections,
+        )?)?),
         false => None,
     };
     let plan = match booth.plan(wanted).await {
@@ -281,12 +282,13 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
 }
 
 /// Identifies the voter. A link or a pre-registered key needs no account.
-async fn identify_voter(args: &Args, context: &Context) -> Result<Voter> {
-    if let Some(link) = Link::parse(&args.election)? {
+async fn identify_voter(named: &str, args: &Args, context: &Context) -> Result<Voter> {
+    let timeout = Duration::from_secs(args.wait);
+    if let Some(link) = Link::parse(named)? {
         if args.credential.is_some() {
             return Err(CliError::usage("a link says whose ballot it is, and so does --credential", "give one of them"));
         }
-        return Ok(Client::new(&link.server, context.out)?.with_link(&args.election).await?);
+        return Ok(Client::new(&link.server, context.out)?.with_link(named).await?.with_timeout(timeout));
     }
     let client = context.client()?;
     let credential = args.credential.as_deref().map(read_key).transpose().map_err(key_file_error)?;
@@ -294,11 +296,12 @@ async fn identify_voter(args: &Args, context: &Context) -> Result<Voter> {
         client.user()?;
     }
     client.genesis().await?;
-    let election = resolve(&client, &args.election).await?;
-    Ok(match credential {
+    let election = resolve(&client, named).await?;
+    let voter = match credential {
         Some(key) => client.with_key(election, key).await,
         None => client.voter(election)?,
-    })
+    };
+    Ok(voter.with_timeout(timeout))
 }
 
 /// Formats the voter's questions, with the options in the voter's order.
