@@ -96,6 +96,9 @@ impl From<StorageError> for CliError {
             StorageError::Damaged { .. } => {
                 Self::failure(error, "restore it from a backup, or move it away and run the command again")
             }
+            StorageError::Io { source, .. } if source.kind() == std::io::ErrorKind::NotFound => {
+                Self::failure(error, "check the name of the file and of its folder")
+            }
             _ => Self::failure(
                 error,
                 "check that the disk is not full and that you may use this path; `voting doctor` looks at the state directory",

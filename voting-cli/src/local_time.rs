@@ -49,7 +49,8 @@ pub(crate) fn parse_time(text: &str) -> Result<Timestamp, String> {
         return Ok(time);
     }
     let Some(span) = text.strip_prefix('+') else {
-        return text.parse().map_err(|error: voting_core::time::ParseTimestampError| error.to_string());
+        let wrong = || format!("`{text}` is not a time: write it like \"2040-05-01 18:00\", 2040-05-01T18:00:00Z or +7d");
+        return text.parse().ok().ok_or_else(wrong);
     };
     let wrong = || format!("`{text}` is not a time from now: write it like +90m, +2h or +7d");
     let unit = span.chars().last().ok_or_else(wrong)?;

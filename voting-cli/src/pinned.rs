@@ -63,7 +63,7 @@ impl<'a> OfflineTrust<'a> {
 fn nothing_pinned(url: &str) -> CliError {
     CliError::usage(
         format!("no network is pinned for {url}, so there is nothing to check this against"),
-        "pin it with `voting trust`, or give a genesis file with --genesis",
+        "if you voted at another server, add --url with the address that your link begins with. Otherwise pin it with `voting trust`, or give a genesis file with --genesis",
     )
 }
 

@@ -58,7 +58,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_nominations", "call for them first: voting nominations call ELECTION --deadline TIME"),
     (
         "nominations_open",
-        "`voting nominations show ELECTION` says where they stand; close them with `voting nominations close ELECTION`",
+        "`voting nominations show ELECTION` says where they stand; close them with `voting nominations close ELECTION`, and add --early if a deadline has not passed",
     ),
     ("nominations_undecided", "decide with `voting nominations admit` or `voting nominations refuse`"),
     (
@@ -135,6 +135,14 @@ const ADVICE: &[(&str, &str)] = &[
         "unknown_group",
         "`voting members show` lists the groups; to choose a meeting's group again, see `voting meetings groups --help`",
     ),
+    ("unknown_member", "`voting members list --search WORDS` finds their number"),
+    (
+        "unknown_nomination",
+        "`voting nominations show ELECTION` has the numbers; members see a nomination only once its nominee has accepted it",
+    ),
+    ("unknown_access_code", "use the link in your latest mail or letter, or ask whoever runs the election"),
+    ("invalid_access_code", "copy the whole link or code from your mail or letter, and put a link in single quotes"),
+    ("support_refused", "ask another member to support it; `voting nominations show ELECTION` says how many must"),
     ("unknown_voter", "name the voter as the roll does, by member number or email address"),
     ("paper_unsettled", "make it final first: voting paper settle ELECTION"),
     ("wrong_phase", "see where it stands: voting elections show ELECTION"),

@@ -69,8 +69,9 @@ pub(crate) const fn has_files(question: &Question) -> bool {
 }
 
 fn instruction(contest: &Contest) -> String {
+    let seats = if contest.seats > 1 { format!("; {} seats", contest.seats) } else { String::new() };
     if contest.options.is_empty() || contest.max == 0 {
-        return "waiting for nominations".to_owned();
+        return format!("waiting for nominations{seats}");
     }
     if contest.thresholds.is_motion() {
         return "a motion".to_owned();
@@ -82,5 +83,5 @@ fn instruction(contest: &Contest) -> String {
         (BallotForm::Scores, min, max) => format!("score {min} to {max} from 0 to {}", contest.max_score),
     };
     let blank = if contest.allow_blank { ", or leave it blank" } else { "" };
-    format!("{asked}{blank}; counted by {}", contest.method)
+    format!("{asked}{blank}; counted by {}{seats}", contest.method)
 }

@@ -41,6 +41,9 @@ fn fill_and_remove(admin: &Person) {
 fn one_member(admin: &Person) {
     admin.run(&["members", "add", "5", "--name", "Eve Poe", "--email", "eve@example.org", "--group", "Section=Chess"]).exits(0);
     admin.run(&["members", "add", "5", "--name", "Somebody Else"]).exits(3).says("Eve Poe");
+    admin.run(&["members", "add", "05", "--name", "E. Poe"]).exits(0).says("also has the number 5 (Eve Poe)");
+    admin.run(&["members", "remove", "05"]).exits(0);
+    admin.run(&["members", "card", "Eve"]).exits(3).says("members list --search");
     admin.run(&["members", "enrol", "5", "--election", "Spring"]).exits(0).says("On the roll as 5 Eve Poe");
     admin
         .run(&["members", "edit", "5", "--number", "50", "--email", "poe@example.org"])

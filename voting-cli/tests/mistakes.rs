@@ -22,17 +22,23 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     correct(&["--from", "Bbo", "--to", "Bob"]).exits(0);
     let shown = secretary.run(&["elections", "show", &old]).exits(0).stdout;
     assert!(shown.contains("`Borad` should read `Board`") && shown.contains("Correction to a choice in question 1"), "{shown}");
-    let voted = secretary.run(&["vote", link, "--choice", "Ada"]).exits(0).stderr;
+    let voted = secretary.run(&["vote", link, "--choice", "Bob"]).exits(0).stderr;
     assert!(voted.contains("`Bbo` should read `Bob`. Voting had already begun."), "{voted}");
 
     let replace = ["elections", "replace", old.as_str(), "--reason", "Cyd was missing.", "--output", "json"];
     let draft = secretary.run(&replace).exits(0);
     assert!(draft.stderr.contains("goes on until you announce"), "{}", draft.stderr);
     let new = draft.json()["id"].as_str().unwrap().to_owned();
-    secretary.run(&["elections", "publish", &new]).exits(0);
+    secretary.run(&["elections", "publish", &new]).exits(0).says("cancels the earlier one");
     secretary.run(&["elections", "open", &new]).exits(0);
-    let refused = secretary.run(&["vote", link, "--choice", "Ada"]).exits(3).stderr;
-    assert!(refused.contains("has been replaced") && refused.contains(&new), "{refused}");
-    let again = secretary.run(&["vote", &link.replace(&old, &new), "--choice", "Bob"]).exits(0).stderr;
-    assert!(again.contains("Ballots cast there do not count") && again.contains("Cyd was missing."), "{again}");
+    secretary.run(&["vote", link, "--choice", "2"]).exits(3).says("2  Bob").says(&link.replace(&old, &new));
+    let again = secretary.run(&["vote", link, "--choice", "Bob"]).exits(0).stderr;
+    assert!(again.contains("has been replaced") && again.contains("Ballots cast there do not count"), "{again}");
+    assert!(again.contains("Cyd was missing."), "{again}");
+    let (address, _) = link.split_once("/vote/").unwrap();
+    secretary.run(&["receipt", "verify", "--url", address]).exits(0).says("was cancelled, so your ballot does not count");
+
+    secretary.run(&["elections", "correct", &new, "--from", "Ada", "--to", "Adah"]).exits(0);
+    secretary.run(&["elections", "close", &new]).exits(0);
+    secretary.run(&["elections", "results", &new]).exits(0).says("Adah (corrected from Ada)");
 }

@@ -27,7 +27,7 @@ fn programs_run_an_election_each_within_its_scope() {
     assert_eq!(read.json(&["whoami"])["email"], SECRETARY);
     read.run(&CREATE).exits(3).says("scope `drafts`").says("voting tokens create");
     drafts.run(&CREATE).exits(0);
-    read.run(&["today"]).exits(0).says("Board").says("Draft");
+    read.run(&["today"]).exits(0).says("Board").says("Draft").says("voting elections show");
     assert_eq!(read.json(&["today"])["under_way"][0]["kind"], "draft");
     std::fs::write(path("voters.csv"), format!("email\n{SECRETARY}\n")).unwrap();
     rolls.run(&["voters", "add", "Board", &path("voters.csv")]).exits(0);

@@ -192,20 +192,19 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
         context.out.warn(format!("{what}; {next}"));
     }
     if !args.offline && !losses.is_unanswered {
-        warn_of_cancelled(&lines, context).await;
+        let recorded = lines.iter().filter(|line| line.standing == "recorded");
+        warn_of_cancelled(recorded.map(|line| (line.election, line.title.as_str())).collect(), context).await;
     }
     Ok(())
 }
 
 /// A receipt stays valid when its election is cancelled, so only the gateway can tell that its ballot does not count.
-async fn warn_of_cancelled(lines: &[BallotRow], context: &Context) {
+async fn warn_of_cancelled(titles: BTreeMap<ElectionId, &str>, context: &Context) {
     let Ok(client) = context.client() else { return };
-    let recorded = lines.iter().filter(|line| line.standing == "recorded");
-    let titles: BTreeMap<_, _> = recorded.map(|line| (line.election, line.title.as_str())).collect();
     for (election, title) in titles {
         let Ok(answer) = tokio::time::timeout(GATEWAY_WAIT, client.is_cancelled(election)).await else { return };
         if matches!(answer, Ok(true)) {
-            context.out.warn(format!("`{title}` was cancelled, so your ballot does not count"));
+            context.out.warn(format!("`{title}` was cancelled, so your ballot does not count (election {election})"));
         }
     }
 }
@@ -249,22 +248,33 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
         None => verify_stored(args.which.as_deref(), &trust, &held, context)?,
     };
     let receipts = proved.iter().map(|proved| (proved.election, proved.ballot_hash, proved.recorded.timestamp));
-    let losses = find_missing(receipts, &held, args.offline || !trust.is_pinned(), context).await?;
+    let is_offline = args.offline || !trust.is_pinned();
+    let losses = find_missing(receipts, &held, is_offline, context).await?;
+    let title_of = |hash: BallotHash| held.get(hash).map_or("(title not kept)", title);
     proved.iter_mut().for_each(|proved| proved.lost = losses.missing.get(&proved.ballot_hash).map(MissingBallot::to_string));
     context.out.result(&proved, || match proved.as_slice() {
         [] => "no receipts are held for this server".to_owned(),
         [one] => describe(one),
         several => {
             table(
-                ["code", "block", "entry", "time"],
+                ["election", "code", "block", "entry", "time"],
                 several.iter().map(|proved| {
                     let VerifiedReceipt { height, index, timestamp, .. } = &proved.recorded;
-                    [proved.code.clone(), height.to_string(), index.to_string(), timestamp.to_string()]
+                    [
+                        title_of(proved.ballot_hash).to_owned(),
+                        proved.code.clone(),
+                        height.to_string(),
+                        index.to_string(),
+                        timestamp.to_string(),
+                    ]
                 }),
             ) + "\nEvery receipt holds.\n"
                 + &several.iter().filter_map(|proved| Some(format!("But {}.\n", proved.lost.as_ref()?))).collect::<String>()
         }
     })?;
+    if !is_offline && !losses.is_unanswered {
+        warn_of_cancelled(proved.iter().map(|proved| (proved.election, title_of(proved.ballot_hash))).collect(), context).await;
+    }
     held.unresolved(&losses).into_iter().next().map_or(Ok(()), |missing| Err(missing.clone().into()))
 }
 

@@ -4,6 +4,7 @@ use voting_gateway::api::{Today, TodayItem, TodayKind};
 
 use crate::context::Context;
 use crate::exit::Result;
+use crate::local_time::localize_times;
 use crate::output::table;
 
 /// Show what needs you, the most urgent first, and what is under way (organisers).
@@ -15,20 +16,55 @@ Examples:
 pub(crate) struct Args {}
 
 pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
-    let today = context.client()?.office().today().await?;
-    context.out.result(&today, || describe(&today))
+    let client = context.client()?;
+    let today = client.office().today().await?;
+    context.out.result(&today, || describe(&today, &format!("{}/app/admin", client.address())))
 }
 
-fn describe(today: &Today) -> String {
+/// `home` is the address of the page Today.
+fn describe(today: &Today, home: &str) -> String {
     let list = |heading: &str, items: &[TodayItem]| {
         let rows = items.iter().map(|item| {
             let id: String = item.election_id.as_deref().unwrap_or_default().chars().take(8).collect();
-            [sentence(item), item.title.clone().unwrap_or_default(), id]
+            let place = command(item, &id).unwrap_or_else(|| page(item, home));
+            [localize_times(&sentence(item)), item.title.clone().unwrap_or_default(), id, place]
         });
-        table([heading, "title", "id"], rows)
+        table([heading, "title", "id", "where"], rows)
     };
     let needs = if today.needs.is_empty() { "Nothing needs you today.".to_owned() } else { list("needs you", &today.needs) };
     if today.under_way.is_empty() { needs } else { format!("{needs}\n\n{}", list("under way", &today.under_way)) }
+}
+
+/// Returns the command that deals with an item of the election `id`, if there is one.
+fn command(item: &TodayItem, id: &str) -> Option<String> {
+    let words = match item.kind {
+        TodayKind::DecideNominations => "nominations show",
+        TodayKind::CloseNominations => "nominations close",
+        _ if item.meeting => return None,
+        TodayKind::ApproveLateVoters => "voters late",
+        TodayKind::ApproveWithdrawal => "elections withdraw",
+        TodayKind::CloseVoting | TodayKind::CountVotes => "elections close",
+        TodayKind::CountPaper => "paper status",
+        TodayKind::HeldResult => "elections results",
+        TodayKind::PublishResult => "elections publish-result",
+        TodayKind::OpenVoting => "elections open",
+        TodayKind::Announce => "elections publish",
+        TodayKind::Voting | TodayKind::Counting | TodayKind::Announced | TodayKind::Draft => "elections show",
+        _ => return None,
+    };
+    Some(format!("voting {words} {id}"))
+}
+
+/// Returns the address of the page that deals with an item. The page Today leads to all of a meeting's.
+fn page(item: &TodayItem, home: &str) -> String {
+    let Some(id) = item.election_id.as_ref().filter(|_| !item.meeting) else { return home.to_owned() };
+    let tab = match item.kind {
+        TodayKind::Invite | TodayKind::MailStuck | TodayKind::MailBounced | TodayKind::MailResult => "/mail",
+        TodayKind::PrintLetters => "/voters",
+        TodayKind::ErasureDue => "/result",
+        _ => "",
+    };
+    format!("{home}/{id}{tab}")
 }
 
 fn sentence(item: &TodayItem) -> String {

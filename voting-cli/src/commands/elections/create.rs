@@ -6,7 +6,7 @@ use voting_core::Timestamp;
 use voting_core::election::{ResultVisibility, RevoteRule, Timing};
 use voting_gateway::api::{NO_END, NO_START, NewTerms, Scale, SecrecyRule};
 
-use super::show::describe;
+use super::show::{describe, note_single_votes};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::Result;
@@ -137,8 +137,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
             "you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding",
         );
     }
+    note_single_votes(&election, &context.out);
     context.out.result(&election.full, || {
         let id = election.id;
-        format!("{text}\nNext:\n  voting voters add {id} FILE\n  voting elections publish {id}\n  voting elections open {id}\n")
+        let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
+        let nominate = if is_nominated {
+            format!("  voting nominations call {id} --deadline TIME\n  voting nominations mail {id}\n  voting nominations close {id}\n")
+        } else {
+            String::new()
+        };
+        format!("{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections publish {id}\n  voting elections open {id}\n")
     })
 }

@@ -1,5 +1,8 @@
 //! `voting elections erase`, `hold` and `retention`.
 
+use voting_client::api::full::Election;
+use voting_core::election::Phase;
+
 use super::ElectionArg;
 use crate::client::Client;
 use crate::consent::Consent;
@@ -81,17 +84,35 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
             format!("The roll and the mail records of `{title}` will be gone for good.{also}The result stays.\nErase them?");
         args.consent.confirm(out, &question, "nothing was erased")?;
     }
+    // A token may erase an election without reading it.
+    let before = election.show().await.ok().map(|shown| shown.election);
     let erased = election.erase_full().await?;
+    let is_cancelled = before.as_ref().is_some_and(|before| before.phase == Phase::Cancelled);
+    let result = if is_cancelled { "" } else { "The result can still be verified." };
+    if let Some(before) = &before {
+        warn_of_relatives(client, context, &before.full).await;
+    }
     out.result(&erased, || {
         let report = erased.report.clone().unwrap_or_default();
         let (voters, mails) =
             (pluralize(report.voters, "voter", "voters"), pluralize(report.mail_records, "mail record", "mail records"));
         let also = if is_meeting { format!("\nAlso erased: {SECRETARYS_TEXT}.\n") } else { " ".to_owned() };
-        format!(
-            "Erased {voters} and {mails}.{also}The result can still be verified.\nWhat remains:\n{}",
-            erasure::list(&report.remains, &erased.former_copies, &erased.buckets)
-        )
+        let done = format!("Erased {voters} and {mails}.{also}{result}");
+        format!("{}\nWhat remains:\n{}", done.trim_end(), erasure::list(&report.remains, &erased.former_copies, &erased.buckets))
     })
+}
+
+/// A replacement and the election that it replaces each have their own roll, with much the same people.
+async fn warn_of_relatives(client: &Client, context: &Context, erased: &Election) {
+    let earlier = erased.replaces.as_ref().and_then(|earlier| earlier.id.as_deref());
+    for (other, relation) in [(earlier, "which this one replaced"), (erased.replaced_by.as_deref(), "which replaced this one")] {
+        let Some(id) = other.and_then(|id| client.parse_id(id).ok()) else { continue };
+        if client.office().election(id).erasure_full().await.is_ok_and(|status| status.erased_at.is_none()) {
+            context.out.warn(format!(
+                "the election {id}, {relation}, still has its own roll and mail records. To erase them: voting elections erase {id}"
+            ));
+        }
+    }
 }
 
 pub(super) async fn hold(client: &Client, context: &Context, args: HoldArgs) -> Result<()> {

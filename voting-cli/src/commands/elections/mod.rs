@@ -65,10 +65,10 @@ Examples:
     /// Open an election for voting (organisers)
     #[command(after_long_help = "Examples:\n  voting elections open \"Board 2026\"")]
     Open(StepArgs),
-    /// Close an election, count it and publish the result (organisers)
+    /// Close an election, count it and publish the result; a secret one without ballots is cancelled (organisers)
     ///
-    /// If the server holds the key, it decrypts at once, and cancels an election in which nobody voted. An election with trustees is
-    /// counted once they have decrypted. If they do not do so at once, the command says whom it is
+    /// If the server holds the key, it decrypts at once, and cancels an election in which nobody voted: that has no result
+    /// and no minutes. An election with trustees is counted once they have decrypted. If they do not do so at once, the command says whom it is
     /// waiting for, and how to go on. With --hold-result the count is certified, but not shown to everyone yet.
     ///
     /// A result that could reveal votes waits for `voting elections publish-result`. Closing again publishes it too, which is

@@ -1,7 +1,7 @@
 //! `voting elections show`: prints an election.
 
 use voting_client::office::Election;
-use voting_core::election::{Order, Phase};
+use voting_core::election::{CountMethodId, Order, Phase};
 use voting_gateway::api::{
     AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, VotingStatus, WithdrawalModel,
 };
@@ -64,6 +64,18 @@ pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElecti
         }
         if exposes_others == Some(true) {
             out.warn(format!("ballots are open, so those of the few who may not answer `{title}` will be easy to recognise"));
+        }
+    }
+}
+
+/// Points out the questions in which a voter has one vote for several seats, because few organisers expect that default.
+pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
+    for contest in &election.contests {
+        if contest.method == CountMethodId::Plurality && contest.seats > 1 && contest.max <= 1 {
+            let (title, seats) = (&contest.title, contest.seats);
+            out.note(format!(
+                "`{title}` has {seats} seats, but each voter may mark only one name. For one vote per seat, create it with --max {seats}"
+            ));
         }
     }
 }

@@ -7,7 +7,7 @@ use voting_client::ShownElection;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, ParsedElection};
+use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, NO_START, ParsedElection, ReplacementNote};
 
 use super::ElectionArg;
 use crate::client::Client;
@@ -150,8 +150,10 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Publish(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
+        super::show::note_single_votes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
-            context.out.warn(note.message());
+            let cancels = *note == ReplacementNote::StillRunning;
+            context.out.warn(if cancels { "Announcing this election cancels the earlier one." } else { note.message() });
         }
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
@@ -165,8 +167,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             )?;
         }
     }
-    let announces_proxies =
-        matches!(step, Step::Publish(_)) && before.as_ref().is_some_and(|draft| draft.election.full.proxies.is_some());
+    let (announces, closes) = (matches!(step, Step::Publish(_)), matches!(step, Step::Close { .. }));
+    let announces_proxies = announces && before.as_ref().is_some_and(|draft| draft.election.full.proxies.is_some());
     let (election, waits_for) = step.take(context, handle.clone(), before, asks).await?;
     if announces_proxies {
         handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
@@ -174,6 +176,14 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     context.out.result(&election, || format!("{} ({id}) is {}", election.full.title, election.phase))?;
     if let Some(reason) = election.full.cancel_reason.as_ref().filter(|_| may_reveal) {
         context.out.note(sanitize(reason));
+    }
+    if closes && election.phase == Phase::Cancelled {
+        context
+            .out
+            .warn(format!("a cancelled election has no result and no minutes. To hold it again: voting elections replace {id}"));
+    }
+    if announces && election.phase == Phase::Scheduled && election.opens_at == NO_START {
+        context.out.note(format!("it is announced, and voting begins when you open it: voting elections open {id}"));
     }
     if let Some(awaited) = waits_for {
         let next = match awaited {

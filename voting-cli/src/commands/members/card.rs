@@ -8,6 +8,7 @@ use voting_gateway::api::{
 
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::local_time::format_field;
 use crate::naming::managed;
 use crate::output::{fields, sanitize};
 
@@ -220,9 +221,9 @@ fn event(event: &CardEvent) -> String {
         CardEventKind::CodeShown => "code shown",
         CardEventKind::LetterPrinted => "letter printed",
         CardEventKind::LinkReplaced => "link replaced",
-        _ => "something else",
+        _ => "other mail (such as the call for nominations)",
     };
     let parts = [(" to ", &event.email), (" by ", &event.by), (": ", &event.state), (", ", &event.reason)];
     let details: String = parts.iter().filter_map(|(before, part)| Some(format!("{before}{}", part.as_deref()?))).collect();
-    format!("{}  {what}{details}", event.at)
+    format!("{}  {what}{details}", format_field(Some(event.at.as_str())))
 }

@@ -101,7 +101,27 @@ impl DetailArgs {
 }
 
 pub(super) async fn add(args: AddArgs, members: &Members, out: &Output) -> Result<()> {
-    print(&members.add(&args.member, &args.details.over(MemberDetails::default())).await?, out)
+    let saved = members.add(&args.member, &args.details.over(MemberDetails::default())).await?;
+    if let Some(MemberRecord { label, name, .. }) = with_other_zeros(members, &args.member).await {
+        let new = &args.member;
+        out.warn(format!("the list also has the number {label} ({name}). If that is the same person: voting members remove {new}"));
+    }
+    print(&saved, out)
+}
+
+/// Finds a member whose number differs from this one only in its leading zeros, which spreadsheets drop.
+async fn with_other_zeros(members: &Members, number: &str) -> Option<MemberRecord> {
+    let value: u64 = number.parse().ok()?;
+    for zeros in ["", "0", "00", "000"] {
+        let other = format!("{zeros}{value}");
+        if other != number
+            && let Ok(Some(member)) = members.get(&other).await
+            && member.label == other
+        {
+            return Some(member);
+        }
+    }
+    None
 }
 
 pub(super) async fn edit(args: EditArgs, members: &Members, out: &Output) -> Result<()> {

@@ -171,7 +171,13 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         call.posts.get_or_insert_default().push(post);
     }
     args.rules.apply(call.rules.get_or_insert_default());
-    let list = nominations.call(&call).await?;
+    let list = nominations.call(&call).await.map_err(|error| match CliError::from(error) {
+        error if error.has_code("invalid_nomination") && call.posts.is_none() && call.motions != Some(true) => {
+            let next = "correct that; if no question was created with --nominated, name one with --post, or add --motions true";
+            CliError { next: next.to_owned(), ..error }
+        }
+        error => error,
+    })?;
     context.out.note(format!("Tell the members: voting nominations mail {id}"));
     context.out.result(&list, || show::describe(&list))
 }

@@ -70,7 +70,12 @@ struct One {
     #[command(flatten)]
     which: Which,
     /// The nomination's number, as `voting nominations show` lists it
+    #[arg(value_parser = parse_number)]
     number: u32,
+}
+
+fn parse_number(text: &str) -> Result<u32, &'static str> {
+    text.parse().ok().ok_or("give the nomination's number, which `voting nominations show` lists")
 }
 
 impl Which {

@@ -55,7 +55,8 @@ pub(super) fn describe(list: &NominationList) -> String {
             Some(PostOutcome::Vacant) => "; vacant",
             _ => "",
         };
-        let names = if post.candidates.is_empty() { "nobody".to_owned() } else { post.candidates.join(", ") };
+        let nobody = if list.closed_at.is_some() { "nobody" } else { "nobody admitted yet" };
+        let names = if post.candidates.is_empty() { nobody.to_owned() } else { post.candidates.join(", ") };
         let seats = pluralize(post.seats, "seat", "seats");
         text.push_str(&format!("Post {}: {} ({seats}): {names}{outcome}\n", post.number, post.title));
     }
@@ -67,7 +68,8 @@ pub(super) fn describe(list: &NominationList) -> String {
     }
     let row = |nomination: &Nomination| {
         let post = nomination.post.map_or_else(|| "motion".to_owned(), |post| format!("post {post}"));
-        let status = describe_status(nomination.status).to_owned();
+        let reason = nomination.reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
+        let status = format!("{}{reason}", describe_status(nomination.status));
         [nomination.number.to_string(), post, nomination.name.clone(), nomination.support.to_string(), status]
     };
     format!("{text}\n{}\n", table(["number", "for", "name", "supporters", "status"], list.nominations.iter().map(row)))
