@@ -157,6 +157,11 @@ async fn announcing_a_replacement_cancels_the_election_and_asks_its_voters_to_vo
     let (_, typed) = desk.gateway.post("/auth/link", None, json!({"code": code})).await;
     assert_eq!(typed["user"]["election_id"], new.as_str(), "{typed}");
     desk.vote(&new, &text(&typed["access_token"]), 2).await;
+    desk.vote(&new, &text(&desk.enter(&new, &desk.code(&new, BOB).await).await["access_token"]), 3).await;
+    desk.post(&new, "/links/resend", json!({"email": BOB})).await;
+    let again = desk.mail("Board: your link").await;
+    assert_has(&again, &["Your vote has already been recorded, and it counts.", "/vote/"]);
+    assert!(!again.contains("vote again") && !again.contains("not count"), "{again}");
     desk.post(&new, "/close", json!({})).await;
     desk.post(&old, "/erasure", json!({})).await;
     assert_has(&text(&desk.enter(&old, &code).await["detail"]), &["erased"]);

@@ -117,7 +117,11 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     let election = club.call(Draft::new("Board"), json!({"supporters": 2, "supporters_differ_in": "Employer"})).await;
     let (office, path) = (election.nominations(), format!("/elections/{}", election.id()));
     office.mail().await.unwrap();
+    let mailing = office.show().await.unwrap().mailing.unwrap();
+    let counts = club.get(&format!("{path}/mailings/{mailing}")).await["mailing"]["counts"].clone();
+    assert_eq!(counts["sent"].as_u64().unwrap() + counts["waiting"].as_u64().unwrap(), 7, "Hal has no address: {counts}");
     let call = club.mail("ben@example.org", "call for nominations").await;
+    assert!(call.contains("Chair (1 seat)") && call.contains("or stand yourself"), "{call}");
     let letters = office.letters().await.unwrap();
     assert!(letters.len() == 1 && letters[0].name == "Hal Lee" && letters[0].text.contains(&letters[0].code), "{letters:?}");
 
@@ -147,6 +151,8 @@ async fn members_nominate_with_the_link_that_they_then_vote_with() {
     let on_paper = from_value(json!({"given": true, "label": letters[0].label})).unwrap();
     assert_eq!(office.support(1, &on_paper).await.unwrap().status, NominationStatus::Ready);
     office.decide(1, &NominationDecision::admit()).await.unwrap();
+    assert!(club.mail("ada@example.org", "you are on the ballot").await.contains("Chair"));
+    assert!(club.mail("ben@example.org", "has been admitted").await.contains("Ada Lee"));
     let dee = club.stand(&election, "Dee").await;
     office.decide(dee, &NominationDecision::refuse("A member for less than a year")).await.unwrap();
     assert!(club.mail("dee@example.org", "not been admitted").await.contains("A member for less than a year"));

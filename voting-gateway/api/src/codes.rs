@@ -113,7 +113,7 @@ codes! {
     InvalidAccessCode = "invalid_access_code", 422, "the access code has a wrong, missing or extra digit";
     UnknownAccessCode = "unknown_access_code", 401, "no voter has this access code",
         detail: "this access code is not recognised: ask whoever runs the election";
-    AccessCodeReplaced = "access_code_replaced", 401, "the voter has been sent a newer link",
+    AccessCodeReplaced = "access_code_replaced", 401, "this link has been replaced: ask the organiser for the new one",
         detail: "this link is no longer valid: use the newest one that you were sent";
     UnknownVoterKey = "unknown_voter_key", 401, "the election has no voter with this key",
         detail: "no voter in this election has this key: it was made for another election, or is not registered yet";

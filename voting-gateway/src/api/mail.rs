@@ -67,8 +67,9 @@ impl MailApi {
         list.keeps_mail = self.0.mail.outbox().is_some();
         // Released clients would take a call for nominations for an invitation.
         let listed = mailings.into_iter().rev().filter(|mailing| mailing.kind != Kind::Nominations);
-        list.mailings = listed.map(|mailing| show(mailing, voters, pause.as_ref())).collect();
-        list.unreached = directory.unreached().count() as u64;
+        let unreached = directory.unreached().count() as u64;
+        list.mailings = listed.map(|mailing| show(mailing, voters, unreached, pause.as_ref())).collect();
+        list.unreached = unreached;
         list.unreached_voters = first.collect();
         Ok(Json(list))
     }
@@ -378,19 +379,23 @@ impl MailApi {
     }
 
     async fn model(&self, election: ElectionId, mailing: Mailing) -> Result<MailingModel, Problem> {
-        Ok(show(mailing, self.0.rolls.len(election).await?, self.0.mail.pause().await?.as_ref()))
+        let unreached = self.0.rolls.directory(election).await?.unreached().count() as u64;
+        Ok(show(mailing, self.0.rolls.len(election).await?, unreached, self.0.mail.pause().await?.as_ref()))
     }
 }
 
-fn show(mailing: Mailing, voters: u64, pause: Option<&Pause>) -> MailingModel {
+/// `unreached` is the number of voters whom mail does not reach.
+fn show(mailing: Mailing, voters: u64, unreached: u64, pause: Option<&Pause>) -> MailingModel {
     let Totals { sent, refused, later, left_out } = &mailing.counts;
     let left_out = |reason| left_out.get(&reason).copied().unwrap_or_default();
     let is_going = mailing.state == MailingState::Going;
+    // No mail waits for those whom the sender will skip when it comes to them.
+    let to_skip = unreached.saturating_sub(left_out(SkipReason::NoAddress) + left_out(SkipReason::Undeliverable) + refused);
     let counts = MailCounts {
         voters,
         sent: *sent,
         refused: *refused,
-        waiting: if is_going { voters.saturating_sub(mailing.counts.all()) + later } else { *later },
+        waiting: if is_going { voters.saturating_sub(mailing.counts.all() + to_skip) + later } else { *later },
         no_address: left_out(SkipReason::NoAddress),
         undeliverable: left_out(SkipReason::Undeliverable),
         voted: left_out(SkipReason::Voted),

@@ -21,11 +21,16 @@ const SAMPLE_CODE: &str = "00000-00000-00000-00000";
 /// Templates by language.
 pub type Templates = BTreeMap<Language, Template>;
 
-/// Returns what a voter has yet to cast. An election with a roll to mail to is no vote of a meeting, so it has its own proxies.
+/// Returns what a voter has yet to cast.
 pub(super) fn outstanding(mail: &Mail, election: &ElectionState, voter: &Voter) -> Outstanding {
+    Outstanding::of(&standing(mail, election, voter))
+}
+
+/// An election with a roll to mail to is no vote of a meeting, so it has its own proxies.
+fn standing(mail: &Mail, election: &ElectionState, voter: &Voter) -> VoterStanding {
     let pseudonym = mail.rolls.pseudonym(election.id(), &voter.label).ok();
     let place = RollPlace::Listed(Some(mail.rolls.entitlement(election, voter)));
-    Outstanding::of(&VoterStanding::of_voter(election, election, pseudonym.as_ref(), place, &|_| true))
+    VoterStanding::of_voter(election, election, pseudonym.as_ref(), place, &|_| true)
 }
 
 /// Returns the code of a voter's current ballot, if they have voted.
@@ -61,7 +66,14 @@ pub(super) async fn letter(
         _ => mail.rolls.link_of(secret, voter).unwrap_or_default(),
     };
     let access_code = voter.key.is_none().then(|| voter.code(secret).to_string());
-    with_link(mail, election, voter, kind, words, language, (link, access_code)).await
+    let mut draft = with_link(mail, election, voter, kind, words, language, (link, access_code)).await?;
+    // The invitation to a replacement asks its reader to vote again, and so may the organiser's own text.
+    if kind == Kind::Invitation && mail.asks_again(election) && standing(mail, election, voter).voted.is_some() {
+        let Draft { language, values, notice, addressee, .. } = draft;
+        let remarks = mail.remarks_on_wording(election, None, language);
+        draft = Draft { notice, remarks, addressee, ..Draft::new("mail-voted", language, values) };
+    }
+    signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
 }
 
 fn public_path(election: &ElectionState) -> String {
@@ -84,7 +96,8 @@ pub async fn sample(
     language: Language,
 ) -> Result<Letter, StoreError> {
     let link = page(mail, &format!("/vote/{}#{SAMPLE_CODE}", election.id()));
-    with_link(mail, election, voter, kind, Some(words), language, (link, Some(SAMPLE_CODE.to_owned()))).await
+    let draft = with_link(mail, election, voter, kind, Some(words), language, (link, Some(SAMPLE_CODE.to_owned()))).await?;
+    signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
 }
 
 pub(super) fn page(mail: &Mail, path: &str) -> String {
@@ -99,7 +112,7 @@ async fn with_link(
     words: Option<&Templates>,
     language: Language,
     (link, access_code): (String, Option<String>),
-) -> Result<Letter, StoreError> {
+) -> Result<Draft, StoreError> {
     let language = language_for(voter.language.as_deref(), words, language);
     let definition = election.charter().definition_in(language.as_str());
     let fixed = (definition.timing == Timing::Fixed).then(|| (definition.opens_at, election.closes_at()));
@@ -132,7 +145,7 @@ async fn with_link(
         draft.figures = mail.figures(election.id(), scale, language).to_vec();
     }
     draft.addressee = addressee(mail, election, voter).await?;
-    signed(mail, draft, (&voter.name, voter.mail_address().unwrap_or_default())).await
+    Ok(draft)
 }
 
 /// Says whom a mail is for, if other voters have the same address.

@@ -2,7 +2,7 @@
 //!
 //! Such a mailing has no personal link. So it goes to everybody, even where voters sign in and were never mailed one.
 
-use voting_api::ElectionNews;
+use voting_api::{ElectionNews, ReplacedElection};
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 
@@ -60,7 +60,6 @@ impl Mail {
 
     /// Returns the paragraphs that a mail has whatever its text.
     pub(super) fn remarks(&self, election: &ElectionState, kind: Kind, language: Language) -> Vec<String> {
-        let id = election.id();
         match kind {
             Kind::Recorded => Vec::new(),
             Kind::Cancelled => {
@@ -68,10 +67,19 @@ impl Mail {
                 let void = (!election.is_meeting()).then(|| language.text("mail-cancelled-void"));
                 void.into_iter().chain(election.cancel_reason().map(|reason| remarks::reason(reason, language))).collect()
             }
-            _ => {
-                let corrected = corrections(&self.ledgers.chains().of(id).replica.state(), id);
-                remarks::paragraphs(replaced_election(self.rolls.lineage(), id).as_ref(), &corrected, language, self.post().zone())
-            }
+            _ => self.remarks_on_wording(election, replaced_election(self.rolls.lineage(), election.id()).as_ref(), language),
         }
+    }
+
+    /// Returns a paragraph for each correction, after one about the `replaced` election if that is given.
+    pub(super) fn remarks_on_wording(
+        &self,
+        election: &ElectionState,
+        replaced: Option<&ReplacedElection>,
+        language: Language,
+    ) -> Vec<String> {
+        let id = election.id();
+        let corrected = corrections(&self.ledgers.chains().of(id).replica.state(), id);
+        remarks::paragraphs(replaced, &corrected, language, self.post().zone())
     }
 }

@@ -27,8 +27,10 @@ pub(crate) struct CallNews {
     pub(crate) deadline: Timestamp,
     pub(crate) support_deadline: Timestamp,
     pub(crate) message: String,
-    /// The titles.
-    pub(crate) posts: Vec<String>,
+    /// Each post's title and seats. One whose vote has left the agenda has no seats.
+    pub(crate) posts: Vec<(String, u16)>,
+    /// Whether every member may both propose and stand.
+    pub(crate) is_open_to_all: bool,
     /// The supporters that a candidate needs.
     pub(crate) supporters: u32,
     /// `None` if the call is not for motions.
@@ -40,6 +42,9 @@ pub(crate) struct CallNews {
 pub(crate) struct NominationMail {
     pub(crate) election: ElectionId,
     pub(crate) to: NominationReader,
+    /// Whether the reader is the candidate.
+    #[serde(default)]
+    pub(crate) is_to_nominee: bool,
     /// The candidate's name, or the motion's title.
     pub(crate) name: String,
     /// The title of the post. `None` for a motion.
@@ -129,8 +134,11 @@ impl Mail {
         let mut paragraphs = Vec::new();
         paragraphs.extend(Some(news.message.clone()).filter(|message| !message.is_empty()));
         if !news.posts.is_empty() {
-            let posts = language.list(&news.posts);
-            paragraphs.push(needing(language.say("mail-nominations-posts", &[("posts", posts.as_str())]), news.supporters));
+            let posts: Vec<String> = news.posts.iter().map(|(title, seats)| with_seats(title, *seats, language)).collect();
+            let posts = language.list(&posts);
+            let wanted = language.say("mail-nominations-posts", &[("posts", posts.as_str())]);
+            let stand = if news.is_open_to_all { "mail-nominations-stand" } else { "mail-nominations-stand-if-eligible" };
+            paragraphs.push(needing(format!("{wanted} {}", language.text(stand)), news.supporters));
         }
         paragraphs
             .extend(news.supporters_of_motions.map(|supporters| needing(language.text("mail-nominations-motions"), supporters)));
@@ -175,6 +183,15 @@ impl Mail {
             ("link", link.unwrap_or_else(|| compose::page(self, &format!("/vote/{id}/nominations")))),
             ("code_page", compose::page(self, "/vote")),
         ])
+    }
+}
+
+fn with_seats(post: &str, seats: u16, language: Language) -> String {
+    let number = language.number(seats);
+    match seats {
+        0 => post.to_owned(),
+        1 => language.say("mail-nominations-seat", &[("post", post)]),
+        _ => language.say("mail-nominations-seats", &[("post", post), ("seats", number.as_str())]),
     }
 }
 
@@ -224,6 +241,10 @@ impl NominationMail {
                     values.insert("proposer", language.say("mail-nomination-proposer", &[("name", proposer.as_str())]));
                 }
                 "mail-nomination-consent"
+            }
+            NominationNews::Decided { refusal: None } if self.is_to_nominee => {
+                values.insert("post", post.to_owned());
+                "mail-nomination-standing"
             }
             NominationNews::Decided { refusal } => {
                 let subject = match self.post {

@@ -10,7 +10,7 @@ use voting_core::seams::Condition;
 use voting_core::state::ElectionState;
 
 use super::acts::invalid;
-use super::book::{Book, spelling};
+use super::book::{Book, Post, spelling};
 use super::call::{self, Scope};
 use super::service::{Nominations, is_over};
 use super::storage;
@@ -113,6 +113,8 @@ impl Nominations {
     async fn news(&self, id: ElectionId) -> Result<CallNews, Problem> {
         let (book, _) = self.book(id).await?;
         book.check_open()?;
+        let seats_of = |post: &Post| book.slate(post, self.charter_of(&book, post).as_ref()).seats;
+        let posts = book.call.posts.iter().map(|post| (post.title.clone(), seats_of(post))).collect();
         let call = book.call;
         if self.clock.now() > call.support_deadline {
             return Err(Problem::new(Code::NominationsOver, "the deadline has passed: move it first"));
@@ -122,7 +124,8 @@ impl Nominations {
             deadline: call.deadline,
             support_deadline: call.support_deadline,
             message: call.message,
-            posts: call.posts.into_iter().map(|post| post.title).collect(),
+            posts,
+            is_open_to_all: call.rules.may_propose.is_none() && call.rules.may_stand.is_none(),
             supporters: call.needed,
             supporters_of_motions: call.takes_motions.then_some(call.needed_for_motions),
         })

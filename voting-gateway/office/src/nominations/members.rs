@@ -278,6 +278,7 @@ impl Nominations {
                 nominee.email.clone().map(|address| NominationReader::Outsider { name: nominee.name.clone(), address, pass });
             readers.extend(nominee.label.clone().map(NominationReader::Member).or(outsider));
         }
+        let nominees = readers.len();
         if let Some(proposer) = nomination.proposer.as_ref().filter(|_| matches!(news, NominationNews::Decided { .. }))
             && proposer.erased.is_none()
             && nomination.nominee_label() != Some(proposer.label.as_str())
@@ -285,9 +286,10 @@ impl Nominations {
             readers.push(NominationReader::Member(proposer.label.clone()));
         }
         let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
-        for to in readers {
+        for (at, to) in readers.into_iter().enumerate() {
+            let is_to_nominee = at < nominees;
             let (name, post, news) = (nomination.name.clone(), post.clone(), news.clone());
-            self.mail.tell_of_nomination(NominationMail { election: book.election, to, name, post, news }).await?;
+            self.mail.tell_of_nomination(NominationMail { election: book.election, to, is_to_nominee, name, post, news }).await?;
         }
         Ok(())
     }

@@ -112,6 +112,27 @@ mail-replacement-text =
 
     { $organiser }
 
+mail-voted-subject = { $title }: Ihr Link
+mail-voted-heading = { $title }
+mail-voted-button = Zum Stimmzettel
+mail-voted-text =
+    Guten Tag { $name },
+
+    Hier ist Ihr Link für „{ $title }“. Ihre Stimme ist bereits eingegangen und zählt.
+
+    { $period }
+
+    { $link }
+
+    Falls der Link nicht funktioniert, öffnen Sie { $code_page } und geben Sie diesen Zugangscode ein:
+    { $access_code }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link oder den Code kennt, kann an Ihrer Stelle abstimmen.
+
+    { $contact }
+
+    { $organiser }
+
 mail-corrected-subject = { $title }: eine Berichtigung
 mail-corrected-heading = { $title }
 mail-corrected-button = Berichtigten Wortlaut ansehen

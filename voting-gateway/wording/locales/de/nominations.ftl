@@ -20,6 +20,10 @@ mail-nominations-text =
     { $organiser }
 
 mail-nominations-posts = Wir suchen Kandidatinnen und Kandidaten für: { $posts }.
+mail-nominations-seat = { $post } (1 Sitz)
+mail-nominations-seats = { $post } ({ $seats } Sitze)
+mail-nominations-stand = Sie können jemanden vorschlagen oder selbst kandidieren.
+mail-nominations-stand-if-eligible = Wenn Sie die Voraussetzungen erfüllen, können Sie auch selbst kandidieren.
 mail-nominations-motions = Mitglieder können Anträge stellen.
 mail-nominations-supporters = Nötige Unterstützungen je Vorschlag: { $number }. Wer den Vorschlag einreicht, zählt mit, außer bei der eigenen Kandidatur.
 mail-nominations-deadline = Reichen Sie Ihre Vorschläge bis { $time } ein.
@@ -55,6 +59,22 @@ mail-nomination-admitted-text =
     Dieser Vorschlag für „{ $title }“ wurde zugelassen:
 
     { $nomination }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-standing-subject = { $title }: Sie stehen auf dem Stimmzettel
+mail-nomination-standing-heading = { $title }
+mail-nomination-standing-button = Zu den Vorschlägen
+mail-nomination-standing-text =
+    Guten Tag { $name },
+
+    Ihre Kandidatur ist zugelassen. Sie stehen bei „{ $title }“ für „{ $post }“ auf dem Stimmzettel.
 
     { $link }
 

@@ -115,6 +115,27 @@ mail-replacement-text =
 
     { $organiser }
 
+mail-voted-subject = { $title }: your link
+mail-voted-heading = { $title }
+mail-voted-button = Go to your ballot
+mail-voted-text =
+    Hello { $name },
+
+    Here is your link for “{ $title }”. Your vote has already been recorded, and it counts.
+
+    { $period }
+
+    { $link }
+
+    If the link does not work, go to { $code_page } and enter this access code:
+    { $access_code }
+
+    Please do not forward this email. Anyone who has the link or the code can vote in your place.
+
+    { $contact }
+
+    { $organiser }
+
 mail-corrected-subject = { $title }: a correction
 mail-corrected-heading = { $title }
 mail-corrected-button = See the corrected wording

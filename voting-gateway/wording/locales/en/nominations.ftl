@@ -23,6 +23,10 @@ mail-nominations-text =
     { $organiser }
 
 mail-nominations-posts = We are looking for candidates for: { $posts }.
+mail-nominations-seat = { $post } (1 seat)
+mail-nominations-seats = { $post } ({ $seats } seats)
+mail-nominations-stand = You can propose somebody else, or stand yourself.
+mail-nominations-stand-if-eligible = If you are eligible, you can also stand yourself.
 mail-nominations-motions = Members can propose motions.
 mail-nominations-supporters = Supporters needed for each proposal: { $number }. Whoever makes the proposal counts as the first, unless they propose themselves.
 mail-nominations-deadline = Send your proposals by { $time }.
@@ -58,6 +62,22 @@ mail-nomination-admitted-text =
     This nomination for “{ $title }” has been admitted:
 
     { $nomination }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-standing-subject = { $title }: you are on the ballot
+mail-nomination-standing-heading = { $title }
+mail-nomination-standing-button = Go to the nominations
+mail-nomination-standing-text =
+    Hello { $name },
+
+    Your nomination has been admitted. You are on the ballot for “{ $post }” in “{ $title }”.
 
     { $link }
 

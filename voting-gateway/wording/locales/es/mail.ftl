@@ -112,6 +112,27 @@ mail-replacement-text =
 
     { $organiser }
 
+mail-voted-subject = { $title }: su enlace
+mail-voted-heading = { $title }
+mail-voted-button = Ir a mi papeleta
+mail-voted-text =
+    Hola, { $name }:
+
+    Aquí tiene su enlace para «{ $title }». Su voto ya ha quedado registrado y es válido.
+
+    { $period }
+
+    { $link }
+
+    Si el enlace no funciona, entre en { $code_page } e introduzca este código de acceso:
+    { $access_code }
+
+    No reenvíe este correo: cualquier persona que tenga el enlace o el código puede votar en su lugar.
+
+    { $contact }
+
+    { $organiser }
+
 mail-corrected-subject = { $title }: una corrección
 mail-corrected-heading = { $title }
 mail-corrected-button = Ver el texto corregido

@@ -20,6 +20,10 @@ mail-nominations-text =
     { $organiser }
 
 mail-nominations-posts = Buscamos candidaturas para: { $posts }.
+mail-nominations-seat = { $post } (1 puesto)
+mail-nominations-seats = { $post } ({ $seats } puestos)
+mail-nominations-stand = Puede proponer a otra persona o presentar su propia candidatura.
+mail-nominations-stand-if-eligible = Si cumple los requisitos, también puede presentar su propia candidatura.
 mail-nominations-motions = Los miembros pueden presentar mociones.
 mail-nominations-supporters = Avales necesarios para cada propuesta: { $number }. Quien la presenta cuenta como primer aval, salvo que se trate de su propia candidatura.
 mail-nominations-deadline = Envíe sus propuestas a más tardar el { $time }.
@@ -55,6 +59,22 @@ mail-nomination-admitted-text =
     Esta propuesta para «{ $title }» ha sido admitida:
 
     { $nomination }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-standing-subject = { $title }: su nombre figura en la papeleta
+mail-nomination-standing-heading = { $title }
+mail-nomination-standing-button = Ver las propuestas
+mail-nomination-standing-text =
+    Hola, { $name }:
+
+    Su candidatura ha sido admitida. Su nombre figura en la papeleta de «{ $title }» para «{ $post }».
 
     { $link }
 

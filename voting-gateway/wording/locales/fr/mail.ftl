@@ -112,6 +112,27 @@ mail-replacement-text =
 
     { $organiser }
 
+mail-voted-subject = { $title } : votre lien
+mail-voted-heading = { $title }
+mail-voted-button = Accéder à mon bulletin
+mail-voted-text =
+    Bonjour { $name },
+
+    Voici votre lien pour « { $title } ». Votre vote est déjà enregistré, et il compte.
+
+    { $period }
+
+    { $link }
+
+    Si le lien ne fonctionne pas, rendez-vous sur { $code_page } et saisissez ce code d’accès :
+    { $access_code }
+
+    Merci de ne pas transférer cet e-mail : toute personne disposant du lien ou du code peut voter à votre place.
+
+    { $contact }
+
+    { $organiser }
+
 mail-corrected-subject = { $title } : un rectificatif
 mail-corrected-heading = { $title }
 mail-corrected-button = Voir le texte rectifié

@@ -20,6 +20,10 @@ mail-nominations-text =
     { $organiser }
 
 mail-nominations-posts = Nous recherchons des candidatures pour : { $posts }.
+mail-nominations-seat = { $post } (1 siège)
+mail-nominations-seats = { $post } ({ $seats } sièges)
+mail-nominations-stand = Vous pouvez proposer une autre personne ou vous présenter vous-même.
+mail-nominations-stand-if-eligible = Si vous remplissez les conditions, vous pouvez aussi vous présenter vous-même.
 mail-nominations-motions = Les membres peuvent déposer des motions.
 mail-nominations-supporters = Soutiens requis pour chaque proposition : { $number }. La personne qui la dépose compte comme premier soutien, sauf pour sa propre candidature.
 mail-nominations-deadline = Envoyez vos propositions au plus tard le { $time }.
@@ -55,6 +59,22 @@ mail-nomination-admitted-text =
     Cette proposition pour « { $title } » a été retenue :
 
     { $nomination }
+
+    { $link }
+
+    { $advice }
+
+    { $contact }
+
+    { $organiser }
+
+mail-nomination-standing-subject = { $title } : votre nom figure sur le bulletin
+mail-nomination-standing-heading = { $title }
+mail-nomination-standing-button = Voir les propositions
+mail-nomination-standing-text =
+    Bonjour { $name },
+
+    Votre candidature a été retenue. Votre nom figure sur le bulletin de « { $title } » pour « { $post } ».
 
     { $link }
 
