@@ -19,10 +19,9 @@ import { Skeleton } from '../ui/Skeleton';
 import { TimeText } from '../ui/TimeText';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
-import { useTranslated } from './elections/useTranslated';
 import { Extra, Remarks } from './elections/Extras';
-import { GoneElection, MissingBallots, useOwnMissing } from './elections/Restores';
-import { NotFound } from './NotFound';
+import { MissingBallots, useOwnMissing } from './elections/Restores';
+import { useTranslated } from './elections/useTranslated';
 
 /** The confirmation page, with the voter's receipt. */
 export default function Receipt() {
@@ -48,13 +47,7 @@ export default function Receipt() {
     </p>
   );
 
-  if (error && problemFrom(error).code === 'unknown_election') {
-    return (
-      <NotFound>
-        <GoneElection id={id} />
-      </NotFound>
-    );
-  }
+  if (error && problemFrom(error).code === 'unknown_election') return <Extra part="oldReceipt" id={id} />;
   // After a restore, a stored receipt alone does not mean that the user has voted.
   if (election?.restores && isChecking) return <Skeleton />;
   if (missing.some((ballot) => !isReplaced(ballot))) {
@@ -87,7 +80,11 @@ export default function Receipt() {
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (
               <div className="no-print">
-                <p>{hasFixedDates(election) ? t.rich('next', { time: () => <TimeText iso={election.closes_at} /> }) : t('nextByHand')}</p>
+                <p>
+                  {hasFixedDates(election)
+                    ? t.rich('next', { time: () => <TimeText iso={election.closes_at} /> })
+                    : t('nextByHand')}
+                </p>
                 {mayVote && (
                   <p>
                     {t('revote')} <Link href={`${path}/vote`}>{t('toVote')}</Link>
@@ -109,7 +106,9 @@ export default function Receipt() {
             {onPaper || (
               <Notice title={t(election?.hasVoted ? 'elsewhereTitle' : 'notVotedTitle')}>
                 <p>{t(election?.hasVoted ? 'elsewhereBody' : 'notVotedBody')}</p>
-                <ButtonLink to={election?.hasVoted ? '/app/check' : path}>{t(election?.hasVoted ? 'toCheck' : 'toElection')}</ButtonLink>
+                <ButtonLink to={election?.hasVoted ? '/app/check' : path}>
+                  {t(election?.hasVoted ? 'toCheck' : 'toElection')}
+                </ButtonLink>
               </Notice>
             )}
             {toResult}

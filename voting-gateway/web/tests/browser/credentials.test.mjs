@@ -43,7 +43,8 @@ async function invited(title, more) {
   await post(`/elections/${id}/publish`);
   if (!more) {
     // The simulated trustees hold their ceremony by themselves.
-    while ((await call(app.url, 'GET', `/elections/${id}/ceremony`)).phase !== 'done') await new Promise((wait) => setTimeout(wait, 50));
+    while ((await call(app.url, 'GET', `/elections/${id}/ceremony`)).phase !== 'done')
+      await new Promise((wait) => setTimeout(wait, 50));
     await post(`/elections/${id}/publish`);
   }
   await post(`/elections/${id}/open`);
@@ -88,7 +89,9 @@ test.describe('keys by mail', () => {
     const { context, page, faults } = await openWindow(browser, app.url, PHONE);
     page.setDefaultTimeout(15_000);
     const asked = [];
-    page.on('request', (request) => asked.push(`${request.url()} ${request.postData() ?? ''} ${JSON.stringify(request.headers())}`));
+    page.on('request', (request) =>
+      asked.push(`${request.url()} ${request.postData() ?? ''} ${JSON.stringify(request.headers())}`),
+    );
     await page.goto(link);
     await page.getByRole('heading', { level: 1, name: 'Board' }).waitFor();
     await audit(page, 'ballot');
@@ -126,7 +129,7 @@ test.describe('keys by mail', () => {
     const link = links['cem@example.org'];
     const { context, page } = await openWindow(browser, app.url, PHONE);
     await page.goto(link.slice(0, -1));
-    await page.getByText('The link is wrong or incomplete.').waitFor();
+    await page.getByText('The link or code is wrong.').waitFor();
     await audit(page, 'mistake');
     assert.deepEqual(await sticksOut(page), []);
     // The whole link can be pasted where a code is asked for.

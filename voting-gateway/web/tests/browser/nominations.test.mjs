@@ -76,11 +76,11 @@ test('members nominate, second and vote with the link in the call', async ({ bro
   await member.reload();
   await check(member, '5 of 300 words');
   await press(member, 'Save');
-  await member.getByText('Needs 1 more supporter').waitFor();
+  await member.getByText('Needs a seconder').waitFor();
 
   await member.goto(cyd);
   await press(member, 'Second this nomination: Ben Baker');
-  await check(member, 'You support this nomination.');
+  await check(member, 'You have seconded this nomination.');
 
   await organiser.reload();
   await press(organiser, 'Details: Ben Baker');

@@ -38,7 +38,7 @@ it.each([
   await tick('Ada');
   await review();
   await cast();
-  await expectNoDate('You can see the result after voting has closed.');
+  await expectNoDate('You can see the result once it is published.');
   await visit('/app/results');
   await expectNoDate(title);
 

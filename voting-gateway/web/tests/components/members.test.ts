@@ -15,6 +15,7 @@ import {
   gone,
   heading,
   intercept,
+  openElection,
   press,
   sees,
   shownText,
@@ -56,8 +57,11 @@ afterEach(async () => {
 
 it('sends one link again, shows the code, prints the letter, and says who did', async () => {
   await invite();
+  await openElection('Not for Ann');
   await visit('/app/members');
   await follow('Ann Lee');
+  const fold = (await sees(/^Not on the roll of \d+ other election/)).closest('details');
+  expect([fold?.open, fold?.contains(await part())]).toEqual([false, false]);
   await sees('Invitation: sent to ann@members.example', await part());
   await press('Send again', await part());
   await sees('The link is on its way to ann@members.example.');
@@ -76,7 +80,7 @@ it('sends one link again, shows the code, prints the letter, and says who did', 
   await follow('Back to the card');
   await sees('printed the letter');
   await sees('showed the code');
-  await sees('The audit log calls them “voter ');
+  await sees('in the audit log, look for “voter ');
 });
 
 it('adds a missing member to the list, and asks to add them to the election', async () => {
@@ -120,6 +124,13 @@ it('offers a changed address to the election, and keeps what somebody else chang
   expect(await member('10')).toMatchObject({ name: 'Ann Lee-Roe', email: 'lee@members.example' });
   await press('Use the new address', await part());
   await sees('Emails go to lee@members.example.', await part());
+
+  await press('Replace the link', await part());
+  await sees('will stop working at once', await part());
+  await press('Replace the link', await part());
+  await sees('They have no working link yet.', await part());
+  await press('Send the new link', await part());
+  await gone(() => allByText('They have no working link yet.'));
 
   await press('Edit');
   await answer('Remove from the list');

@@ -86,8 +86,8 @@ describe('a correction', () => {
     await openBallot('alice', id);
     await user.click(await find('radio', 'Ada Lovelase'));
     await correct(id);
-    await sees(MENDED, '.option-note');
-    expect(await find('radio', /Ada Lovelase/)).toHaveProperty('checked', true);
+    await sees('Corrected from “Ada Lovelase”', '.option-note');
+    expect(await find('radio', /^Ada Lovelace/)).toHaveProperty('checked', true);
     // The ballot has just reappeared, and would take a press for half of a double tap.
     await user.click(await find('radio', 'Bob'));
     expect(await review()).toMatch(MENDED);
@@ -132,6 +132,10 @@ describe('a replacement', () => {
     const next = await draftId();
     await visit(`/app/admin/${next}/edit?step=check`);
     await sees('The earlier election goes on until you announce this one, which cancels it.');
+    await press('Announce and invite voters');
+    await sees('This also cancels the earlier election.', 'dialog');
+    await answer('Go back');
+    await dialogCloses();
     await visit(`/app/admin/${id}`);
     await find('link', 'Open the draft');
     await announceAndOpen(next);

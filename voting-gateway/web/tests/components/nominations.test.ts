@@ -89,6 +89,7 @@ it('a question without candidates is saved, called for with one deadline, and ma
 
   await toStep('Checklist');
   await sees('The ballot is waiting for nominations.');
+  await sees('Choose up to 2.', '.words-rules');
   await follow('Call for nominations');
   await arrivesAt(`/app/admin/${id}/nominations`);
   expect((await field('Candidates for “Committee”')).checked).toBe(true);
@@ -160,7 +161,7 @@ it('a member proposes another, who accepts and writes a statement, and a third s
   await visit(`/vote/${id}/nominations/edit-1`);
   await sees('3 of 5 words');
   await press('Save');
-  await sees('Needs 1 more supporter');
+  await sees('Needs a seconder');
   expect(allByRole('button', /^Second/)).toEqual([]);
 
   await open('carol', id);
@@ -169,7 +170,7 @@ it('a member proposes another, who accepts and writes a statement, and a third s
   await press('Second this nomination: Bob Baker');
   await sees('Waiting for the organisers’ decision');
   await press('Take back my support: Bob Baker');
-  await sees('Needs 1 more supporter');
+  await sees('Needs a seconder');
   await switchLanguage('fr');
   await sees('Il manque 1 soutien');
 });

@@ -53,6 +53,7 @@ export function BallotWords({ ballot, onChange, below, termsOf }: BallotWordsPro
           )}
         </dl>
         {contests.map((contest, place) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a question is known by its place.
           <QuestionWords key={place} contest={contest} place={place} terms={termsOf?.(place)} />
         ))}
       </div>
@@ -109,7 +110,8 @@ function QuestionWords({ contest, place, terms }: { contest: CurrentContest; pla
 
 function Instructions({ contest }: { contest: CurrentContest }) {
   const t = useTranslations('vote');
-  const rule = useRule(asShown(contest));
+  // Nominations may bring any number of candidates, so a limit holds however few there are now.
+  const rule = useRule(asShown(contest), contest.nominated && contest.max > 0 ? Number.POSITIVE_INFINITY : undefined);
   return (
     <div className="words-rules">
       <p>

@@ -90,6 +90,8 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
   const { data } = preview;
   const isReady =
     data !== undefined && !preview.isFetching && data.errors.length === 0 && data.added + data.corrected + data.removed > 0;
+  // The button stays once it has been pressed, because it has the focus.
+  const isNeedless = filling.isIdle && data !== undefined && isComplete(data);
   const error = filling.error ?? preview.error;
   return (
     <>
@@ -106,7 +108,7 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
       )}
       {error && <AdminProblem error={error} />}
       {filling.isPending && <JobProgress label={t('filling')} />}
-      <div>
+      <div hidden={isNeedless}>
         <Button
           variant={onRoll ? 'secondary' : 'primary'}
           busy={filling.isPending}
@@ -119,6 +121,10 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
     </>
   );
 }
+
+/** Whether everybody chosen is on the roll, so that filling it would change nothing. */
+const isComplete = ({ added, corrected, removed, already, errors }: RollFilled): boolean =>
+  already > 0 && added + corrected + removed + errors.length === 0;
 
 /** What filling the roll would do. */
 function Outcome({ filled }: { filled: RollFilled }): ReactElement {
@@ -141,7 +147,8 @@ function Outcome({ filled }: { filled: RollFilled }): ReactElement {
   }
   return (
     <p>
-      <strong>{(added + corrected + already === 0 ? [t('nobody'), ...sentences] : sentences).join(' ')}</strong>
+      <strong>{(added + corrected + already === 0 ? [t('nobody'), ...sentences] : sentences).join(' ')}</strong>{' '}
+      {isComplete(filled) && t('complete')}
     </p>
   );
 }

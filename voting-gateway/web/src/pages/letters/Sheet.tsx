@@ -8,7 +8,11 @@ import { useOrganisation } from '../../app/organisation';
 import { BASE, HOME } from '../../basePath';
 import { QrCode } from '../check/QrCode';
 import { inFull } from '../meeting/notice/parts';
+import { excerptsOf } from '../mistakes/words';
 import type { Addressee } from './service';
+
+/** A letter has room for about one line of corrections. */
+const MAX_QUOTED = 80;
 
 interface SheetProps {
   election: Election;
@@ -45,13 +49,16 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
   const { host, pathname } = new URL(url);
   // A meeting's corrections go with its notice.
   const corrected = election.meeting ? undefined : election.corrections?.filter(({ place }) => place === 'title').at(-1);
+  const onBallot = election.meeting ? [] : (election.corrections?.filter(({ place }) => place !== 'title') ?? []);
+  const newest = onBallot.map(excerptsOf).at(-1);
+  const isQuoted = newest !== undefined && newest.before !== '' && newest.before.length + newest.after.length <= MAX_QUOTED;
   const asksAgain = election.replaces?.was_open;
   return (
     <article
       className={children ? 'stack letter letter-first' : 'stack letter'}
       lang={to.locale}
       aria-label={label}
-      style={children || corrected || asksAgain ? { ...SIDE, gap: '2.5mm' } : SIDE}
+      style={children || corrected || newest || asksAgain ? { ...SIDE, gap: '2.5mm' } : SIDE}
     >
       <Letterhead office={office} to={to} />
       <p style={{ textAlign: 'end' }}>
@@ -59,6 +66,11 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
       </p>
       <h2 className="h3">{translated(election, to.locale).title}</h2>
       {corrected && <p>{t('corrected', { at: inFull(corrected.at, region), title: corrected.corrected })}</p>}
+      {newest && (
+        <p>
+          {isQuoted && t('typo', newest)} {(!isQuoted || onBallot.length > 1) && t('typos')}
+        </p>
+      )}
       <p>{t('greeting', { named: String(to.name !== ''), name: to.name })}</p>
       <p>
         {t(election.meeting ? 'meeting' : 'invitation')}{' '}

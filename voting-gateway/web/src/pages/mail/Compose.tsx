@@ -2,11 +2,11 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useSearch } from 'wouter';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { MAIL_LANGUAGES } from 'voting-sdk/api/enums';
 import { isDraft } from 'voting-sdk/api/phases';
 import type { Election, MailLanguage, Schemas } from 'voting-sdk/api/types';
+import { useSearch } from 'wouter';
 import { mayHaveLostBallots } from '../../services/elections';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
@@ -17,7 +17,7 @@ import { ProblemNotice } from '../../ui/problems';
 import { SelectField, TextArea } from '../admin/fields';
 import { reachQuery } from '../admin/service';
 import { LanguageField } from './LanguageField';
-import { preview, send, sendTest, defaultTextsQuery, type Kind, type Mailings, type DefaultTexts } from './service';
+import { type DefaultTexts, defaultTextsQuery, type Kind, type Mailings, preview, send, sendTest } from './service';
 
 /** When a reminder can be sent, in hours before the end; 0 means now. */
 const HOURS = ['0', '24', '48', '72', '168'] as const;
@@ -43,7 +43,9 @@ export function Compose({ election, mails }: { election: Election; mails: Mailin
         <p className="muted">{t(isEarly ? 'early' : 'resultLater')}</p>
       ) : (
         // The key resets the form when the phase changes.
-        <Loaded query={words}>{(usual) => <Form key={kinds[0]} election={election} kinds={kinds} usual={usual} mails={mails} />}</Loaded>
+        <Loaded query={words}>
+          {(usual) => <Form key={kinds[0]} election={election} kinds={kinds} usual={usual} mails={mails} />}
+        </Loaded>
       )}
     </section>
   );
@@ -71,7 +73,12 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
   const queries = useQueryClient();
   const count = useQuery(reachQuery(id)).data?.by_mail;
   // Who gets a reminder is decided only when it goes out, so its button names no number.
-  const sendLabel = count === undefined ? t('write.send') : t(`write.sendKind.${kind === 'invitation' || kind === 'result' ? kind : 'reminder'}`, { count });
+  const sendLabel =
+    count === undefined
+      ? t('write.send')
+      : t(`write.sendKind.${kind === 'invitation' || kind === 'result' ? kind : 'reminder'}`, { count });
+
+  const isRepeat = kind !== 'reminder' && mailings.some((mailing) => mailing.kind === kind);
 
   const known = usual.find((one) => one.kind === kind);
   const usualIn = (of: MailLanguage): MailText => known?.words.find((one) => one.language === of) ?? { subject: '', text: '' };
@@ -120,7 +127,11 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
           <details key={key} className="more">
             <summary>{t('write.in', { language: t(`write.languages.${of}`) })}</summary>
             <div className="stack" lang={of}>
-              <Field label={t('write.subject')} value={words.subject} onChange={(event) => change({ subject: event.target.value })} />
+              <Field
+                label={t('write.subject')}
+                value={words.subject}
+                onChange={(event) => change({ subject: event.target.value })}
+              />
               <TextArea
                 label={t('write.text')}
                 rows={14}
@@ -128,7 +139,9 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
                 hint={t('write.placeholders', { names: known?.placeholders.map((name) => `{${name}}`).join(', ') ?? '' })}
                 onChange={(text) => change({ text })}
               />
-              {changed[key] && <Button onClick={() => (setChanged({ ...changed, [key]: undefined }), forget())}>{t('write.usual')}</Button>}
+              {changed[key] && (
+                <Button onClick={() => (setChanged({ ...changed, [key]: undefined }), forget())}>{t('write.usual')}</Button>
+              )}
             </div>
           </details>
         );
@@ -140,7 +153,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
         <Button busy={testing.isPending} onClick={() => testing.mutate()}>
           {t('write.test')}
         </Button>
-        <Button variant="primary" onClick={() => (sending.reset(), setAsks(true))}>
+        <Button variant={isRepeat ? 'secondary' : 'primary'} onClick={() => (sending.reset(), setAsks(true))}>
           {sendLabel}
         </Button>
       </div>
@@ -176,7 +189,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
         }
       >
         <p>{t(`confirm.${nameOf(kind)}`)}</p>
-        {kind !== 'reminder' && mailings.some((mailing) => mailing.kind === kind) && (
+        {isRepeat && (
           <Notice tone="warning">
             <p>{t('confirm.twice')}</p>
           </Notice>

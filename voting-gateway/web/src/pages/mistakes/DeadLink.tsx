@@ -33,6 +33,8 @@ export default function DeadLink({ id, refusal }: DeadLinkProps) {
   const whom = [contact, email, phone].filter(Boolean).join(', ') || election?.created_by;
   const ask = whom ? t('ask', { whom }) : t('askSender');
   const cause = election && isCancelled(election.phase) ? 'cancelled' : erasedAt ? 'erased' : id && CAUSES[refusal];
+  // A receipt has a code too, which is long enough to be taken for a key.
+  if (!id && refusal === 'invalid_voter_key') return <p>{`${t('notReceipt')} ${whom ? ask : ''}`}</p>;
   // Otherwise the field's error has said it all.
   if (!cause) return whom && <p>{ask}</p>;
   return (

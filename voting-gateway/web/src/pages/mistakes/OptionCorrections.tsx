@@ -2,16 +2,34 @@ import { useTranslations } from 'use-intl';
 import type { Correction } from 'voting-sdk/api/elections';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { changeOf } from './words';
+import { changeOf, excerptsOf } from './words';
 
-/** The corrections of an option's name and description, below its words. */
-export default function OptionCorrections({ corrections }: { corrections: Correction[] }) {
+/** The notes stand inside the name, which is bold. */
+const PLAIN = { fontWeight: 400 };
+
+/** An option's name as it should read, with the original and any other corrections below it. */
+export default function OptionCorrections({ name = '', corrections }: { name: string | undefined; corrections: Correction[] }) {
   const t = useTranslations('mistakes.correction');
   const region = useRegion();
-  return corrections.map((correction, at) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
-    <span key={at} className="option-note">
-      <b>{t('beside', { at: formatDateTime(correction.at, region) })}</b> {changeOf(t, correction)}
-    </span>
-  ));
+  const ofName = corrections.filter(({ place }) => place === 'option');
+  // A translated name is not the one that was corrected, so it stays.
+  const isOriginal = ofName.some((correction) => name.includes(excerptsOf(correction).before));
+  const right = isOriginal ? ofName.at(-1)?.corrected : undefined;
+  const others = right === undefined ? corrections : corrections.filter(({ place }) => place !== 'option');
+  return (
+    <>
+      {right ?? name}{' '}
+      {right !== undefined && right !== name && (
+        <span className="option-note" style={PLAIN}>
+          {t('was', { name })}
+        </span>
+      )}
+      {others.map((correction, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
+        <span key={at} className="option-note" style={PLAIN}>
+          <b>{t('beside', { at: formatDateTime(correction.at, region) })}</b> {changeOf(t, correction)}
+        </span>
+      ))}
+    </>
+  );
 }

@@ -21,12 +21,16 @@ interface CardProps {
   nomination: Nomination;
 }
 
+/** Where two supporters are enough, people speak of a proposer and a seconder. */
+const isSeconded = (list: NominationList, nomination: Nomination): boolean => needsOf(list, nomination).supporters <= 2;
+
 export function Card({ list, nomination }: CardProps): ReactNode {
   const t = useTranslations('nominate');
   const heading = useRef<HTMLHeadingElement>(null);
   const { name, text, reason, mine } = nomination;
   const kind = kindOf(nomination);
-  const part = mine.nominee ? 'nominee' : mine.proposer ? 'proposer' : mine.supports ? 'supporter' : undefined;
+  const backer = isSeconded(list, nomination) ? 'seconder' : 'supporter';
+  const part = mine.nominee ? 'nominee' : mine.proposer ? 'proposer' : mine.supports ? backer : undefined;
   const label = t('card.read', { kind });
   return (
     <li className="card stack">
@@ -67,7 +71,8 @@ function Status({ list, nomination }: CardProps): ReactNode {
   const t = useTranslations('nominate.status');
   const { status } = nomination;
   if (status === 'admitted' && list.meeting && isMotion(nomination)) return t('onAgenda');
-  return t(status, { count: lackOf(list, nomination) });
+  const count = lackOf(list, nomination);
+  return t(status === 'collecting' && isSeconded(list, nomination) ? 'unseconded' : status, { count });
 }
 
 function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => void }): ReactNode {
@@ -83,7 +88,7 @@ function Actions({ list, nomination, onEnded }: CardProps & { onEnded: () => voi
   const canSupport = mine.may_support && needed > 0 && !(mine.proposer && mine.supports);
   const canStandDown = mine.nominee && status !== 'proposed' && !hasEnded(nomination) && list.stage !== 'closed';
   const obstacle = needed > 0 && !mine.nominee && !hasEnded(nomination) && list.stage !== 'closed' && mine.obstacle;
-  const supportLabel = t(mine.supports ? 'card.takeBack' : needed > 2 ? 'card.support' : 'card.second', { kind });
+  const supportLabel = t(mine.supports ? 'card.takeBack' : isSeconded(list, nomination) ? 'card.second' : 'card.support', { kind });
   const toggleSupport = (): void =>
     supporting.mutate(!mine.supports, { onSuccess: ({ mine }) => toast(t(mine.supports ? 'said.supported' : 'said.tookBack')) });
   const buttons = [

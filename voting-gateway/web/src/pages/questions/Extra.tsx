@@ -11,6 +11,7 @@ const PARTS = {
   corrected: lazy(() => withTexts('mistakes', () => import('../mistakes/OptionCorrections'))),
   forward: lazy(() => withTexts('mistakes', () => import('../mistakes/Forward'))),
   linked: LinkedText,
+  oldReceipt: lazy(() => withTexts('mistakes', () => import('../mistakes/OldReceipt'))),
   precedence: Precedence,
   // As large as all the rest, and rarely needed.
   proxies: lazy(() => withTexts('phone', () => import('../meeting/phone/ElectionProxies'))),

@@ -20,12 +20,13 @@ export function OptionWords({ contest, option, children }: OptionWordsProps) {
     <>
       <span className="option-name">
         {children}
-        {name}
+        {corrections?.[0] ? <Extra part="corrected" name={name} corrections={corrections} /> : name}
       </span>
-      {contest.withdrawn.includes(option) && <span className="option-note">{gone ? t('leftOut', { reason: gone.reason }) : t('withdrawn')}</span>}
+      {contest.withdrawn.includes(option) && (
+        <span className="option-note">{gone ? t('leftOut', { reason: gone.reason }) : t('withdrawn')}</span>
+      )}
       {contest.reopen === option && <Extra part="reopen" contest={contest} />}
       {description && !mayHaveLinks(description) && <span className="option-note">{description}</span>}
-      {corrections?.[0] && <Extra part="corrected" corrections={corrections} />}
     </>
   );
 }

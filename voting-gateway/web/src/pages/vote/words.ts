@@ -2,13 +2,12 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
-import { placesOf, type Draft } from './selection';
+import { type Draft, placesOf } from './selection';
 
-/** How to mark this contest, in a sentence or two. */
-export function useRule(contest: Contest): string {
+/** How to mark this contest, in a sentence or two. `options` is how many there are to choose from. */
+export function useRule(contest: Contest, options = contest.options.length - contest.withdrawn.length): string {
   const t = useTranslations('vote.rules');
   const { min, max } = contest;
-  const options = contest.options.length - contest.withdrawn.length;
   switch (formOf(contest.method)) {
     case 'scores':
       return t('score', { max: contest.max_score });
@@ -23,7 +22,12 @@ export function useRule(contest: Contest): string {
 }
 
 /** Describes a draft line by line, best first. Equal choices keep their ballot order. */
-export function linesOf(contest: Contest, draft: Draft, rankWord: (rank: number) => string, scoreWord: (score: number) => string): string[] {
+export function linesOf(
+  contest: Contest,
+  draft: Draft,
+  rankWord: (rank: number) => string,
+  scoreWord: (score: number) => string,
+): string[] {
   const name = (option: number): string => contest.options[option]?.name ?? '';
   const places = placesOf(contest);
   if (draft.blank) return [];

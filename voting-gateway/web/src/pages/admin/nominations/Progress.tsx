@@ -117,8 +117,9 @@ function Delivery({ id, mailing, at }: { id: string; mailing: number; at: string
     refetchInterval: ({ state }) => state.data?.mailing.state === 'going' && POLL_MS,
   });
   const { sent = 0, waiting = 0, refused = 0 } = data?.mailing.counts ?? {};
+  // Those who wait include members without an address, who get no mail, so their number would mislead.
   const counts = data
-    ? [t('sent', { count: sent }), waiting > 0 && t('waiting', { count: waiting }), refused > 0 && t('refused', { count: refused })]
+    ? [t('sent', { count: sent }), waiting > 0 && t('waiting'), refused > 0 && t('refused', { count: refused })]
     : [];
   return <p className="muted">{[t('at', { at: formatDateTime(at, region) }), ...counts].filter(Boolean).join(' ')}</p>;
 }

@@ -1,8 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useLocation } from 'wouter';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import { useLocation } from 'wouter';
 import { secrecyQuery } from '../../../services/secrecy';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { Dialog } from '../../../ui/Dialog';
@@ -10,6 +10,7 @@ import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
 import { BothZones } from '../../../ui/TimeText';
 import { toast } from '../../../ui/toasts';
+import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AudienceWarnings } from '../AudienceWarnings';
 import { BallotWords } from '../BallotWords';
 import { publishIssues, type Step } from '../checklist';
@@ -23,7 +24,6 @@ import { ProxyLimits } from '../ProxyLimits';
 import { stepOfField } from '../refusal';
 import { RemedyNotices } from '../remedies';
 import { votersQuery } from '../service';
-import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { thresholdOf, trusteesOf } from '../trustees';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
@@ -31,6 +31,7 @@ import { useRollFacts } from '../useRollFacts';
 import { Visits } from '../Visits';
 import { WeightsWarning } from '../WeightsWarning';
 import { AudienceWords, hasOwnTerms } from './AudienceWords';
+import { CancelsEarlier } from './CancelsEarlier';
 import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
 import { Translations } from './Translations';
@@ -114,7 +115,14 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
         <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} />
         <ul className="card checklist">
           {SETTINGS.map((step) => (
-            <CheckLine key={step} step={step} isOpen={issues.some((issue) => issue.step === step)} draft={draft} onRoll={onRoll} onGo={onGo} />
+            <CheckLine
+              key={step}
+              step={step}
+              isOpen={issues.some((issue) => issue.step === step)}
+              draft={draft}
+              onRoll={onRoll}
+              onGo={onGo}
+            />
           ))}
         </ul>
       </div>
@@ -155,6 +163,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
           </>
         }
       >
+        {!hasCeremony && <CancelsEarlier state={state} />}
         <p>{t(hasCeremony ? 'beginBody' : 'dialogBody', { count: onRoll })}</p>
         <p>{t(`dialogSecrecy.${draft.secrecy}`)}</p>
       </Dialog>
@@ -234,7 +243,8 @@ function Summary({ step, draft, onRoll }: SummaryProps) {
           )}
           {draft.secrecy === 'guarded' && <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />}
           <p>
-            {t(draft.secrecy === 'open' ? 'admin.rules.results' : 'admin.rules.resultsSealed')}: {t(`admin.rules.resultsOf.${draft.results}.name`)}
+            {t(draft.secrecy === 'open' ? 'admin.rules.results' : 'admin.rules.resultsSealed')}:{' '}
+            {t(`admin.rules.resultsOf.${draft.results}.name`)}
           </p>
           <p>
             {t('admin.rules.revote')}: {t(`admin.rules.revoteOf.${draft.revote}.name`)}

@@ -12,6 +12,7 @@ import { mailingsQuery, send } from '../../mail/service';
 import { utcOf } from '../moment';
 import { openVoting, type Reach, reachQuery } from '../service';
 import type { DraftState } from '../useDraft';
+import { CancelsEarlier } from './CancelsEarlier';
 
 /** Returns how a draft's voters are reached, if any of them can be mailed. It is undefined while that is unknown. */
 export function useInvitable(id: string | null): Reach | null | undefined {
@@ -74,6 +75,7 @@ export function PublishAndInvite({ id, state, reach, isReady }: PublishAndInvite
         {t('ask')}
       </Button>
       <Dialog open={isAsking} title={t('title')} onDismiss={leave} actions={answers}>
+        <CancelsEarlier state={state} />
         <p>
           {opens && Date.parse(opens) > Date.now()
             ? t.rich('opensLater', { time: () => <BothZones iso={opens} /> })

@@ -13,6 +13,7 @@ import { replaceLink } from '../../admin/service';
 import { CodeSlip, urlOf } from '../CodeSlip';
 import { type CardVoter, cardPath, handOutLink, type Member, mailLink, refreshMembers } from '../service';
 import { AddressForm } from './AddressForm';
+import { lacksNewLink } from './newLink';
 
 interface ActionsProps {
   election: string;
@@ -75,7 +76,9 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
   const [first, ...others] = actionsFor(voter);
   if (first === undefined) return null;
   const wasSent = voter.history.some(({ state }) => state === 'sent' || state === 'refused' || state === 'waiting');
-  const nameOf = (action: Action): string => t(`actions.${action === 'send' && !wasSent ? 'sendFirst' : action}`);
+  const isLockedOut = lacksNewLink(voter);
+  const send = isLockedOut ? 'sendNew' : wasSent ? 'send' : 'sendFirst';
+  const nameOf = (action: Action): string => t(`actions.${action === 'send' ? send : action}`);
   const isBusy = sending.isPending || showing.isPending;
   const isTooOften = sending.error !== null && problemFrom(sending.error).code === 'too_many_requests';
   const error = isTooOften ? null : (sending.error ?? showing.error);
@@ -96,8 +99,14 @@ export function Actions({ election, voter, member, isMain }: ActionsProps): Reac
       )}
       {step === undefined && (
         <div className="stack-tight">
+          {isLockedOut && <Notice tone="warning">{t('replace.pending')}</Notice>}
           <div className="row">
-            <Button name={first} variant={isMain ? 'primary' : 'secondary'} busy={isBusy} onClick={() => start(first)}>
+            <Button
+              name={first}
+              variant={isMain || isLockedOut ? 'primary' : 'secondary'}
+              busy={isBusy}
+              onClick={() => start(first)}
+            >
               {nameOf(first)}
             </Button>
             {others.map((action) => (

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
+import { Details } from '../../../ui/Details';
 import { Loaded } from '../../../ui/Loaded';
 import { PhaseChip } from '../../elections/PhaseChip';
 import { type Card, type CardElection, cardQuery } from '../service';
@@ -29,11 +30,22 @@ export default function VoterCard({ election, label }: VoterCardProps): ReactEle
 export function Elections({ card }: { card: Card }): ReactElement {
   const t = useTranslations('members.card');
   if (card.elections.length === 0) return <p className="empty">{t('none')}</p>;
+  const theirs = card.elections.filter(({ voter, missing }) => voter || missing?.request !== undefined);
+  // Somebody who is on no roll is most likely here to be added to one.
+  const shown = theirs.length > 0 ? theirs : card.elections;
+  const others = card.elections.filter((election) => !shown.includes(election));
   return (
     <div className="stack">
-      {card.elections.map((election, place) => (
+      {shown.map((election, place) => (
         <Titled key={election.id} card={card} election={election} isMain={place === 0} />
       ))}
+      {others.length > 0 && (
+        <Details title={t('missing.others', { count: others.length })}>
+          {others.map((election) => (
+            <Titled key={election.id} card={card} election={election} isMain={false} />
+          ))}
+        </Details>
+      )}
     </div>
   );
 }
