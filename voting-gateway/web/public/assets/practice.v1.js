@@ -1,7 +1,8 @@
 // The gateway of a practice adds this script and its banner to the index page, so real voters never load it. It runs before the
 // application, which therefore need not know that it is in a practice. The name carries a version because assets are cached for ever.
 (() => {
-  const base = new URL(document.currentScript.src).pathname.replace(/\/assets\/[^/]*$/, '');
+  const script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  const base = new URL(script.src).pathname.replace(/\/assets\/[^/]*$/, '');
   const realBase = base.replace(/\/practice\/\w+$/, '');
   /** Every stored name begins with this. `pages/practice/leftovers.ts` removes them by it. */
   const prefix = `${base}:`;
@@ -9,9 +10,15 @@
   const PREFERENCES = ['voting.theme', 'voting.locale'];
   const CHECK_EVERY_MS = 30000;
 
-  /** Returns a storage whose entries are in the tab's own, apart from those of the real gateway. They go with the tab. */
+  /**
+   * Returns a storage whose entries are in the tab's own, apart from those of the real gateway. They go with the tab.
+   * @param {Storage} tab
+   * @param {Storage} lasting
+   */
   function ownStorage(tab, lasting) {
+    /** @type {(key: string) => [Storage, string]} */
     const place = (key) => (PREFERENCES.includes(key) ? [lasting, key] : [tab, prefix + key]);
+    /** @type {(method: string) => (key: string, value?: string) => unknown} */
     const call = (method) => (key, value) => {
       const [storage, name] = place(key);
       return storage[method](name, value);
@@ -25,6 +32,7 @@
 
   function separateDatabases() {
     const { open } = IDBFactory.prototype;
+    /** @type {typeof open} */
     IDBFactory.prototype.open = function (name, version) {
       return open.call(this, prefix + name, version);
     };
@@ -42,14 +50,17 @@
     return !isVoter && !/\/(screen|tablet)$/.test(location.pathname);
   }
 
+  /** @param {boolean} hasLink */
   function showBanner(hasLink) {
     const banner = document.getElementById('practice');
-    const lines = [...banner.children];
+    if (!banner) return;
+    const lines = /** @type {HTMLElement[]} */ ([...banner.children]);
     const follow = () => {
       const shown = lines.find(({ lang }) => lang === document.documentElement.lang) || lines.find(({ lang }) => lang === 'en');
       for (const line of lines) line.hidden = line !== shown;
-      shown.querySelector('a').hidden = !hasLink;
-      banner.setAttribute('aria-label', shown.firstChild.textContent);
+      for (const link of banner.querySelectorAll('a')) link.hidden = !hasLink;
+      const label = shown && shown.firstChild && shown.firstChild.textContent;
+      if (label) banner.setAttribute('aria-label', label);
     };
     follow();
     new MutationObserver(follow).observe(document.documentElement, { attributeFilter: ['lang'] });

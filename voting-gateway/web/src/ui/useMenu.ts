@@ -13,16 +13,16 @@ export function useMenu(): RefObject<HTMLDetailsElement | null> {
     const outside = (event: PointerEvent): void => {
       if (menu.current?.open && !menu.current.contains(event.target as Node)) menu.current.open = false;
     };
-    const escape = (event: KeyboardEvent): void => {
+    const closeOnEscape = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape' || !menu.current?.open || menu.current.querySelector('dialog[open]')) return;
       menu.current.open = false;
       menu.current.querySelector('summary')?.focus();
     };
     addEventListener('pointerdown', outside);
-    addEventListener('keydown', escape);
+    addEventListener('keydown', closeOnEscape);
     return () => {
       removeEventListener('pointerdown', outside);
-      removeEventListener('keydown', escape);
+      removeEventListener('keydown', closeOnEscape);
     };
   }, []);
   return menu;

@@ -40,7 +40,10 @@ export function ProposeCandidate({
   };
   const submit = (): void => {
     setIsTried(true);
-    if (Object.values(lacks).some(Boolean)) return focusError();
+    if (Object.values(lacks).some(Boolean)) {
+      focusError();
+      return;
+    }
     const body = {
       post,
       member: who === 'member' ? member?.id : undefined,

@@ -133,7 +133,10 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     // The form has no fields for these rules, but the command line may have set them.
     const rules = { ...votingToApi(voting), revote: draft.revote, ...(hasPaper && draft.paper && { paper: draft.paper }) };
     const [issue] = issues;
-    if (issue) return opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'rules'));
+    if (issue) {
+      opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'rules'));
+      return;
+    }
     const vote = { title, contests: draft.questions.map(contestOf), ...rules, when };
     if (sole.length > 0) setAsked(vote);
     else adding.mutate({ vote, isForAgainst: false });

@@ -109,6 +109,7 @@ export default function AllPhotos({ options, onUpdate }: AllPhotosProps): ReactN
           <legend className="field-legend">{t('title')}</legend>
           <div className="photo-choices">
             {batch.uploads.map((one, at) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: a photo of a batch is identified by its place.
               <PhotoChoice key={at} upload={one} candidates={candidates} onChange={(owner) => give(batch, one, owner)} />
             ))}
           </div>

@@ -27,6 +27,7 @@ export function Choices({ contest, place }: { contest: CurrentContest; place: nu
   return (
     <ul className={`words-choices${layout}`}>
       {options.map((_, option) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: an option is identified by its place.
         <Choice key={option} contest={contest} place={place} option={option} />
       ))}
       {motion ? (
