@@ -112,6 +112,7 @@ async fn every_post_route_honours_a_key_or_says_why_not() {
         "/elections/{id}/key",
         "/elections/{id}/links/hand-out",
         "/elections/{id}/links/resend",
+        "/elections/{id}/nominations/{number}/link",
         "/elections/{id}/paper/ballot-file",
         "/elections/{id}/practice",
         "/elections/{id}/trustees",

@@ -355,7 +355,7 @@ async fn an_admitted_motion_joins_the_agenda_and_the_chair_declares_the_unoppose
     let (roll, office) = (meeting.roll(), meeting.nominations());
     roll.fill_roll(&RollSource::members([])).await.unwrap();
     let post = async |route: &str, body: Value| club.gateway.post(&format!("{path}/{route}"), Some(&club.admin), body).await;
-    let chair = json!({"contests": [{"title": "Chair", "method": "plurality", "options": [], "nominated": true}], "secret": false});
+    let chair = json!({"contests": [{"title": "Chair", "method": "plurality", "options": [], "nominated": true}], "secret": false, "when": "later"});
     let chair = post("votes", chair).await.1["id"].as_str().unwrap().to_owned();
     office.call(&from_value(json!({"deadline": DEADLINE, "motions": true, "rules": {"too_few": "elect"}})).unwrap()).await.unwrap();
     office.mail().await.unwrap();
