@@ -88,8 +88,8 @@ test-rest: ## What test-all adds, cheapest first: lints, documentation, the API,
 	$(PLAYWRIGHT) --project=details
 
 .PHONY: test-long
-test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, and the remaining browser tests
-	$(MAKE) --jobs=1 lint-lean packages-test
+test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, and the remaining tests of faults and pages
+	$(MAKE) --jobs=1 test-slow-faults lint-lean packages-test
 	$(PLAYWRIGHT) --project=long
 
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
@@ -107,10 +107,17 @@ test-programs: tools
 one-build: test-programs
 	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
 
+# These run networks of several processes for a minute or more. CI has quicker tests of the same features.
+SLOW_FAULTS := binary_id(voting-cli::it) & test(/^(backup|bench|board|chains|change|standstill)::/)
+
 .PHONY: test-faults
-test-faults: test-tools test-programs ## The Rust tests that the quick tier leaves out, and the alerts
-	$(NEXTEST) $(WHOLE) --profile quick --ignore-default-filter --filterset 'not default()'
+test-faults: test-tools test-programs ## The Rust tests that the quick tier leaves out, except for the slowest, and the alerts
+	$(NEXTEST) $(WHOLE) --profile quick --ignore-default-filter --filterset '(not default()) - ($(SLOW_FAULTS))'
 	VOTING_BIN=target/debug/voting packaging/monitoring/check
+
+.PHONY: test-slow-faults
+test-slow-faults: test-tools test-programs ## The slowest tests of the program, which test-long runs
+	$(NEXTEST) $(WHOLE) --filterset '$(SLOW_FAULTS)'
 
 .PHONY: test-docs
 test-docs: tools ## Run the examples in the API documentation
@@ -369,7 +376,7 @@ stories: tools node-modules ## Random organisations against a plain model, and t
 	$(STORY_SHEETS)
 
 .PHONY: soak
-soak: test-tools web-tools program features test-deploy model stories ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
+soak: test-tools web-tools program test-slow-faults features test-deploy model stories ## All that test-long runs, and slow campaigns: the model; 5,000 stories; many simulator seeds; power cuts; ten minutes at full load, and of clicks; every page in every theme; a meeting of 300; half an hour of killing processes; a club's ballot at full turnout
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
 	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_POWER_SEEDS=0..$(POWER_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- power::

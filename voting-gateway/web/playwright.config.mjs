@@ -8,8 +8,9 @@ const JOURNEY = /@journey/;
 /** The files that CI has no time for, apart from their journeys. `make test-long` runs them. */
 const LONG_FILES = `
   account admin appearance chains copy count credentials drafts editor explained files gateways invitations languages large late
-  lists live loading mail mailSetup meeting-counting meeting-evening meeting-groups meeting-restored members membersOnly mixing
-  network nominations older organisation path people progress providers questions restored simulated statutes tasks trusteeMail webkit
+  lists live loading mail mailSetup meeting-chair meeting-counting meeting-evening meeting-groups meeting-phone meeting-restored
+  meeting-screen members membersOnly mixing network nominations older organisation pages path people progress providers questions
+  restored sealed simulated statutes tasks trusteeMail webkit
 `
   .trim()
   .split(/\s+/)
