@@ -59,7 +59,7 @@
       const shown = lines.find(({ lang }) => lang === document.documentElement.lang) || lines.find(({ lang }) => lang === 'en');
       for (const line of lines) line.hidden = line !== shown;
       for (const link of banner.querySelectorAll('a')) link.hidden = !hasLink;
-      const label = shown && shown.firstChild && shown.firstChild.textContent;
+      const label = shown?.firstChild?.textContent;
       if (label) banner.setAttribute('aria-label', label);
     };
     follow();

@@ -430,6 +430,7 @@ test.describe('administration', () => {
     await button(page, 'Announce the election').click();
     await inDialog(page, 'Announce the election').click();
     await page.locator('.chip', { hasText: 'Scheduled' }).waitFor();
+    await page.getByText(/steps done$/).click();
     await page.getByText('It is the key of an earlier election.').waitFor();
     const [first, second] = await Promise.all([shed, id].map(async (one) => (await api('GET', `/elections/${one}`)).body.sealing.key));
     assert.equal(second, first);
