@@ -1,1 +1,0 @@
-import{Ut as e,kt as t,tt as n,un as r}from"./application-j1QXXMLK.js";var i=r();function a({at:r}){let a=e(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:t(r,n())})})}export{a as default};

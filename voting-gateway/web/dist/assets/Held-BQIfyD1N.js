@@ -1,1 +1,0 @@
-import{l as e,n as t,vt as n}from"./ballot-CiuY5U_8.js";import{un as r}from"./application-j1QXXMLK.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!n(s)&&(0,i.jsx)(t,{contest:r,draft:e(s)},r.title+o.toString())})})}export{a as t};

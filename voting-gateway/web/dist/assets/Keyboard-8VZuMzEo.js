@@ -1,1 +1,0 @@
-import{Ut as e,ot as t,un as n}from"./application-j1QXXMLK.js";import r from"./ShortcutTable-Ccr18yQv.js";var i=n();function a(){let n=e(`keyboard`);return(0,i.jsx)(t,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{$ as e,Ut as t,un as n}from"./application-j1QXXMLK.js";var r=n();function i({of:n}){let i=t(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(e,{tone:`warning`,title:i(`${n}.title`),children:(0,r.jsx)(`p`,{children:i(`${n}.body`)})})})}export{i as default};

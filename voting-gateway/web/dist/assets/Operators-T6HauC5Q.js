@@ -1,1 +1,0 @@
-import{It as e,Qt as t,Ut as n,un as r}from"./application-j1QXXMLK.js";var i=r();function a(){let r=n(`receipt`),{data:a}=t(e);return(0,i.jsx)(`p`,{children:r(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

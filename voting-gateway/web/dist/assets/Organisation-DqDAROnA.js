@@ -1,1 +1,0 @@
-import{Ut as e,ot as t,un as n}from"./application-j1QXXMLK.js";import{t as r}from"./OrganisationForm-BvZ9PUch.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),back:{to:`/app/admin`,label:n(`nav.admin`)},narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

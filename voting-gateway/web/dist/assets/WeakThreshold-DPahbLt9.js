@@ -1,1 +1,0 @@
-import{$ as e,Ut as t,un as n}from"./application-j1QXXMLK.js";import{T as r}from"./ballot-CiuY5U_8.js";var i=n();function a({threshold:n,trustees:a}){let o=t(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?(0,i.jsx)(e,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,0 +1,1 @@
+var e=e=>`/vote/${e}/nominations`,t=(t,n)=>`${e(t)}/propose-${n??`motion`}`,n=(t,n)=>`${e(t)}/edit-${n}`,r=e=>`/app/elections/${e}/vote`;export{t as i,n,e as r,r as t};

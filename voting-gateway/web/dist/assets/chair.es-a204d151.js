@@ -1,0 +1,1 @@
+export{default}from"./chair.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./chair.en-aaaa5d31.js"

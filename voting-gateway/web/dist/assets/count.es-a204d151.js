@@ -1,0 +1,1 @@
+export{default}from"./count.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-aaaa5d31.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-a204d151.js"

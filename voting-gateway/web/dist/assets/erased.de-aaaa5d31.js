@@ -1,1 +1,0 @@
-export default {"note":"Die personenbezogenen Daten der Wahlberechtigten wurden am {at} gelöscht. Am Ergebnis ändert das nichts."}

@@ -1,1 +1,0 @@
-export default {"note":"The voters’ personal data was erased on {at}. This does not affect the result."}

@@ -1,1 +1,0 @@
-export default {"note":"Los datos personales de los votantes se borraron el {at}. Esto no afecta al resultado."}

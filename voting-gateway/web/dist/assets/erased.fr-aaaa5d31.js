@@ -1,1 +1,0 @@
-export default {"note":"Les données personnelles des électeurs ont été effacées le {at}. Cela ne change rien au résultat."}

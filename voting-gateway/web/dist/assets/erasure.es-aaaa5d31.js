@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-aaaa5d31.js"

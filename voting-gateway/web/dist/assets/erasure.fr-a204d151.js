@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-a204d151.js"

@@ -1,1 +1,0 @@
-import{Pt as e,Ut as t,bt as n}from"./ballot-CiuY5U_8.js";import{n as r,r as i}from"./strict-C_u1_j4z.js";async function a(a,o){let s=r(o),c=i(o,t(await n(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

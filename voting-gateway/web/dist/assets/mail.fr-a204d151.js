@@ -1,0 +1,1 @@
+export{default}from"./mail.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-aaaa5d31.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-a204d151.js"

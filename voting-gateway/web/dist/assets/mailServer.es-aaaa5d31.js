@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-aaaa5d31.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-aaaa5d31.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-aaaa5d31.js"

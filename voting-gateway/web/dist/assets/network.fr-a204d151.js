@@ -1,0 +1,1 @@
+export{default}from"./network.en-a204d151.js"

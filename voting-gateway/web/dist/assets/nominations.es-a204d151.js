@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-a204d151.js"

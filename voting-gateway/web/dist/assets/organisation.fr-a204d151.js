@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-aaaa5d31.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-aaaa5d31.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-a204d151.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-a204d151.js"

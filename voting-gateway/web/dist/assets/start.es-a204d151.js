@@ -1,0 +1,1 @@
+export{default}from"./start.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-aaaa5d31.js"

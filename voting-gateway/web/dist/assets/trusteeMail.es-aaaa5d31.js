@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-aaaa5d31.js"

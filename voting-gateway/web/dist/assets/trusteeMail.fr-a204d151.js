@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-a204d151.js"
