@@ -87,8 +87,10 @@ test.describe('setting up', () => {
     await heading(page, 'Voters');
 
     await page.getByLabel('Or open a file').setInputFiles(csv('\uFEFFemail,name\r\nalice@example.com,Alice\r\nALICE@example.com,Alice\r\n'));
+    await page.getByText('Is anyone on the list twice?').waitFor();
+    await button(page, 'Leave it as it is').click();
     await page.getByText('1 line has a problem').waitFor();
-    await page.getByText('“alice@example.com” is already in line 2.').waitFor();
+    await page.getByText('“alice@example.com” is already in line 2.').first().waitFor();
     assert.equal(await button(page, 'Add 1 voter').count(), 0);
     await button(page, 'Discard the list').click();
     assert.equal((await api('GET', `/elections/${id}/voters`)).total, 0, 'all or nothing');

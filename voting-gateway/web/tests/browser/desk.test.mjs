@@ -134,6 +134,13 @@ test('an election’s pages, from the draft to the result', async () => {
   ]);
 });
 
+test('the call for nominations', async () => {
+  const contests = QUESTIONS.map((question) => (question.motion ? question : { ...question, options: [], nominated: true }));
+  const { id } = await office.api('POST', '/elections', { title: 'Next board', timing: 'officer', contests });
+  await step(`/elections/${id}/voters`, CSV);
+  await check([[`/app/admin/${id}/nominations`, /nominations/, SEEN]]);
+});
+
 test('a meeting’s pages, from the draft to the minutes', async () => {
   const { id } = await office.api('POST', '/meetings', { title: 'Annual meeting' });
   const [api, at] = [`/meetings/${id}`, `/app/admin/meetings/${id}`];
@@ -166,6 +173,7 @@ test('the lists and the settings', async () => {
     ['/app/admin/elections', 'New election', LIST],
     ['/app/admin/meetings', 'New meeting', LIST],
     ['/app/members', 'Add a member', LIST],
+    ['/app/members/101', null],
     ['/app/settings', null],
     ['/app/organisation', 'Save'],
     ['/app/people', 'Invite somebody', LIST],

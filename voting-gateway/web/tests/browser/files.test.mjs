@@ -72,7 +72,7 @@ test('voters get the uploaded files, and nothing that does not have their hash',
   await page.goto(`/app/admin/${id}/edit?step=questions`);
   await button('Details of candidate 1').click();
   await pick('Add a photo: Ada', { name: 'ada.heic', mimeType: 'image/heic', buffer: HEIC });
-  await page.getByRole('alert').getByText('export it as a JPEG').waitFor();
+  await page.getByRole('alert').getByText('Export the picture as a JPEG').waitFor();
   await pick('Add a photo: Ada', join(WEB, '../tests/photos/sideways-gps.jpg'));
   await button('Replace the photo: Ada').waitFor();
   await button('Add a statement: Ada').click();

@@ -29,7 +29,7 @@ test('a second person agrees to add who was forgotten, and everybody sees that i
   assert.equal(await ask.getAttribute('aria-disabled'), 'true', 'a reason is missing');
   await page.getByLabel('Why were they not on the roll?').fill('Joined in May');
   await audit(page, 'somebody asks to add a voter');
-  await page.getByText('For example').first().waitFor();
+  await page.getByRole('button', { name: 'Discard the list' }).waitFor();
   await ask.click();
   await page.getByText('Another organiser has to approve this.').first().waitFor();
   assert.equal(await page.getByRole('button', { name: 'Approve and add' }).count(), 0);

@@ -55,6 +55,9 @@ test.beforeAll(async ({ browser }) => {
   await page.goto(link.replace(/^https?:\/\/[^/]+/, ''));
   await page.getByLabel('New password', { exact: true }).fill(ADMIN.password);
   await press('Set password and sign in');
+  // The menu would close when the next page arrives.
+  await page.waitForURL(({ pathname }) => pathname !== '/app/password');
+  await page.locator('h1').waitFor();
 });
 test.afterAll(closeWindows);
 test.afterAll(async () => {

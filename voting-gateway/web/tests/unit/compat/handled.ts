@@ -25,7 +25,11 @@ export const HANDLED: readonly Handled[] = [
   { feature: /AbortSignal\.timeout_static|BroadcastChannel|Navigator\.locks/, where: /^index-/, why: 'asked for first' },
   { feature: /Intl\.(DisplayNames|ListFormat)/, where: /^application-/, why: 'asked for first, or unused' },
   { feature: /Intl\.DisplayNames/, where: /^Members-/, why: 'asked for first' },
-  { feature: /HTMLDialogElement\.show/, where: /^(meetings|useOpenQuestion|Wizard)-/, why: 'the editor has a function of this name' },
+  {
+    feature: /HTMLDialogElement\.show/,
+    where: /^(meetings|useOpenQuestion|Wizard)-/,
+    why: 'the editor has a function of this name',
+  },
   { feature: /BarcodeDetector/, where: /^Paper(Problem)?-/, why: 'asked for first' },
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
@@ -57,6 +61,10 @@ export const HANDLED: readonly Handled[] = [
   { feature: /scroll-margin-(bottom|top)/, why: 'only keeps a field clear of the bar beside it' },
   { feature: /selectors\.focus-visible/, where: /^[^,]*$/, why: 'the browser draws its own ring' },
   { feature: /selectors\.has/, where: /:has\((>input)?:focus-visible\)/, why: 'vote.css has `:focus-within` for them' },
-  { feature: /selectors\.has/, where: /\.verdict|\.entry|aria-busy|\.wizard-foot|\.question-columns|\.list-reason/, why: 'only adjusts spaces' },
+  {
+    feature: /selectors\.has/,
+    where: /\.verdict|\.entry|aria-busy|\.wizard-foot|\.question-columns|\.list-reason/,
+    why: 'only adjusts spaces',
+  },
   { feature: /selectors\.has/, where: /:has\(\.letter\)/, why: 'only keeps the header off a printed letter' },
 ];
