@@ -11,7 +11,7 @@ use crate::codes::CODES;
 const SECTIONS: [(&str, &[&str]); 9] = [
     ("Sessions", &["auth"]),
     ("Your account", &["account"]),
-    ("Elections", &["elections", "files", "jobs"]),
+    ("Elections", &["today", "elections", "nominations", "practice", "files", "jobs"]),
     ("Meetings", &["meetings"]),
     ("Ballots and receipts", &["votes", "ballots", "user"]),
     ("The organisation", &["organisation", "retention"]),
