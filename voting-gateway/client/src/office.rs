@@ -53,6 +53,7 @@ use voting_core::{ElectionId, Timestamp};
 pub use self::draft::Draft;
 pub use self::election::{DEFAULT_PATIENCE, Election, Progress};
 pub use self::list::VoterList;
+pub use self::mailings::{Delivery, Mailing, Queued};
 pub use self::meeting::Meeting;
 pub use self::meeting_copy::NextMeeting;
 pub use self::meeting_vote::{MeetingVote, VoteDraft};

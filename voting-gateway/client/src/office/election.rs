@@ -88,6 +88,14 @@ impl Election {
     }
 
     /// Announces the election, which fixes its text and its roll. A sealed one holds its key ceremony first.
+    ///
+    /// It also succeeds if the election is already open or over, unless it was cancelled.
+    pub async fn announce(&self) -> Result<Progress> {
+        let shown = self.show().await?;
+        if has_opened(shown.election.phase) { Ok(done(shown)) } else { self.publish_from(shown).await }
+    }
+
+    /// Like [`Self::announce`], but it is refused once the election has opened.
     pub async fn publish(&self) -> Result<Progress> {
         self.publish_from(self.show().await?).await
     }
@@ -284,6 +292,10 @@ impl ShownElection {
     pub fn waits_for(&self) -> Option<WaitsFor> {
         self.notes.awaits_paper.map(WaitsFor::Paper).or_else(|| WaitsFor::of(&self.election))
     }
+}
+
+const fn has_opened(phase: Phase) -> bool {
+    matches!(phase, Phase::Open | Phase::Closed | Phase::Tallied | Phase::Published)
 }
 
 fn is_secret(shown: &ShownElection) -> bool {
