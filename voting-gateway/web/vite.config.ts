@@ -12,6 +12,8 @@ const gateway = process.env.VOTING_URL ?? 'http://localhost:8100';
 /** The name of the chunk that renders pages. */
 const APPLICATION = 'application';
 
+const ALWAYS_LOADED = new RegExp(`/(${APPLICATION}|index|rolldown-runtime)-[\\w-]{8}\\.js$`);
+
 const openapi = JSON.parse(readFileSync(new URL('../openapi.json', import.meta.url), 'utf8')) as { paths: object };
 
 /** The oldest browsers that can vote, named as in MDN's compatibility data. `tests/unit/compat/` checks the build against them. */
@@ -91,7 +93,8 @@ export default defineConfig({
     target: [`chrome${oldest.chrome}`, `edge${oldest.edge}`, `firefox${oldest.firefox}`, `safari${oldest.safari}`, `ios${oldest.safari_ios}`],
     // The content security policy allows no data: addresses.
     assetsInlineLimit: 0,
-    modulePreload: { polyfill: false },
+    // Each chunk lists the files that its lazy imports need. Those that index.html loads would only lengthen the lists.
+    modulePreload: { polyfill: false, resolveDependencies: (_, files, { hostType }) => files.filter((file) => hostType === 'html' || !ALWAYS_LOADED.test(file)) },
     reportCompressedSize: false,
     rolldownOptions: {
       transform,

@@ -7,6 +7,7 @@ import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
 import type { Role } from 'voting-sdk/api/types';
 import { preloadedOr } from './app/preload';
 import { withTexts } from './i18n/sections';
+import type { OfficePage } from './pages/office';
 
 /** `public`: everyone. `member`: any signed-in user. A role: its holders and administrators. */
 export type Access = 'public' | 'member' | Role;
@@ -18,6 +19,9 @@ interface AppRoute {
   /** Whether officers see it among the settings. `pages/settings/places.ts` lists those. */
   isSetting?: boolean;
 }
+
+/** The files and texts of officers' pages are listed apart, so that voters do not load the list. */
+const officePage = (name: OfficePage): AppRoute['page'] => lazy(() => import('./pages/office').then(({ PAGES }) => PAGES[name]()));
 
 export const routes: readonly AppRoute[] = [
   { path: '/vote', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
@@ -38,30 +42,30 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/elections/:id/board', access: 'public', page: lazy(() => withTexts('board', () => import('./pages/Board'))) },
   { path: '/app/meetings/:id/screen', access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/screen/Screen')))) },
   { path: '/app/meetings/:id/minutes', access: 'public', page: lazy(() => withTexts('minutes', () => withTexts('result', () => import('./pages/meeting/minutes/Minutes')))) },
-  { path: '/app/meetings/:id/attendance', access: 'organiser', page: lazy(() => withTexts('proceedings', () => import('./pages/meeting/minutes/AttendanceList'))) },
+  { path: '/app/meetings/:id/attendance', access: 'organiser', page: officePage('attendance') },
   { path: '/app/meetings/:id', access: 'public', page: lazy(() => withTexts('phone', () => withTexts('notice', () => import('./pages/meeting/phone/Phone')))) },
   { path: '/app/meetings/:id/tablet', access: 'public', page: lazy(() => withTexts('phone', () => withTexts('notice', () => import('./pages/meeting/phone/Tablet')))) },
   { path: '/app/results', access: 'member', page: lazy(() => withTexts('results', () => import('./pages/Results'))) },
   { path: '/app/check', access: 'public', page: lazy(() => withTexts('check', () => import('./pages/check/Check'))) },
   { path: '/app/check-seal', access: 'public', page: lazy(() => withTexts('sealed', () => import('./pages/verify/CheckSeal'))) },
   { path: '/app/check-seal/:id/:code', access: 'public', page: lazy(() => withTexts('sealed', () => withTexts('verify', () => import('./pages/verify/PublishedSeal')))) },
-  { path: '/count', access: 'public', page: lazy(() => withTexts('admin', () => withTexts('count', () => import('./pages/count/Count')))), isSetting: true },
+  { path: '/count', access: 'public', page: officePage('count'), isSetting: true },
   { path: '/app/admin/*?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('desk', () => import('./pages/admin/frame')))) },
-  { path: '/app/settings', access: 'member', page: lazy(() => withTexts('desk', () => import('./pages/settings/Settings'))) },
-  { path: '/app/retention', access: 'admin', page: lazy(() => withTexts('admin', () => withTexts('desk', () => withTexts('erasure', () => import('./pages/settings/RetentionPage'))))), isSetting: true },
-  { path: '/app/welcome', access: 'public', page: lazy(() => withTexts('people', () => withTexts('start', () => import('./pages/start/Welcome')))) },
-  { path: '/app/start', access: 'admin', page: lazy(() => import('./pages/start').then(({ loadStart }) => loadStart())) },
-  { path: '/app/backup', access: 'admin', page: lazy(() => withTexts('admin', () => withTexts('start', () => import('./pages/backup/Backup')))), isSetting: true },
-  { path: '/app/mail-server', access: 'admin', page: lazy(() => withTexts('mail', () => withTexts('mailServer', () => import('./pages/mailServer/MailServer')))), isSetting: true },
-  { path: '/app/organisation', access: 'admin', page: lazy(() => withTexts('organisation', () => import('./pages/organisation/Organisation'))), isSetting: true },
-  { path: '/app/outbox', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/Outbox'))) },
-  { path: '/app/outbox/:mail', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/OutboxMail'))) },
-  { path: '/app/members/:label?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('desk', () => withTexts('members', () => import('./pages/members/Members'))))) },
-  { path: '/app/people', access: 'admin', page: lazy(() => withTexts('people', () => import('./pages/people/People'))), isSetting: true },
-  { path: '/app/log', access: 'auditor', page: lazy(() => withTexts('admin', () => import('./pages/admin/AuditLog'))), isSetting: true },
+  { path: '/app/settings', access: 'member', page: officePage('settings') },
+  { path: '/app/retention', access: 'admin', page: officePage('retention'), isSetting: true },
+  { path: '/app/welcome', access: 'public', page: officePage('welcome') },
+  { path: '/app/start', access: 'admin', page: officePage('start') },
+  { path: '/app/backup', access: 'admin', page: officePage('backup'), isSetting: true },
+  { path: '/app/mail-server', access: 'admin', page: officePage('mailServer'), isSetting: true },
+  { path: '/app/organisation', access: 'admin', page: officePage('organisation'), isSetting: true },
+  { path: '/app/outbox', access: 'admin', page: officePage('outbox') },
+  { path: '/app/outbox/:mail', access: 'admin', page: officePage('outboxMail') },
+  { path: '/app/members/:label?', access: 'organiser', page: officePage('members') },
+  { path: '/app/people', access: 'admin', page: officePage('people'), isSetting: true },
+  { path: '/app/log', access: 'auditor', page: officePage('log'), isSetting: true },
   { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('trusteeKeys', () => import('./pages/trustee/NewKey')))) },
   { path: '/app/trustee/:id', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('sealed', () => withTexts('verify', () => withTexts('trusteeKeys', () => import('./pages/trustee/Trustee')))))) },
-  { path: '/app/network', access: 'public', page: lazy(() => withTexts('network', () => import('./pages/network/Network'))), isSetting: true },
+  { path: '/app/network', access: 'public', page: officePage('network'), isSetting: true },
   { path: '/app/practice', access: 'public', page: lazy(() => import('./pages/practice')) },
   { path: '/app/keyboard', access: 'public', page: lazy(() => withTexts('keyboard', () => import('./pages/Keyboard'))) },
 ];

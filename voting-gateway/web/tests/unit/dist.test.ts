@@ -10,11 +10,11 @@ import { sourceHash } from '../../scripts/source-hash.mjs';
 const committed = join(dirname(fileURLToPath(import.meta.url)), '../../dist');
 const dist = process.env.WEB_DIST || committed;
 const KB = 1_000;
-const FIRST_LOAD_JS = 131 * KB;
+const FIRST_LOAD_JS = 129.7 * KB;
 /** The styles of all pages together. */
 const ALL_CSS = 17.2 * KB;
 /** The ballot route, beyond the election list. */
-const BALLOT_JS = 21 * KB;
+const BALLOT_JS = 20.7 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */
@@ -51,7 +51,7 @@ function withImports(name: string, found = new Set<string>()): Set<string> {
 }
 
 /** Matches a route's dynamic import and the indices of its preloaded dependencies. */
-const PAGE = /path:`([^`]+)`,access:.*?import\(`\.\/([\w.-]+\.js)`\)(?:\.then\(\w+=>\w+\.\w+\))?(?:,__vite__mapDeps\(\[([\d,]+)\]\))?/g;
+const PAGE = /path:`([^`]+)`,access:[^}]*?import\(`\.\/([\w.-]+\.js)`\)(?:\.then\(\w+=>\w+\.\w+\))?(?:,__vite__mapDeps\(\[([\d,]+)\]\))?/g;
 
 /** Returns the files that each route loads beyond the common ones. */
 function pages(): Map<string, string[]> {

@@ -1,19 +1,15 @@
 /** Tells of restores from a backup, and of ballots that went missing. The code and texts load only when there is something to tell. */
 import { useQuery } from '@tanstack/react-query';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import type { Election, Receipt } from 'voting-sdk/api/types';
-import { withTexts } from '../../i18n/sections';
 import type { MissingBallot } from '../../services/missingBallots';
 import { allReceipts, lastReceipts } from '../../services/receipts';
 import { useAccount } from '../../session';
-
-const RestoreNotice = lazy(() => withTexts('restore', () => import('../restore/RestoreNotice')));
-const MissingNotice = lazy(() => withTexts('restore', () => import('../restore/MissingNotice')));
-const GoneNotices = lazy(() => withTexts('restore', () => import('../restore/GoneNotices')));
+import { Extra } from './Extras';
 
 /** The public notice of an election's restores. The organiser's also says what to do. */
 export const Restores = ({ election, forOrganiser = false }: { election: Election; forOrganiser?: boolean }) =>
-  election.restores && <RestoreNotice election={election} forOrganiser={forOrganiser} />;
+  election.restores && <Extra part="restores" election={election} forOrganiser={forOrganiser} />;
 
 interface OwnMissing {
   missing: MissingBallot[];
@@ -50,7 +46,7 @@ export function MissingBallots({ election, showsReplaced = false }: { election: 
     .filter((ballot) => showsReplaced || !ballot.restore || !isReplaced(ballot))
     .map((ballot) => (
       <Suspense key={ballot.receipt.proof}>
-        <MissingNotice ballot={ballot} election={election} isReplaced={isReplaced(ballot)} />
+        <Extra part="missing" ballot={ballot} election={election} isReplaced={isReplaced(ballot)} />
       </Suspense>
     ));
 }
@@ -61,7 +57,7 @@ export function GoneElection({ id }: { id: string | undefined }) {
   return (
     receipts.length > 0 && (
       <Suspense>
-        <GoneNotices receipts={receipts} />
+        <Extra part="gone" receipts={receipts} />
       </Suspense>
     )
   );

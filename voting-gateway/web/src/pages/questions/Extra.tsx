@@ -10,7 +10,9 @@ const PARTS = {
   candidate: Candidate,
   corrected: lazy(() => withTexts('mistakes', () => import('../mistakes/OptionCorrections'))),
   forward: lazy(() => withTexts('mistakes', () => import('../mistakes/Forward'))),
+  gone: lazy(() => withTexts('restore', () => import('../restore/GoneNotices'))),
   linked: LinkedText,
+  missing: lazy(() => withTexts('restore', () => import('../restore/MissingNotice'))),
   oldReceipt: lazy(() => withTexts('mistakes', () => import('../mistakes/OldReceipt'))),
   precedence: Precedence,
   // As large as all the rest, and rarely needed.
@@ -18,6 +20,7 @@ const PARTS = {
   proxiesLeft: ProxiesLeft,
   remarks: lazy(() => withTexts('mistakes', () => import('../mistakes/Remarks'))),
   reopen: ReopenNote,
+  restores: lazy(() => withTexts('restore', () => import('../restore/RestoreNotice'))),
   standing: StandingNotice,
   terms: Terms,
   weight: Weight,
