@@ -15,7 +15,7 @@ use voting_core::verify::Options;
 use super::{ballots, desk, proceedings};
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::model::proceedings::Fate;
-use crate::stage::{Counted, Stage, Year};
+use crate::stage::{Corrected, Counted, Stage, Year};
 use crate::story::{MOTION, decimal};
 
 pub(crate) async fn check(stage: &Stage<'_, '_>) -> Checked {
@@ -114,6 +114,12 @@ fn heading(counted: &Counted<'_>, account: &ResultAccount) -> &'static str {
     counted.model.votes[counted.item].rules.questions[usize::from(account.contest)].title
 }
 
+/// The newest correction of an option's name. Stories correct only the first question.
+fn correction<'a>(year: &'a Year<'_>, counted: &Counted<'_>, account: &ResultAccount) -> Option<&'a Corrected> {
+    let is_of_option = |made: &Corrected| account.options.iter().any(|option| option.name == made.old || option.name == made.new);
+    year.corrections.iter().rfind(|made| made.id == counted.id && account.contest == 0 && is_of_option(made))
+}
+
 /// What the records call a question that is carried or rejected.
 fn proposal(counted: &Counted<'_>) -> &'static str {
     if counted.model.votes[counted.item].rules.is_amendment { "amendment" } else { "motion" }
@@ -132,7 +138,7 @@ fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]
         if counted.is_held {
             continue;
         }
-        let mut phrases = phrases(record, account, proposal(counted));
+        let mut phrases = phrases(record, account, proposal(counted), correction(year, counted, account));
         // A casting vote takes the place of the verdict, and leaves the figures as they are.
         if let Some(decided) = year.casting_vote(counted.id).filter(|_| account.contest == 0) {
             phrases[0] = proceedings::sentence(decided);
@@ -162,7 +168,7 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
     let mut announced: Vec<(&str, PlainVerdict)> = Vec::new();
     for counted in rounds.iter().filter(|counted| counted.is_held) {
         for account in &counted.accounts {
-            let (title, figures) = (heading(counted, account), figures(record, account));
+            let (title, figures) = (heading(counted, account), figures(record, account, correction(year, counted, account)));
             let shows_them = |passage: &&str| passage.starts_with(title) && figures.iter().any(|figure| passage.contains(figure));
             ensure!(!passages.iter().any(shows_them), StrangersLearnNothing, "The {record} has held figures: {passages:?}");
             let has_casting_vote = account.contest == 0 && year.casting_vote(counted.id).is_some();
@@ -184,7 +190,7 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
 }
 
 /// What a record says of a question. The verdict comes first.
-fn phrases(record: &str, account: &ResultAccount, proposal: &str) -> Vec<String> {
+fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Option<&Corrected>) -> Vec<String> {
     let (carried, rejected) = (format!("The {proposal} is carried."), format!("The {proposal} is rejected."));
     let verdict = match account.verdict {
         PlainVerdict::Carried => carried.as_str(),
@@ -213,15 +219,19 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str) -> Vec<String>
     let turnout = turnout.filter(|_| account.verdict != PlainVerdict::Withheld);
     let withdrawn = account.withdrawals.iter().filter(|_| record == "mail" && account.verdict != PlainVerdict::Withheld);
     let withdrawn = withdrawn.map(|withdrawal| format!("Withdrawn: {}.", withdrawal.name));
-    [format!("{verdict}{names}")].into_iter().chain(turnout).chain(withdrawn).chain(figures(record, account)).collect()
+    [format!("{verdict}{names}")].into_iter().chain(turnout).chain(withdrawn).chain(figures(record, account, correction)).collect()
 }
 
 /// Each option with its figure, as the roll has it. The minutes begin with the sum from the ballots, and a mail has what decided.
-fn figures(record: &str, account: &ResultAccount) -> Vec<String> {
+fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>) -> Vec<String> {
     let has_figures = account.verdict != PlainVerdict::Withheld;
     let standing = account.options.iter().filter(|option| has_figures && option.mark != Some(OptionMark::Withdrawn));
+    let minuted = |name: &str| match correction.filter(|made| made.old == name) {
+        Some(made) => format!("{} (corrected from {name})", made.new),
+        None => name.to_owned(),
+    };
     let figure = |option: &voting_client::api::OptionAccount| match record {
-        "minutes" => format!("{} {} ", option.name, decimal(option.votes, account.decimals)),
+        "minutes" => format!("{} {} ", minuted(&option.name), decimal(option.votes, account.decimals)),
         _ if option.mark == Some(OptionMark::Excluded) => format!("{}: ", option.name),
         _ if option.deciding.contains('.') => {
             format!("{}: {} ", option.name, option.deciding.trim_end_matches('0').trim_end_matches('.'))
