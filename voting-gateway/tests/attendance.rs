@@ -189,6 +189,8 @@ async fn the_door_checks_members_in_and_out_and_the_quorum_follows() {
     let path = format!("/meetings/{}/members?format=csv", hall.id);
     let sheet = hall.gateway.send(reqwest::Method::GET, &path, Some(&hall.admin), None).await.text().await.unwrap();
     assert_eq!(sheet.lines().count(), 5, "{sheet}");
+    let path = format!("/meetings/{}/attendance.csv", hall.id);
+    assert_eq!(hall.gateway.send(reqwest::Method::GET, &path, Some(&hall.admin), None).await.text().await.unwrap(), sheet);
     assert!(sheet.contains("m3@example.com,'=Dan,4,absent,20") && sheet.contains("m2@example.com,Zoë Dahl,3,absent,,"), "{sheet}");
     hall.gateway.stop().await;
 }

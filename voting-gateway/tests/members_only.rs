@@ -50,6 +50,28 @@ pub(crate) async fn announce_hidden(gateway: &Gateway, organiser: &str, change: 
     id
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_request_that_creates_or_replaces_a_draft_can_hide_it() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let election = json!({"title": TITLE, "candidates": [OPTION, "Ada"], "secrecy": "open"});
+    for (list, plain) in [("/elections", election), ("/meetings", json!({"title": TITLE}))] {
+        let with = |members_only: bool| {
+            let mut new = plain.clone();
+            new["members_only"] = members_only.into();
+            new
+        };
+        let id = succeed(&gateway, &admin, list, with(true)).await["id"].as_str().unwrap().to_owned();
+        let visibility = format!("/elections/{id}/visibility");
+        for (new, expected) in [(plain.clone(), true), (with(false), false), (plain.clone(), false), (with(true), true)] {
+            let (status, answer) = gateway.ask(Method::PUT, &format!("{list}/{id}"), Some(&admin), Some(new)).await;
+            assert_eq!(status, 200, "{answer}");
+            assert_eq!(gateway.get(&visibility, Some(&admin)).await.1["members_only"], expected, "{list}");
+        }
+    }
+    gateway.stop().await;
+}
+
 pub(crate) fn assert_discreet(text: &str, id: &str, place: &str) {
     for secret in [TITLE, OPTION, id] {
         assert!(!text.contains(secret), "{place} reveals `{secret}`: {text}");

@@ -81,6 +81,7 @@ impl<'a> Comparison<'a> {
         for (kind, old) in object(&old["content"]) {
             match new["content"].get(kind) {
                 Some(new) => self.schema(by, place, &old["schema"], &new["schema"]),
+                None if list(&new["x-file-types"]).iter().any(|listed| listed == kind) => {}
                 None => self.gone.push(format!("{place} as {kind}")),
             }
         }

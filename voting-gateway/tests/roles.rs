@@ -241,6 +241,7 @@ const TABLE: &[Row] = &[
     ("countPaper", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"valid": 0, "blank": 0, "invalid": 0})),
     ("readBallotFile", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"contest": 0, "file": ""})),
     ("listMeetingMembers", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
+    ("getAttendanceSheet", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("checkIn", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("checkOut", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
     ("listProxies", WHO_RUNS_IT, WHO_RUNS_IT, nothing),

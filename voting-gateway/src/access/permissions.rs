@@ -38,6 +38,16 @@ impl Access {
         Ok(())
     }
 
+    /// Hides an election that is about to be created from outsiders, so that its draft never exists without the setting.
+    pub(crate) async fn hide_new(&self, election: ElectionId) -> Result<(), Problem> {
+        let change = |team: &mut Team| {
+            team.is_members_only = Some(true);
+            true
+        };
+        self.teams.change(self.store.as_ref(), election, change).await?;
+        self.ledgers.ensure_record(election, Record::MembersOnly).await
+    }
+
     /// Gives an election that is about to be created the organiser, the helpers and the visibility of another.
     pub(crate) async fn copy_team(&self, from: ElectionId, to: ElectionId) -> Result<(), Problem> {
         let earlier = self.team(from).await?;

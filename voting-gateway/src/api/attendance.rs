@@ -48,6 +48,20 @@ enum MembersResponse {
     Listed(MembersContent),
 }
 
+/// Generated clients read one content type of an operation, so the sheet also has an operation of its own.
+#[derive(ResponseContent)]
+enum SheetContent {
+    #[oai(content_type = "text/csv; charset=utf-8")]
+    Csv(PlainText<String>),
+}
+
+#[derive(ApiResponse)]
+enum SheetResponse {
+    /// The attendance sheet.
+    #[oai(status = 200)]
+    Made(SheetContent),
+}
+
 /// A member has named somebody who is not a member.
 #[derive(ApiResponse)]
 enum NamedResponse {
@@ -75,27 +89,28 @@ impl AttendanceApi {
         /// then says who attended at any time. Keep only such a list after an erasure. Default: `true`.
         times: Query<Option<bool>>,
     ) -> Result<MembersResponse, Problem> {
-        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
         let search = q.as_deref().filter(|search| !search.trim().is_empty());
-        let limit = match search {
-            Some(_) => MAX_UNCONFIRMED_VOTERS,
-            None => usize::try_from(self.0.rolls.len(meeting.id()).await?).map_err(Problem::internal)?.max(1),
-        };
-        if limit > MAX_UNCONFIRMED_VOTERS {
-            caller.check_confirmed()?;
-        }
-        let mut list = listed(self.0.door.members(&meeting, search, limit).await?);
-        list.representatives = self.0.door.representatives(&meeting, search).await?;
-        if times.0 == Some(false) {
-            (list.members, list.representatives) = (without_times(list.members), without_times(list.representatives));
-        }
+        let (meeting, list) = self.attendance_list(headers, &id, search, times.0).await?;
         Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
-            list.members.append(&mut list.representatives);
-            let by_sitting = self.0.door.by_sitting(&meeting, &list.members).await?;
-            MembersContent::Csv(PlainText(sheet(list.members, &by_sitting, self.0.rolls.units(&meeting).await.scale())))
+            MembersContent::Csv(self.as_sheet(&meeting, list).await?)
         } else {
             MembersContent::Json(Json(list))
         }))
+    }
+
+    /// Download the attendance sheet
+    ///
+    /// For those who run the meeting. Lists all members and representatives, as `members?format=csv` does.
+    #[oai(path = "/meetings/:id/attendance.csv", method = "get", operation_id = "getAttendanceSheet")]
+    async fn attendance_sheet(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// `false` leaves out all steps and their times, as in the list of members. Default: `true`.
+        times: Query<Option<bool>>,
+    ) -> Result<SheetResponse, Problem> {
+        let (meeting, list) = self.attendance_list(headers, &id, None, times.0).await?;
+        Ok(SheetResponse::Made(SheetContent::Csv(self.as_sheet(&meeting, list).await?)))
     }
 
     /// Check a member in
@@ -233,6 +248,36 @@ impl AttendanceApi {
     async fn managed_meeting(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
         if meeting.is_meeting() { Ok((caller, meeting)) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
+    }
+
+    /// Returns a meeting that the caller runs, and those of its members and representatives whom `search` finds.
+    async fn attendance_list(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+        search: Option<&str>,
+        times: Option<bool>,
+    ) -> Result<(Arc<ElectionState>, MeetingMembers), Problem> {
+        let (caller, meeting) = self.managed_meeting(headers, id).await?;
+        let limit = match search {
+            Some(_) => MAX_UNCONFIRMED_VOTERS,
+            None => usize::try_from(self.0.rolls.len(meeting.id()).await?).map_err(Problem::internal)?.max(1),
+        };
+        if limit > MAX_UNCONFIRMED_VOTERS {
+            caller.check_confirmed()?;
+        }
+        let mut list = listed(self.0.door.members(&meeting, search, limit).await?);
+        list.representatives = self.0.door.representatives(&meeting, search).await?;
+        if times == Some(false) {
+            (list.members, list.representatives) = (without_times(list.members), without_times(list.representatives));
+        }
+        Ok((meeting, list))
+    }
+
+    async fn as_sheet(&self, meeting: &Arc<ElectionState>, mut list: MeetingMembers) -> Result<PlainText<String>, Problem> {
+        list.members.append(&mut list.representatives);
+        let by_sitting = self.0.door.by_sitting(meeting, &list.members).await?;
+        Ok(PlainText(sheet(list.members, &by_sitting, self.0.rolls.units(meeting).await.scale())))
     }
 
     /// Returns the meeting or the election with proxies, and the member or representative who calls.

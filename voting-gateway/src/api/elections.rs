@@ -26,6 +26,7 @@ use super::models::{
     AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
     RollPlace, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
+use super::paging::{Paging, chronological};
 use super::questions::requested_question;
 use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
@@ -57,6 +58,26 @@ enum CreateResponse {
     Created(Json<Election>),
 }
 
+/// A page of elections.
+#[derive(ApiResponse)]
+enum ListResponse {
+    /// The elections, the earliest first.
+    #[oai(status = 200)]
+    Page(
+        Json<Vec<ElectionListItem>>,
+        /// Pass this as `after` to get the next page. Omitted on the last page.
+        #[oai(header = "x-next")]
+        Option<String>,
+    ),
+}
+
+/// The elections in a list, of those that the caller may see.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Listed {
+    All,
+    VotedIn,
+}
+
 /// A caller's status in one election, from the roll and the ledger.
 struct VoterStatus {
     /// Their weight, if they are on the roll.
@@ -79,16 +100,30 @@ impl ElectionsApi {
     ///
     /// Lists every published election that the caller may see, without meetings and their votes. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/elections", method = "get", operation_id = "listElections")]
-    async fn list(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
+    async fn list(
+        &self,
+        headers: &HeaderMap,
+        /// The `x-next` of the page before.
+        after: Query<Option<String>>,
+        /// The most elections on a page, up to 1,000. Without this and `after`, the response has them all.
+        limit: Query<Option<usize>>,
+    ) -> Result<ListResponse, Problem> {
         let caller = self.0.access.caller(headers).await?;
-        self.items(caller.as_ref(), |_| true).await
+        self.page(caller.as_ref(), Listed::All, Paging::or_all(after.as_deref(), limit.0)?).await
     }
 
     /// List the elections that the caller has voted in
     #[oai(path = "/user/voted-elections", method = "get", operation_id = "listVotedElections")]
-    async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
+    async fn voted(
+        &self,
+        headers: &HeaderMap,
+        /// The `x-next` of the page before.
+        after: Query<Option<String>>,
+        /// The most elections on a page, up to 1,000. Without this and `after`, the response has them all.
+        limit: Query<Option<usize>>,
+    ) -> Result<ListResponse, Problem> {
         let caller = self.0.access.signed_in(headers).await?;
-        self.items(Some(&caller), |status| status.standing.online).await
+        self.page(Some(&caller), Listed::VotedIn, Paging::or_all(after.as_deref(), limit.0)?).await
     }
 
     /// Create an election
@@ -106,8 +141,12 @@ impl ElectionsApi {
             None => self.0.rolls.keyring().new_id(chain)?,
         };
         if self.0.ledgers.chains().election(id).is_none() {
+            let is_members_only = new.members_only == Some(true);
             let (charter, audiences) = self.charter(id, new, None, &[])?;
             self.0.access.set_organiser(id, &caller).await?;
+            if is_members_only {
+                self.0.access.hide_new(id).await?;
+            }
             self.0.elections.create(charter, &audiences).await?;
         }
         // The draft may have been deleted since the first attempt.
@@ -156,10 +195,14 @@ impl ElectionsApi {
         let expected = expected_context(if_match.0.as_deref())?;
         let earlier = self.0.rolls.drafted_audiences(&election).await?;
         let mut new = body.0;
+        let members_only = new.members_only;
         self.0.nominations.keep_open(&election, new.contests.as_deref_mut().unwrap_or_default()).await?;
         let (charter, audiences) = self.charter(id, new, Some(&election), &earlier)?;
         let charter = self.0.nominations.keep_record(&election, charter).await?;
         self.0.elections.replace_draft(&election, charter, &audiences, expected).await?;
+        if let Some(is_members_only) = members_only {
+            self.0.access.set_members_only(&election, is_members_only).await?;
+        }
         self.show(id, Some(&caller)).await
     }
 
@@ -429,49 +472,29 @@ impl ElectionsApi {
         Ok(VoterStatus { weight, key, sequence, standing })
     }
 
-    async fn items(
-        &self,
-        caller: Option<&Caller>,
-        wanted: impl Fn(&VoterStatus) -> bool,
-    ) -> Result<Json<Vec<ElectionListItem>>, Problem> {
+    async fn page(&self, caller: Option<&Caller>, wanted: Listed, paging: Paging) -> Result<ListResponse, Problem> {
         let state = self.0.ledgers.chains().snapshot();
         let run = self.0.access.run_by(caller).await?;
-        let mut visible: Vec<_> =
+        let visible: Vec<_> =
             state.elections().filter(|election| is_listed(election) && is_visible(election, run.has(election.id()))).collect();
-        visible.sort_by_key(|election| (start_of(election), &election.definition().title));
-        let mut items = Vec::new();
+        let mut listed = Vec::new();
         for election in visible {
-            if !run.has(election.id()) && !self.0.access.admits(caller, election).await? {
-                continue;
-            }
-            let status = self.status(caller, election).await?;
-            if wanted(&status) {
-                let definition = election.definition();
-                let mut item = ElectionListItem::default();
-                item.id = election.id().to_string();
-                item.title = definition.title.clone();
-                item.description = definition.description.clone();
-                item.start_date = definition.opens_at.to_string();
-                item.end_date = election.closes_at().to_string();
-                item.has_voted = status.standing.online;
-                item.phase = election.phase().to_string();
-                item.eligible = status.is_eligible();
-                item.managed = run.has(election.id());
-                item.roll_size = election.roll_size();
-                item.voted = Turnout::with_paper(election);
-                item.secrecy = secrecy_word(&definition.secrecy).to_owned();
-                item.timing = Some(word(definition.timing));
-                item.titles = election.terms().languages().map(translations::titles);
-                item.standing = Some(status.standing);
-                item.replaced_by = self.0.rolls.lineage().successors(election).last().map(|newest| newest.id().to_string());
-                items.push(item);
+            let is_admitted = run.has(election.id()) || self.0.access.admits(caller, election).await?;
+            if is_admitted && (wanted == Listed::All || self.status(caller, election).await?.standing.online) {
+                listed.push(Arc::clone(election));
             }
         }
-        let listed: HashSet<String> = items.iter().map(|item| item.id.clone()).collect();
-        for item in &mut items {
-            item.replaced_by = item.replaced_by.take().filter(|id| listed.contains(id));
+        let ids: HashSet<ElectionId> = listed.iter().map(|election| election.id()).collect();
+        let (page, next) = paging.cut(listed, |one| chronological(start_of(one), &one.definition().title, one.id()));
+        let mut items = Vec::new();
+        for election in page {
+            let mut item = list_item(&election, self.status(caller, &election).await?);
+            item.managed = run.has(election.id());
+            let newest = self.0.rolls.lineage().successors(&election).last().map(|newest| newest.id());
+            item.replaced_by = newest.filter(|id| ids.contains(id)).map(|id| id.to_string());
+            items.push(item);
         }
-        Ok(Json(items))
+        Ok(ListResponse::Page(Json(items), next))
     }
 
     pub(super) async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<Election>, Problem> {
@@ -678,6 +701,27 @@ fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16
         Some((_, option)) if !names.is_empty() => Err(format!("must name everybody once, `{}` too", option.name)),
         _ => Ok(option_indices),
     }
+}
+
+/// Describes an election for a list, without what depends on other elections or on who runs it.
+fn list_item(election: &ElectionState, status: VoterStatus) -> ElectionListItem {
+    let definition = election.definition();
+    let mut item = ElectionListItem::default();
+    item.id = election.id().to_string();
+    item.title = definition.title.clone();
+    item.description = definition.description.clone();
+    item.start_date = definition.opens_at.to_string();
+    item.end_date = election.closes_at().to_string();
+    item.has_voted = status.standing.online;
+    item.phase = election.phase().to_string();
+    item.eligible = status.is_eligible();
+    item.roll_size = election.roll_size();
+    item.voted = Turnout::with_paper(election);
+    item.secrecy = secrecy_word(&definition.secrecy).to_owned();
+    item.timing = Some(word(definition.timing));
+    item.titles = election.terms().languages().map(translations::titles);
+    item.standing = Some(status.standing);
+    item
 }
 
 /// Describes what an election's state says, the same for every caller.

@@ -19,6 +19,7 @@ use voting_core::time::Timestamp;
 
 use super::elections::ElectionsApi;
 use super::models::{SecrecyRule, TimingRule};
+use super::paging::{Paging, chronological};
 use crate::accounts::Role;
 use crate::codes::Code;
 use crate::idempotency::Key;
@@ -54,7 +55,15 @@ impl MeetingsApi {
     ///
     /// Lists every announced meeting that the caller may see. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/meetings", method = "get", operation_id = "listMeetings")]
-    async fn list(&self, headers: &HeaderMap) -> Result<Json<MeetingList>, Problem> {
+    async fn list(
+        &self,
+        headers: &HeaderMap,
+        /// The `next` of the page before.
+        after: Query<Option<String>>,
+        /// The most meetings on a page, up to 1,000. Without this and `after`, the response has them all.
+        limit: Query<Option<usize>>,
+    ) -> Result<Json<MeetingList>, Problem> {
+        let paging = Paging::or_all(after.as_deref(), limit.0)?;
         let caller = self.0.access.caller(headers).await?;
         let run = self.0.access.run_by(caller.as_ref()).await?;
         let (state, mut shown) = (self.0.ledgers.chains().snapshot(), BTreeSet::new());
@@ -64,17 +73,16 @@ impl MeetingsApi {
                 shown.insert(meeting.id());
             }
         }
-        let mut meetings = self.0.meetings.list(|meeting| shown.contains(&meeting.id()));
-        meetings.sort_by_cached_key(|meeting| {
+        let (mut meetings, next) = paging.cut(self.0.meetings.list(|meeting| shown.contains(&meeting.id())), |meeting| {
             let start = meeting.opened_at.as_ref().or(meeting.starts_at.as_ref()).and_then(|time| time.parse().ok());
-            (start.unwrap_or(Timestamp::MAX), meeting.title.clone())
+            chronological(start.unwrap_or(Timestamp::MAX), &meeting.title, &meeting.id)
         });
         for model in &mut meetings {
             let meeting = self.0.meetings.current(model.id.parse().map_err(Problem::internal)?)?;
             model.units = self.0.rolls.units(&meeting).await;
         }
         let mut list = MeetingList::default();
-        list.meetings = meetings;
+        (list.meetings, list.next) = (meetings, next);
         Ok(Json(list))
     }
 
@@ -98,6 +106,9 @@ impl MeetingsApi {
             charter.check()?;
             self.0.meetings.check_place_and_rules(id, place, rules).await?;
             self.0.access.set_organiser(id, &caller).await?;
+            if new.members_only == Some(true) {
+                self.0.access.hide_new(id).await?;
+            }
             self.0.elections.create(charter, &audiences).await?;
         }
         // The draft may have been deleted since the first attempt.
@@ -158,6 +169,9 @@ impl MeetingsApi {
         self.0.meetings.check_place_and_rules(meeting.id(), place, rules).await?;
         self.0.meetings.replace_draft(&meeting, charter, &audiences).await?;
         self.0.meetings.set_place_and_rules(meeting.id(), place, rules).await?;
+        if let Some(is_members_only) = body.members_only {
+            self.0.access.set_members_only(&meeting, is_members_only).await?;
+        }
         self.show(meeting.id()).await
     }
 

@@ -37,6 +37,7 @@ mod network;
 mod nominating;
 mod nominations;
 mod organisation;
+mod paging;
 mod paper;
 mod people;
 mod practice;

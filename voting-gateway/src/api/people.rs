@@ -2,20 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use data_encoding::BASE64URL_NOPAD;
 use poem::http::HeaderMap;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
+use super::paging::Paging;
 use super::sender::Sender;
 use crate::accounts::{Account, AccountError, Role, UpdateOutcome, is_placeholder};
 use crate::audit;
 use crate::auth::caller::Caller;
 use crate::auth::mail::AccountMail as _;
 use crate::codes::Code;
-use crate::limits::page_len;
 use crate::mail::PersonMail;
 use crate::problem::Problem;
 use crate::roll::search::{Search, Searchable, plain_spelling};
@@ -64,16 +63,11 @@ impl PeopleApi {
     ) -> Result<Json<PersonPage>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
         let wanted = Search::of(&search.0.unwrap_or_default());
-        let after = after.as_deref().map(cursor).transpose()?;
+        let paging = Paging::new(after.as_deref(), limit.0)?;
         let mut found = self.0.people.all().await?;
         found.retain(|account| wanted.finds(&[&Searchable::of(&[account.name.as_str(), account.email.as_str()])]));
-        found.sort_by_cached_key(sort_key);
         let total = found.len() as u64;
-        let first = after.map_or(0, |after| found.partition_point(|account| sort_key(account) <= after));
-        let limit = page_len(limit.0);
-        let has_more = found.len() > first + limit;
-        let people: Vec<_> = found.into_iter().skip(first).take(limit).collect();
-        let next = people.last().filter(|_| has_more).map(|last| BASE64URL_NOPAD.encode(sort_key(last).as_bytes()));
+        let (people, next) = paging.cut(found, sort_key);
         Ok(Json(PersonPage { total, people: people.into_iter().map(person).collect(), next }))
     }
 
@@ -179,9 +173,4 @@ fn updated_account(outcome: UpdateOutcome) -> Result<Account, Problem> {
 fn role_set(roles: &[Role]) -> Result<BTreeSet<Role>, Problem> {
     let roles: BTreeSet<_> = roles.iter().copied().collect();
     if roles.is_empty() { Err(Problem::new(Code::InvalidPerson, "an account has at least one role")) } else { Ok(roles) }
-}
-
-fn cursor(after: &str) -> Result<String, Problem> {
-    let decoded = BASE64URL_NOPAD.decode(after.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
-    decoded.ok_or_else(|| Code::InvalidCursor.into())
 }

@@ -1,5 +1,10 @@
 //! Completes the OpenAPI description that the framework derives from the handlers.
 
+mod dates;
+pub(crate) mod generators;
+mod phases;
+mod released;
+
 use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
@@ -15,6 +20,8 @@ Verifiable elections that need no trusted server. Errors are application/problem
 
 - Request bodies are uncompressed UTF-8 JSON without unknown or duplicate fields. An empty `POST` body means `{}`.
 - Times are RFC 3339 in UTC. Ids, hashes and keys are lower-case hexadecimal. Numbers are integers.
+- To page a list, send `limit` (up to 1,000), and then each response's `next` as `after`. The last page has no `next`. A list that
+  is a bare array has it in the header `x-next`.
 - An access token lasts 10 minutes. A refresh token lasts 12 hours and works once. Signed requests, such as ballots and
   trustees' steps, need no session.
 - A members-only election exists only for its voters, those who run it, and requests that carry a pass in `x-election-pass`. A
@@ -185,6 +192,9 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> Value {
         }
     }
     errors::describe(&mut spec);
+    dates::describe(&mut spec["components"]["schemas"]);
+    phases::describe(&mut spec["components"]["schemas"]);
+    generators::accommodate(&mut spec);
     spec
 }
 
@@ -201,6 +211,14 @@ fn describe_job(operation: &mut Value) {
         "description": "The request goes on as a job. Only after `Prefer: respond-async`.",
         "content": {"application/json; charset=utf-8": {"schema": {"$ref": "#/components/schemas/Job"}}}
     });
+}
+
+/// Iterates over the fields of all models: the model's name, the field's name and its schema.
+fn fields(schemas: &mut Value) -> impl Iterator<Item = (&str, &str, &mut Value)> {
+    schemas.as_object_mut().into_iter().flatten().flat_map(|(model, schema)| {
+        let properties = schema.get_mut("properties").and_then(Value::as_object_mut);
+        properties.into_iter().flatten().map(move |(name, field)| (model.as_str(), name.as_str(), field))
+    })
 }
 
 fn methods(path: &mut Value) -> impl Iterator<Item = &mut Value> {

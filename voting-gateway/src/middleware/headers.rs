@@ -23,7 +23,7 @@ const CORS_HEADERS: [(&str, &str); 5] = [
     ("access-control-allow-credentials", "true"),
     ("access-control-allow-headers", "authorization, content-type, idempotency-key, if-match, prefer, x-device, x-election-pass"),
     ("access-control-allow-methods", "GET, POST, PUT, DELETE"),
-    ("access-control-expose-headers", "idempotent-replayed, location, retry-after, x-request-id"),
+    ("access-control-expose-headers", "idempotent-replayed, location, retry-after, x-next, x-request-id"),
     ("access-control-max-age", "600"),
 ];
 

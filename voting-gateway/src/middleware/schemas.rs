@@ -6,6 +6,8 @@ use std::sync::LazyLock;
 use poem_openapi::registry::MetaApi;
 use serde_json::Value;
 
+use crate::api::spec::generators::REQUIRED_UNLESS_MOTION;
+
 /// The API's operations and the schemas of their request bodies.
 pub(crate) struct Schemas {
     /// By the first segment of their paths, which is never a parameter.
@@ -112,7 +114,8 @@ impl Schemas {
             "object" => {
                 let Value::Object(fields) = value else { return is("an object") };
                 let within = |name: &str| if place.is_empty() { name.to_owned() } else { format!("{place}.{name}") };
-                let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+                let also = schema[REQUIRED_UNLESS_MOTION].as_array().filter(|_| value["motion"] != true);
+                let required = schema["required"].as_array().into_iter().chain(also).flatten().filter_map(Value::as_str);
                 let missing = required.into_iter().find(|name| fields.get(*name).is_none_or(Value::is_null));
                 missing.map(|name| format!("{} is missing", within(name))).or_else(|| {
                     let known = |(name, value): (&String, &Value)| {
@@ -186,6 +189,8 @@ mod tests {
             election(r#"[{"title": "x", "method": "borda", "options": [{"name": "a"}, {}]}]"#),
             "contests[0].options[1].name is missing"
         );
+        assert_eq!(election(r#"[{"title": "x", "options": []}]"#), "contests[0].method is missing");
+        assert_eq!(election(r#"[{"title": "x", "motion": true, "text": 7}]"#), "contests[0].text must be text");
         assert_eq!(election(r#"[{"title": "x", "method": "borda", "options": "a"}]"#), "contests[0].options must be a list");
         assert!(
             election(r#"[{"title": "x", "method": "stv", "options": []}]"#)

@@ -123,6 +123,9 @@ fn operation_html(html: &mut String, spec: &Value, path: &str, method: &str, ope
     if !bodies.is_empty() {
         let _ = write!(html, "<p>Takes {}</p>", bodies.join(" or "));
     }
+    if operation["requestBody"]["x-file-types"].is_array() {
+        let _ = write!(html, "<p>{}</p>", description(&operation["requestBody"]));
+    }
     let own = object(&operation["responses"]).filter(|(_, answer)| answer.get("$ref").is_none());
     let answers: String = own.map(|(status, answer)| answer_html(status, answer)).collect();
     let _ = write!(html, "<p>Answers</p><ul>{answers}<li>An <a href=\"#errors\">error</a></li></ul></article>");
@@ -139,7 +142,8 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
     // A variant of a union is all of two parts: its tag field, and a reference to its other fields.
     let parts = || schema["allOf"].as_array().into_iter().flatten().chain([schema]);
     let required: Vec<&str> = parts().filter_map(|part| part["required"].as_array()).flatten().filter_map(Value::as_str).collect();
-    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3><p>{1}</p>", escape(name), description(schema));
+    let about = schema["description"].as_str().unwrap_or_default();
+    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3>{1}", escape(name), blocks_html(about));
     let variants: Vec<String> = ["oneOf", "anyOf"]
         .iter()
         .flat_map(|key| schema[key].as_array().into_iter().flatten())

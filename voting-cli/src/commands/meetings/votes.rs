@@ -223,6 +223,7 @@ fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> 
         ("end_date", !election.end_date.is_empty()),
         ("timing", election.timing == Some(TimingRule::Fixed)),
         ("results", election.results.is_some()),
+        ("members_only", election.members_only.is_some()),
     ];
     given.into_iter().filter_map(|(field, is_given)| is_given.then_some(field))
 }

@@ -42,7 +42,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "getPaper" | "listPaperVersions" => TokenScope::Read,
         "listPaperVoters" => TokenScope::Rolls,
         "markPaper" | "unmarkPaper" | "settlePaper" => TokenScope::Run,
-        "listMeetingMembers" | "listProxies" | "setProxy" | "checkIn" | "checkOut" => TokenScope::Rolls,
+        "listMeetingMembers" | "getAttendanceSheet" | "listProxies" | "setProxy" | "checkIn" | "checkOut" => TokenScope::Rolls,
         "listRepresentatives" | "addRepresentative" | "correctRepresentative" | "getProxyChair" | "setProxyChair" => {
             TokenScope::Rolls
         }

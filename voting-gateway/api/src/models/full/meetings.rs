@@ -119,11 +119,14 @@ impl Meeting {
 
 /// A list of meetings.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[non_exhaustive]
 pub struct MeetingList {
     /// The meetings, the earliest first.
     pub meetings: Vec<Meeting>,
+    /// Pass this as `after` to get the next page. Omitted on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
 }
 
 /// A vote of a meeting.

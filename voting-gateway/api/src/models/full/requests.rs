@@ -62,6 +62,10 @@ pub struct NewElection {
     /// The texts in further languages. Older clients cannot read such an election.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub languages: Option<LanguagesModel>,
+    /// Whether to hide it from all but its voters and those who run it. Default: false. A draft that is replaced without this
+    /// field keeps its setting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members_only: Option<bool>,
 }
 
 /// A new meeting, or the new contents of its draft.
@@ -101,6 +105,10 @@ pub struct NewMeeting {
     /// Its further rules. A draft that is replaced without this field keeps its own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rules: Option<MeetingRules>,
+    /// Whether to hide it from all but its voters and those who run it. Default: false. A draft that is replaced without this
+    /// field keeps its setting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members_only: Option<bool>,
 }
 
 /// A new vote of a meeting.
@@ -138,7 +146,7 @@ pub struct NewVote {
 pub struct NewContest {
     /// The question.
     pub title: String,
-    /// The count method.
+    /// The count method. Only a motion may omit it.
     pub method: Method,
     /// Number of seats to fill. Default: 1.
     pub seats: Option<u16>,
@@ -171,7 +179,7 @@ pub struct NewContest {
     pub tie_order: Option<Vec<String>>,
     /// Indexes of withdrawn options, from 0. They cannot be elected, and the count ignores them on every ballot.
     pub withdrawn: Option<Vec<u16>>,
-    /// The options.
+    /// The options. Only a motion may omit them.
     pub options: Vec<OptionModel>,
     /// Any majority, in place of `majority`. Only for plurality, approval and score.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -138,7 +138,8 @@ pub struct ContestResult {
     /// The thresholds in figures: the votes `needed` to win, the turnout `quorum`, and the actual turnout, `cast`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub verdict: Option<Value>,
-    /// The outcome of the contest. Omitted until the result is final.
+    /// The outcome of the count. Omitted until the result is final. A rejected motion is `elected` too, because *Against* has won:
+    /// the `verdict` in the result's `accounts` says `carried` or `rejected`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<Decision>,
     /// The number of votes that equals 100 % under the majority rule. Omitted if shares do not apply, as with rankings.

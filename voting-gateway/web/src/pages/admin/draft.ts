@@ -29,7 +29,7 @@ type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | '
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save.
  */
-type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'sealing' | 'paper' | 'proxies' | 'languages'>;
+type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'sealing' | 'paper' | 'proxies' | 'languages'>;
 type ContestRequest = Required<Omit<NewContest, Settings | Extras>> & Pick<NewContest, Settings> & { [Field in Extras]: NewContest[Field] };
 
 let keys = 0;
