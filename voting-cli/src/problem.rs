@@ -142,6 +142,8 @@ const ADVICE: &[(&str, &str)] = &[
     ),
     ("unknown_access_code", "use the link in your latest mail or letter, or ask whoever runs the election"),
     ("invalid_access_code", "copy the whole link or code from your mail or letter, and put a link in single quotes"),
+    ("short_link_expired", "get a new link where you got this one, and use it within ten minutes"),
+    ("return_url_not_allowed", "ask the operator to add the address to the setting `return_urls`"),
     ("support_refused", "ask another member to support it; `voting nominations show ELECTION` says how many must"),
     ("unknown_voter", "name the voter as the roll does, by member number or email address"),
     ("paper_unsettled", "make it final first: voting paper settle ELECTION"),

@@ -90,6 +90,7 @@ mod router;
 pub mod scheduler;
 mod server;
 mod sign_in;
+mod sites;
 mod state;
 #[cfg(feature = "testing")]
 pub mod testing;

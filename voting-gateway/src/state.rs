@@ -45,6 +45,7 @@ use crate::proposals::Proposals;
 use crate::released_problem::Problem;
 use crate::roll::Rolls;
 use crate::sign_in::SignIn;
+use crate::sites::ReturnUrls;
 use crate::troubles::Troubles;
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
@@ -74,6 +75,8 @@ pub struct Inner {
     pub(crate) copy_control: OnceLock<Arc<dyn CopyControl>>,
     /// Set at the start of a server with a data folder.
     pub(crate) welcome: OnceLock<Welcome>,
+    /// Set at the start of a server. Without it, no short link leads back.
+    pub(crate) return_urls: OnceLock<ReturnUrls>,
     /// Set if this is the gateway of a practice.
     pub(crate) practice: Option<Arc<Practice>>,
 
@@ -235,6 +238,7 @@ impl GatewayState {
             audit,
             copy_control: OnceLock::new(),
             welcome: OnceLock::new(),
+            return_urls: OnceLock::new(),
             troubles: Arc::default(),
             auth,
             door,

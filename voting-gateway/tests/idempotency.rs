@@ -117,6 +117,7 @@ async fn every_post_route_honours_a_key_or_says_why_not() {
         "/elections/{id}/practice",
         "/elections/{id}/trustees",
         "/elections/{id}/trustees/invitation",
+        "/elections/{id}/voters/{label}/short-link",
         "/members/export",
         "/practice/sign-in",
     ];

@@ -74,6 +74,7 @@ mod roll;
 mod run_off;
 mod sealed;
 mod secret;
+mod short_links;
 mod simulation;
 mod standards;
 mod standstill;

@@ -38,6 +38,9 @@ async fn a_token_does_only_what_its_scopes_and_its_owners_roles_allow() {
     {
         assert_eq!(site.request(&line.replace("ID", &id), &reader).await.unwrap_err(), "scope_required", "{line}");
     }
+    let short_link = format!("POST /elections/{id}/voters/alice@example.com/short-link");
+    assert_eq!(site.call(&short_link, &reader, json!({})).await.unwrap_err(), "scope_required");
+    assert!(text(&site.call(&short_link, &all, json!({})).await.unwrap()["link"]).contains("#short."));
     for (line, body) in [
         ("GET /people", Value::Null),
         ("POST /auth/device", Value::Null),

@@ -63,6 +63,12 @@ pub(crate) struct Args {
     /// Accept cosignatures by this witness key, as printed by `voting witness key`; may be given several times
     #[arg(long, value_name = "KEY")]
     witness: Vec<VerifierKey>,
+    /// Let the pages of this site call the API from a browser, such as `http://localhost:3000`; may be given several times
+    #[arg(long, value_name = "ORIGIN")]
+    allowed_origin: Vec<String>,
+    /// Let short links lead back to this address, or to one below it; may be given several times
+    #[arg(long, value_name = "URL")]
+    return_url: Vec<String>,
 }
 
 /// The output at startup.
@@ -84,6 +90,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let (_servers, redis) = prepare_redis(&args.redis, context).await?;
     context.out.note("starting the authorities …");
     let builder = Server::builder().demo().listen((args.host, args.port)).chains(args.chains);
+    let builder = builder.allowed_origins(args.allowed_origin).return_urls(args.return_url);
     let builder = builder.configure(|config| config.witnesses = args.witness).configure_network(|network| {
         network.network = "voting dev".to_owned();
         (network.data, network.redis, network.authorities, network.quorum) = (data, redis, args.authorities, args.quorum);

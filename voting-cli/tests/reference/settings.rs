@@ -11,7 +11,7 @@ use voting_cluster::clock::ClockConfig;
 use voting_cluster::deploy::{AuthorityLinks, ChainSettings, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings};
 use voting_gateway_settings::{
     BackupSettings, CopySettings, HttpsSettings, ImapSettings, MailAccountSettings, OAuthSettings, ProviderSettings, ServeSettings,
-    SignInSettings, SmtpSettings, TrusteesSettings,
+    ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings,
 };
 
 use super::in_repository;
@@ -53,6 +53,11 @@ fn sections() -> Vec<Section> {
             "For servers and gateways; see [Signing in](../operating/signing-in.md).",
         ),
         section::<ProviderSettings>("Providers", "sign_in.providers.ID.", "One section for each OpenID Connect provider."),
+        section::<ShortLinkSettings>(
+            "Short links",
+            "",
+            "For servers and gateways; see [the API](../embedding/api.md#short-links).",
+        ),
         section::<TrusteesSettings>(
             "Trustees",
             "trustees.",

@@ -10,7 +10,9 @@ use serde::{Deserialize, Serialize};
 use voting_config::{ConfigError, Overrides, layered, parse, resolve};
 use voting_core::board::VerifierKey;
 use voting_gateway_settings::defaults::functions as defaults;
-use voting_gateway_settings::{BackupSettings, LISTS, MailAccountSettings, SmtpSettings, TrusteesSettings, check_and_resolve};
+use voting_gateway_settings::{
+    BackupSettings, LISTS, MailAccountSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, check_and_resolve,
+};
 
 use super::config::{GatewayLinks, RedisSettings, check_clock, is_default};
 use crate::clock::ClockConfig;
@@ -103,6 +105,7 @@ impl GatewaySettings {
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let mut table = layered(path, overrides, &LISTS)?;
         table.retain(|key, _| key != "sign_in" && key != "chains"); // other types read these
+        table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
         let mut settings: Self = parse(path, table)?;
         check_clock(path, &settings.clock)?;

@@ -10,7 +10,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use config::{Map, Value, ValueKind};
 use toml_edit::{DocumentMut, Item, TableLike};
 use voting_config::{ConfigError, Overrides, layered, read};
-use voting_gateway_settings::{CopySettings, LISTS, ServeSettings};
+use voting_gateway_settings::{CopySettings, LISTS, ServeSettings, ShortLinkSettings};
 
 use super::error::PlanError;
 use super::serve::{ServerFiles, create};
@@ -40,7 +40,8 @@ impl PortableSettings {
     /// [`ConfigError`] if the settings or one of their files cannot be read.
     pub fn collect(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let (mut document, mut files) = (parse(path, &read(path)?)?, Vec::new());
-        for (keys, value) in leaves(&[], layered(path, overrides, &LISTS)?) {
+        let lists = [LISTS.as_slice(), [ShortLinkSettings::RETURN_URLS].as_slice()].concat();
+        for (keys, value) in leaves(&[], layered(path, overrides, &lists)?) {
             if let (true, ValueKind::String(name)) = (keys.last().is_some_and(|key| key.ends_with(FILE_SUFFIX)), &value) {
                 let file = path.with_file_name("").join(name);
                 files.push((keys.clone(), fs::read(&file).map_err(|source| ConfigError::File { path: file, source })?));

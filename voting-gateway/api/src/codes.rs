@@ -115,6 +115,8 @@ codes! {
         detail: "this access code is not recognised: ask whoever runs the election";
     AccessCodeReplaced = "access_code_replaced", 401, "this link has been replaced: ask the organiser for the new one",
         detail: "this link is no longer valid: use the newest one that you were sent";
+    ShortLinkExpired = "short_link_expired", 401, "the short link or its session has expired, or the voter's link was replaced since",
+        detail: "this link has expired: go back to the site that sent you here, and start again";
     UnknownVoterKey = "unknown_voter_key", 401, "the election has no voter with this key",
         detail: "no voter in this election has this key: it was made for another election, or is not registered yet";
     NoRefreshToken = "no_refresh_token", 401, "neither the cookie nor `refresh_token` was sent",
@@ -248,6 +250,7 @@ codes! {
     NotOnRoll = "not_on_roll", 403, "the caller is not on the election's roll",
         detail: "you are not on the roll of this election";
     UnknownVoter = "unknown_voter", 404, "the roll has no such voter";
+    ReturnUrlNotAllowed = "return_url_not_allowed", 422, "`return_to` is not at or below one of the server's `return_urls`";
     OwnKey = "own_key", 409, "the voter has a key of their own, and so no access code",
         detail: "this voter's key was made offline, so they have no access code: they need the key that they were given";
     UnreadableFile = "unreadable_file", 422, "the file is not a readable table; `detail` says why and what to do";

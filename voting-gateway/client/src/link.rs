@@ -1,12 +1,13 @@
 //! Voting links: `https://HOST/vote/ELECTION#SECRET`. Browsers do not send the part after the `#`.
 //!
-//! The secret is an access code from a gateway, or a voter's pre-registered key. A key is written in Crockford's base 32: 32
-//! bytes and a checksum of three bytes.
+//! The secret is an access code or that of a short link, both from a gateway, or a voter's pre-registered key. A key is written in
+//! Crockford's base 32: 32 bytes and a checksum of three bytes.
 
 use std::fmt;
 use std::str::FromStr;
 
 use percent_encoding::percent_decode_str;
+use voting_api::SHORT_LINK_PREFIX;
 use voting_core::ElectionId;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::{CROCKFORD, Digest, crockford_value};
@@ -33,7 +34,7 @@ pub struct Link {
 /// The secret that identifies the voter.
 #[derive(Clone)]
 pub enum Secret {
-    /// An access code, as it was written.
+    /// An access code or the secret of a short link, as it was written.
     Code(String),
     /// A key that was registered beforehand.
     Key(Box<SigningKey>),
@@ -97,7 +98,7 @@ impl fmt::Debug for Link {
 /// Whether a link's secret is a key or part of one. Such a secret must never be sent to a server.
 #[must_use]
 pub fn is_key(secret: &str) -> bool {
-    secret.chars().filter(|c| !c.is_whitespace() && *c != '-').count() > MAX_CODE_DIGITS
+    !secret.starts_with(SHORT_LINK_PREFIX) && secret.chars().filter(|c| !c.is_whitespace() && *c != '-').count() > MAX_CODE_DIGITS
 }
 
 impl fmt::Display for Link {

@@ -37,6 +37,7 @@ mod representatives;
 mod requests;
 mod roll;
 mod run_off;
+mod short_link;
 mod trustee_mail;
 mod visibility;
 mod waiting;

@@ -11,6 +11,7 @@ mod mailing;
 mod public_url;
 mod serve;
 mod shared;
+mod short_links;
 mod sign_in;
 mod trustees;
 
@@ -24,6 +25,7 @@ pub use mailing::MailingSettings;
 pub use public_url::check_public_url;
 pub use serve::ServeSettings;
 pub use shared::{LISTS, check_and_resolve};
+pub use short_links::ShortLinkSettings;
 pub use sign_in::{ProviderKind, ProviderSettings, SignInSettings};
 pub use trustees::TrusteesSettings;
 pub use voting_config::{ConfigError, Overrides};

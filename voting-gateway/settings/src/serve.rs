@@ -14,6 +14,7 @@ use crate::https::HttpsSettings;
 use crate::mail::SmtpSettings;
 use crate::mail_account::MailAccountSettings;
 use crate::shared::{LISTS, check_and_resolve};
+use crate::short_links::ShortLinkSettings;
 use crate::trustees::TrusteesSettings;
 
 /// Settings of a server that runs the whole network by itself.
@@ -29,6 +30,9 @@ pub struct ServeSettings {
     pub listen: SocketAddr,
     /// The folder for ledgers, accounts, rolls and keys.
     pub data: PathBuf,
+    /// The sites whose pages may call the API from a browser, such as `https://club.example`.
+    #[serde(default)]
+    pub allowed_origins: Vec<String>,
     /// Addresses and networks of the proxies that may report a client's address. The default is loopback.
     #[serde(default = "defaults::trusted_proxies")]
     pub trusted_proxies: Vec<String>,
@@ -69,6 +73,7 @@ impl ServeSettings {
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let mut table = layered(path, overrides, &LISTS)?;
         table.remove("sign_in");
+        table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
         let copy = CopySettings::take_from(path, &mut table)?;
         let mut settings = Self { copy, ..parse(path, table)? };

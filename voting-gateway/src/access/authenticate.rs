@@ -14,6 +14,7 @@ use crate::auth::scopes::as_reader;
 use crate::auth::sessions::{ACCESS_TTL, REFRESH_TTL};
 use crate::codes::Code;
 use crate::problem::Problem;
+use crate::roll::ShortCode;
 
 /// Returns the bearer token of a request.
 pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {
@@ -32,7 +33,7 @@ impl Access {
         Ok(Some(caller))
     }
 
-    /// Authenticates a bearer token of any kind: office token, voting link, key proof, program token or session.
+    /// Authenticates a bearer token of any kind: office token, voting link, short link, key proof, program token or session.
     async fn authenticate_token(&self, token: &str) -> Result<Option<Caller>, Problem> {
         let now = self.clock.now();
         // A command on this machine signs the machine's date, even while the server doubts it.
@@ -46,6 +47,9 @@ impl Access {
                 Err(problem) if problem.status() == 401 => Ok(None),
                 entered => entered.map(Some),
             };
+        }
+        if let Some(token) = ShortCode::parse(token).filter(|code| code.is_session()) {
+            return Box::pin(self.authenticate_visit(token)).await;
         }
         if let Some(proof) = KeyProof::parse(token) {
             return Ok(self.authenticate_key(&proof).ok());

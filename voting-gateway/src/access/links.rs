@@ -67,11 +67,7 @@ impl Access {
 
     /// Turns the refusal of a code or a key for a members-only election or a draft into that for an unknown election. A replaced
     /// code was a member's, who should learn why it fails.
-    pub(crate) async fn conceal_refusal(
-        &self,
-        id: Option<ElectionId>,
-        entered: Result<Caller, Problem>,
-    ) -> Result<Caller, Problem> {
+    pub(crate) async fn conceal_refusal<T>(&self, id: Option<ElectionId>, entered: Result<T, Problem>) -> Result<T, Problem> {
         let is_refused =
             entered.as_ref().is_err_and(|problem| problem.is(Code::UnknownAccessCode) || problem.is(Code::UnknownVoterKey));
         match id.filter(|_| is_refused).and_then(|id| self.ledgers.chains().election(id)) {

@@ -1,8 +1,8 @@
 //! Who is calling, and what they may see and do.
 //!
-//! [`authenticate`] accepts five kinds of bearer token: sessions and program tokens of [accounts](crate::auth), voting [`links`], key
-//! proofs and office tokens. [`permissions`] decides who may manage an election, and [`viewer`] decides who may see it, its ballots and
-//! its result.
+//! [`authenticate`] accepts six kinds of bearer token: sessions and program tokens of [accounts](crate::auth), voting [`links`], the
+//! sessions of [`short_links`], key proofs and office tokens. [`permissions`] decides who may manage an election, and [`viewer`] decides
+//! who may see it, its ballots and its result.
 
 mod authenticate;
 mod idempotency;
@@ -13,6 +13,7 @@ mod nominations;
 mod permissions;
 mod service;
 pub(crate) mod settings;
+mod short_links;
 pub(crate) mod viewer;
 
 pub(crate) use authenticate::bearer_token;

@@ -18,7 +18,7 @@ use crate::auth::sessions;
 use crate::auth::sign_in::Admission;
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::roll::AccessCode;
+use crate::roll::{AccessCode, ShortCode};
 use crate::state::GatewayState;
 
 pub(crate) struct AuthApi(pub(super) GatewayState);
@@ -44,13 +44,23 @@ impl AuthApi {
     ///
     /// Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
     /// replaced. Voters whose keys were generated offline send a key proof instead. An election that replaces another also takes
-    /// that one's codes.
+    /// that one's codes. A short link works until it expires, and its access token for twelve hours.
     #[oai(path = "/auth/link", method = "post", operation_id = "enterByLink")]
     async fn link(&self, device: Sender, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         if let Some(proof) = KeyProof::parse(&body.code) {
             let entered = self.0.access.authenticate_key(&proof);
             let Caller { account, expires_at, .. } = self.0.access.conceal_refusal(Some(proof.election), entered).await?;
             let access_token = body.0.code;
+            return Ok(Json(Session {
+                access_token,
+                expires_at: expires_at.to_string(),
+                refresh_token: None,
+                user: user(&account),
+            }));
+        }
+        if let Some(code) = ShortCode::parse(&body.code) {
+            let (Caller { account, expires_at, .. }, access_token) =
+                self.0.access.enter_short(body.election_id.as_deref(), code, &device).await?;
             return Ok(Json(Session {
                 access_token,
                 expires_at: expires_at.to_string(),

@@ -52,6 +52,7 @@ mod sealing;
 mod secrecy;
 mod sender;
 mod session;
+mod short_links;
 mod sign_in;
 mod sole_candidate;
 pub(crate) mod spec;
@@ -82,7 +83,7 @@ pub(crate) type Api = (
     (results::ResultsApi, minutes::MinutesApi),
     (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
-    (links::LinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
+    (links::LinksApi, short_links::ShortLinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
@@ -126,6 +127,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         (trustees::TrusteesApi(state.clone()), secrecy::SecrecyApi(state.clone()), visibility::VisibilityApi(state.clone())),
         (
             links::LinksApi(state.clone()),
+            short_links::ShortLinksApi(state.clone()),
             files::FilesApi(state.clone()),
             practice::PracticeApi(state.clone()),
             calendar::CalendarApi(state.clone()),

@@ -74,6 +74,7 @@ const WITHOUT_SESSION: &[&str] = &[
     "acceptProviderLogout",
     "login",
     "enterByLink",
+    "getReturnAddress",
     "enterPractice",
     "setPassword",
     "forgotPassword",

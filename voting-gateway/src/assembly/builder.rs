@@ -35,6 +35,9 @@ pub struct ServerBuilder {
     #[cfg(feature = "https")]
     pub(super) https: Option<crate::https::Https>,
     pub(super) config: Config,
+    /// They join those of `config` once they are checked.
+    pub(super) allowed_origins: Vec<String>,
+    pub(super) return_urls: Vec<String>,
     pub(super) post: Post,
     pub(super) sign_in: SignIn,
     pub(super) backups: Option<Plan>,
@@ -56,6 +59,8 @@ impl Default for ServerBuilder {
             #[cfg(feature = "https")]
             https: None,
             config: Config { name: AUDIT_NAME.to_owned(), ..Config::default() },
+            allowed_origins: Vec::new(),
+            return_urls: Vec::new(),
             post: Post::default(),
             sign_in: SignIn::default(),
             backups: None,
@@ -96,6 +101,19 @@ impl ServerBuilder {
     pub fn public_url(mut self, url: &str) -> Self {
         self.config.secure_cookies = url.starts_with("https://");
         self.post.public_url = Some(url.trim_end_matches('/').to_owned());
+        self
+    }
+
+    /// Lets the pages of these sites call the API from a browser. Each is a scheme, a host and possibly a port, such as
+    /// `https://club.example`. With anything else, the server does not start.
+    pub fn allowed_origins(mut self, origins: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.allowed_origins.extend(origins.into_iter().map(Into::into));
+        self
+    }
+
+    /// Lets [short links](voting_client::office::Election::short_link) lead back to these addresses, and to everything below them.
+    pub fn return_urls(mut self, urls: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.return_urls.extend(urls.into_iter().map(Into::into));
         self
     }
 

@@ -42,4 +42,7 @@ pub enum Notice {
     /// Other processes cannot ask this server for a backup.
     #[error(transparent)]
     NoBackupSocket(BackupError),
+    /// An entry of [`Config::allowed_origins`](crate::Config::allowed_origins) can match no browser, for this reason.
+    #[error("allowed_origins: {0}")]
+    UnusableOrigin(String),
 }

@@ -4,7 +4,9 @@ use std::path::Path;
 use std::time::Duration;
 
 use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides};
-use voting_gateway_settings::{BackupSettings, MailAccountSettings, ServeSettings, SmtpSettings, TrusteesSettings};
+use voting_gateway_settings::{
+    BackupSettings, MailAccountSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings,
+};
 
 use super::builder::ServerBuilder;
 use super::error::StartError;
@@ -49,6 +51,8 @@ impl ServerBuilder {
         };
         Ok(Self {
             config,
+            allowed_origins: settings.allowed_origins.clone(),
+            return_urls: ShortLinkSettings::load(path, overrides)?.return_urls,
             #[cfg(feature = "https")]
             https: https(&settings)?,
             sign_in: SignIn::from_file(path, overrides, Some(&settings.public_url))?,
@@ -89,6 +93,7 @@ impl ServerBuilder {
         Ok(Self {
             config,
             listen: Some(settings.listen),
+            return_urls: ShortLinkSettings::load(path, overrides)?.return_urls,
             sign_in: SignIn::from_file(path, overrides, settings.public_url.as_deref())?,
             post: post(settings.public_url.as_ref(), settings.mail.as_ref(), &MailAccountSettings::load(path, overrides)?)?,
             backups: settings.backup.as_ref().map(backup_plan),

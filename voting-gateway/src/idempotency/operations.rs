@@ -49,6 +49,7 @@ const IGNORED: &[(&str, &[&str])] = &[
         &["certifyKey", "takeAttendanceStep", "postTrusteeStep"],
     ),
     ("it changes no link, and every call must be logged", &["handOutLink", "handOutNomineeLink"]),
+    ("a repetition makes another short link, and neither is stored", &["createShortLink"]),
     ("a repetition replaces the first practice, of which nothing is stored", &["startPractice"]),
     ("a repetition finishes the same erasure", &["eraseElection"]),
     (
@@ -62,6 +63,7 @@ const IGNORED: &[(&str, &[&str])] = &[
             "exportMember",
             "getTrusteeInvitation",
             "postChallenge",
+            "getReturnAddress",
         ],
     ),
 ];

@@ -221,6 +221,7 @@ fn event(event: &CardEvent) -> String {
         CardEventKind::CodeShown => "code shown",
         CardEventKind::LetterPrinted => "letter printed",
         CardEventKind::LinkReplaced => "link replaced",
+        CardEventKind::ShortLinkMade => "short link requested",
         _ => "other mail (such as the call for nominations)",
     };
     let parts = [(" to ", &event.email), (" by ", &event.by), (": ", &event.state), (", ", &event.reason)];

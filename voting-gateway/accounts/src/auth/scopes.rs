@@ -46,7 +46,7 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "listRepresentatives" | "addRepresentative" | "correctRepresentative" | "getProxyChair" | "setProxyChair" => {
             TokenScope::Rolls
         }
-        "replaceRepresentativeLink" => TokenScope::Links,
+        "replaceRepresentativeLink" | "createShortLink" => TokenScope::Links,
         "callForNominations" | "callOffNominations" | "decideNomination" | "closeNominations" => TokenScope::Drafts,
         "getNominations"
         | "getNominationRecord"

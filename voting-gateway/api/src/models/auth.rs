@@ -22,7 +22,8 @@ pub struct Login {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct AccessCodeModel {
     /// The code from a letter, or the part of a voting link after the `#`. A voter with a pre-registered key sends
-    /// `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key.
+    /// `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key. The access token of a short link works
+    /// here too, and is not prolonged.
     pub code: String,
     /// The election's id. If omitted, the gateway finds the election from the code.
     pub election_id: Option<String>,

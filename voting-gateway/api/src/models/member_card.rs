@@ -166,6 +166,8 @@ pub enum CardEventKind {
     LetterPrinted,
     /// An organiser replaced the link, and got the new one.
     LinkReplaced,
+    /// An organiser, or a program with their token, got a short link. Further ones within an hour are not listed.
+    ShortLinkMade,
     /// Something that this version does not know.
     #[default]
     Other,

@@ -107,7 +107,7 @@ impl Election {
         self.client().put(&self.voter_path(label, ""), facts).await
     }
 
-    fn voter_path(&self, label: &str, below: &str) -> String {
+    pub(super) fn voter_path(&self, label: &str, below: &str) -> String {
         self.path(&format!("/voters/{}{below}", segment(label)))
     }
 }

@@ -42,6 +42,7 @@ pub(super) fn of_help(help: &Help) -> CardEvent {
         Deed::CodeShown => CardEventKind::CodeShown,
         Deed::LetterPrinted => CardEventKind::LetterPrinted,
         Deed::LinkReplaced => CardEventKind::LinkReplaced,
+        Deed::ShortLinkMade { .. } => CardEventKind::ShortLinkMade,
     };
     let mut event = event(kind, help.at, help.delivery());
     event.by.clone_from(&help.by);

@@ -1,6 +1,6 @@
 //! Gets one voter's link to them, and records that in their history.
 
-use voting_api::{CardEvent, CardLink};
+use voting_api::{CardEvent, CardLink, ShortLink};
 use voting_core::state::ElectionState;
 
 use super::history::of_help;
@@ -40,6 +40,22 @@ impl Helpdesk {
         let deed = if is_for_letter { Deed::LetterPrinted } else { Deed::CodeShown };
         self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), deed).await?;
         Ok(voter)
+    }
+
+    /// Makes a short link for a voter. If that cannot be recorded, nobody gets it.
+    ///
+    /// With a new entry in their history, it also returns the voter's id for the audit log.
+    pub async fn short_link(
+        &self,
+        election: &ElectionState,
+        label: &str,
+        account: &Account,
+        return_to: Option<String>,
+    ) -> Result<(ShortLink, Option<String>), Problem> {
+        let (voter, link) = self.rolls.short_link(election, label, return_to).await?;
+        let audit_id = self.rolls.audit_id(election.id(), &voter.label).await?;
+        let is_new = self.mail.note_short_link(election.id(), &voter.label, name_of(account), &account.id).await?;
+        Ok((link, is_new.then_some(audit_id)))
     }
 
     /// Gives a voter a new link. Their earlier ones stop working.

@@ -1,8 +1,9 @@
-//! What was done for one voter apart from the mailings: their link was mailed, shown, printed or replaced.
+//! What was done for one voter apart from the mailings: their link was mailed, shown, printed or replaced, or a short one was made.
 //!
 //! The audit log has the officials' part too, but it is one file for each gateway, and cannot be searched by voter. This record is
 //! in the store, under `help:H` of the election's mail tag, so it is backed up and erased with the delivery records.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,8 @@ pub(super) const HISTORY_PREFIX: &str = "help:";
 const MAX_OF_A_KIND: usize = 20;
 /// Mails that organisers may send to one voter within the period. More would only fill a mailbox.
 const MAX_ORDERED: (usize, Duration) = (5, Duration::from_hours(1));
+/// One entry stands for all short links that an account gets for a voter within this time. Each click of a member asks for one.
+const SHORT_LINK_PERIOD: Duration = Duration::from_hours(1);
 
 /// One entry of a voter's history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +46,10 @@ pub enum Deed {
     CodeShown,
     LetterPrinted,
     LinkReplaced,
+    ShortLinkMade {
+        /// The id of the account that asked. Two may have the same name.
+        account: String,
+    },
 }
 
 impl Help {
@@ -110,6 +117,25 @@ impl Mail {
         let help = Help { at: self.clock.now(), by: by.map(str::to_owned), deed };
         self.change_history(election, label, &|history| append(history, &help)).await?;
         Ok(help)
+    }
+
+    /// Records that an account gets a short link for a voter. Returns false if a recent entry says so already.
+    pub(crate) async fn note_short_link(
+        &self,
+        election: ElectionId,
+        label: &str,
+        by: &str,
+        account: &str,
+    ) -> Result<bool, Problem> {
+        let deed = Deed::ShortLinkMade { account: account.to_owned() };
+        let (help, is_new) = (Help { at: self.clock.now(), by: Some(by.to_owned()), deed }, AtomicBool::new(false));
+        self.change_history(election, label, &|history| {
+            let is_known = history.iter().any(|earlier| earlier.deed == help.deed && help.at.since(earlier.at) < SHORT_LINK_PERIOD);
+            is_new.store(!is_known, Ordering::Relaxed);
+            if is_known { Ok(()) } else { append(history, &help) }
+        })
+        .await?;
+        Ok(is_new.load(Ordering::Relaxed))
     }
 
     /// Records what became of the mail with this ticket.

@@ -67,7 +67,7 @@ impl Rolls {
     }
 
     /// Returns whom a voter's link admits to the last of the `later` elections. Replacing their link in any of them revokes it.
-    async fn follow(&self, mut voter: Voter, later: &[ElectionId]) -> Result<CodeOwner, StoreError> {
+    pub(super) async fn follow(&self, mut voter: Voter, later: &[ElectionId]) -> Result<CodeOwner, StoreError> {
         let mut is_revoked = false;
         for id in later {
             let next = self.voter(*id, &voter.label).await?;
