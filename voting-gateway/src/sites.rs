@@ -24,6 +24,15 @@ pub(crate) fn check_origin(text: &str) -> Result<(), String> {
     }
 }
 
+/// What a server's builder was told about other sites. The released [`Config`](crate::Config) has no room for it.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Sites {
+    /// The allowed origins whose pages may not use the server's cookies. An application often shares its domain with the server,
+    /// and a script on it could then take an organiser's session.
+    pub(crate) without_cookies: Vec<String>,
+    pub(crate) return_urls: ReturnUrls,
+}
+
 /// The addresses at or below which a short link may lead back.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ReturnUrls(Vec<Url>);

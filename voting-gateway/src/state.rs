@@ -45,7 +45,7 @@ use crate::proposals::Proposals;
 use crate::released_problem::Problem;
 use crate::roll::Rolls;
 use crate::sign_in::SignIn;
-use crate::sites::ReturnUrls;
+use crate::sites::Sites;
 use crate::troubles::Troubles;
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
@@ -75,8 +75,8 @@ pub struct Inner {
     pub(crate) copy_control: OnceLock<Arc<dyn CopyControl>>,
     /// Set at the start of a server with a data folder.
     pub(crate) welcome: OnceLock<Welcome>,
-    /// Set at the start of a server. Without it, no short link leads back.
-    pub(crate) return_urls: OnceLock<ReturnUrls>,
+    /// Set at the start of a server that a builder describes.
+    pub(crate) sites: OnceLock<Sites>,
     /// Set if this is the gateway of a practice.
     pub(crate) practice: Option<Arc<Practice>>,
 
@@ -238,7 +238,7 @@ impl GatewayState {
             audit,
             copy_control: OnceLock::new(),
             welcome: OnceLock::new(),
-            return_urls: OnceLock::new(),
+            sites: OnceLock::new(),
             troubles: Arc::default(),
             auth,
             door,

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use poem::Endpoint as _;
 use serde_json::{Value, from_value, json};
 use voting_api::{CardEventKind, NewReplacement, Session};
 use voting_client::office::Election;
@@ -207,6 +208,10 @@ async fn a_servers_file_names_the_other_sites() {
     let server = builder.configure_network(|network| network.authorities = Some(1)).start().await.unwrap();
     assert_eq!(server.config().allowed_origins, ["*", "https://club.example"]);
     assert!(matches!(server.notices().first(), Some(Notice::UnusableOrigin(_))), "a released way to set it only warns");
+    let request = poem::Request::builder().uri_str("/version").header("origin", "https://club.example").finish();
+    let response = server.endpoint().get_response(request).await;
+    assert_eq!(response.header("access-control-allow-origin"), Some("https://club.example"));
+    assert_eq!(response.header("access-control-allow-credentials"), None, "its pages must not get an organiser's session");
     let election = enrolled(&server, board()).await;
     election.open().await.unwrap();
     assert_eq!(way_back(&server.client(), &short_code(&election, ANN).await).await, THANKS);

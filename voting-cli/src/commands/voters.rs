@@ -7,6 +7,7 @@ mod late;
 mod links;
 mod remove;
 mod send;
+mod short_link;
 
 use std::path::PathBuf;
 
@@ -44,6 +45,7 @@ enum Command {
     Register(RegisterArgs),
     Freeze(FreezeArgs),
     Send(send::SendArgs),
+    ShortLink(short_link::ShortLinkArgs),
 }
 
 /// Put pre-registered keys on an election's roll (organisers).
@@ -102,6 +104,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Register(args) => register(&args, context).await,
         Command::Freeze(args) => freeze(&args, context).await,
         Command::Send(args) => send::run(args, context).await,
+        Command::ShortLink(args) => short_link::run(args, context).await,
     }
 }
 

@@ -10,7 +10,7 @@ use crate::audit::{note_caller, note_voter};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::ShortCode;
-use crate::sites::ReturnUrls;
+use crate::sites::Sites;
 use crate::state::GatewayState;
 
 pub(crate) struct ShortLinksApi(pub(super) GatewayState);
@@ -65,6 +65,6 @@ impl ShortLinksApi {
 
 impl ShortLinksApi {
     fn admit(&self, address: &str) -> Result<String, Problem> {
-        self.0.return_urls.get().unwrap_or(&ReturnUrls::default()).admit(address)
+        self.0.sites.get().unwrap_or(&Sites::default()).return_urls.admit(address)
     }
 }

@@ -106,6 +106,8 @@ impl ServerBuilder {
 
     /// Lets the pages of these sites call the API from a browser. Each is a scheme, a host and possibly a port, such as
     /// `https://club.example`. With anything else, the server does not start.
+    ///
+    /// They sign in with tokens. Only the origins in [`Config::allowed_origins`] may also use the server's cookies.
     pub fn allowed_origins(mut self, origins: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.allowed_origins.extend(origins.into_iter().map(Into::into));
         self

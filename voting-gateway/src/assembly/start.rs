@@ -28,7 +28,7 @@ use crate::backup::{AUDIT_FILE, Source};
 use crate::demo;
 use crate::mail::Post;
 use crate::server::door::Door;
-use crate::sites::{ReturnUrls, check_origin};
+use crate::sites::{ReturnUrls, Sites, check_origin};
 use crate::state::GatewayState;
 
 /// Time to wait for deployed authorities. After it, the gateway serves requests anyway.
@@ -56,12 +56,12 @@ impl ServerBuilder {
         if self.network.data.as_deref().is_some_and(crate::backup::moving::has_left) {
             return Err(StartError::Moved);
         }
-        let return_urls = self.check_sites()?;
+        let sites = self.check_sites()?;
         // First, because a port that is in use is the most common failure, and the cheapest to find.
         let doors = self.open_doors().await?;
         let guard = self.guard_clock();
         let authorities = self.start_authorities().await?;
-        match self.start_gateway(&authorities, guard, doors, return_urls).await {
+        match self.start_gateway(&authorities, guard, doors, sites).await {
             Ok(server) => Ok(server.owning(authorities)),
             Err(error) => {
                 let _ = authorities.shutdown().await; // frees their files; the first error matters
@@ -71,13 +71,14 @@ impl ServerBuilder {
     }
 
     /// Checks the addresses of other sites, and allows their origins.
-    fn check_sites(&mut self) -> Result<ReturnUrls, StartError> {
+    fn check_sites(&mut self) -> Result<Sites, StartError> {
         let wrong = |name: &'static str, reason: String| StartError::Setting { name, source: reason.into() };
         for origin in &self.allowed_origins {
             check_origin(origin).map_err(|reason| wrong("allowed_origins", reason))?;
         }
-        self.config.allowed_origins.append(&mut self.allowed_origins);
-        ReturnUrls::parse(&self.return_urls).map_err(|reason| wrong("return_urls", reason))
+        let return_urls = ReturnUrls::parse(&self.return_urls).map_err(|reason| wrong("return_urls", reason))?;
+        self.config.allowed_origins.extend_from_slice(&self.allowed_origins);
+        Ok(Sites { without_cookies: self.allowed_origins.clone(), return_urls })
     }
 
     /// Opens all ports. The first is that of [`Self::listen`].
@@ -128,7 +129,7 @@ impl ServerBuilder {
         authorities: &Authorities,
         guard: Option<Arc<GuardedClock>>,
         doors: Vec<Door>,
-        return_urls: ReturnUrls,
+        sites: Sites,
     ) -> BoxFuture<'_, Result<Server, StartError>> {
         Box::pin(async move {
             // Released gateways start with such an entry, so here it is no error.
@@ -170,7 +171,7 @@ impl ServerBuilder {
             let build = Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: self.config.commit.map(str::to_owned) };
             let announcement = Announcement { name: self.config.name.clone(), build };
             let state = GatewayState::with_sign_in(backend, self.config, self.post, self.sign_in);
-            state.return_urls.get_or_init(|| return_urls);
+            state.sites.get_or_init(|| sites);
             let watched = guard.map(|guard| {
                 state.auth.set_machine_clock(Arc::clone(guard.machine()));
                 state.ledgers.set_guard(Arc::clone(&guard));

@@ -1,10 +1,14 @@
 //! The security, caching and CORS headers of responses.
 
 use poem::Response;
-use poem::http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, ORIGIN, STRICT_TRANSPORT_SECURITY, VARY, WWW_AUTHENTICATE};
+use poem::http::header::{
+    ACCESS_CONTROL_ALLOW_CREDENTIALS, ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, ORIGIN, STRICT_TRANSPORT_SECURITY, VARY,
+    WWW_AUTHENTICATE,
+};
 use poem::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 
 use crate::config::Config;
+use crate::sites::Sites;
 
 /// Headers of every response. They forbid framing, content sniffing and loading from other origins.
 static SECURITY_HEADERS: [(HeaderName, HeaderValue); 5] = [
@@ -19,8 +23,7 @@ static SECURITY_HEADERS: [(HeaderName, HeaderValue); 5] = [
 ];
 
 /// Additional headers for allowed origins.
-const CORS_HEADERS: [(&str, &str); 5] = [
-    ("access-control-allow-credentials", "true"),
+const CORS_HEADERS: [(&str, &str); 4] = [
     ("access-control-allow-headers", "authorization, content-type, idempotency-key, if-match, prefer, x-device, x-election-pass"),
     ("access-control-allow-methods", "GET, POST, PUT, DELETE"),
     ("access-control-expose-headers", "idempotent-replayed, location, retry-after, x-next, x-request-id"),
@@ -38,7 +41,13 @@ pub(crate) fn allowed_origin(headers: &HeaderMap, config: &Config) -> Option<Hea
 }
 
 /// Adds the common headers, unless the handler has set them. `origin` is the result of [`allowed_origin`].
-pub(super) fn add_common(response: &mut Response, config: &Config, request_id: &str, origin: Option<HeaderValue>) {
+pub(super) fn add_common(
+    response: &mut Response,
+    config: &Config,
+    sites: Option<&Sites>,
+    request_id: &str,
+    origin: Option<HeaderValue>,
+) {
     let status = response.status();
     let headers = response.headers_mut();
     headers.reserve(SECURITY_HEADERS.len() + 3);
@@ -61,6 +70,9 @@ pub(super) fn add_common(response: &mut Response, config: &Config, request_id: &
     if let Some(origin) = origin {
         for (name, value) in CORS_HEADERS {
             add(HeaderName::from_static(name), HeaderValue::from_static(value));
+        }
+        if !sites.is_some_and(|sites| sites.without_cookies.iter().any(|listed| listed.as_bytes() == origin.as_bytes())) {
+            add(ACCESS_CONTROL_ALLOW_CREDENTIALS, HeaderValue::from_static("true"));
         }
         add(ACCESS_CONTROL_ALLOW_ORIGIN, origin);
     }

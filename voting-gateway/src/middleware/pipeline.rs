@@ -102,7 +102,7 @@ impl Pipeline {
         } else {
             REQUEST_ID.scope(id.clone(), pin!(self.handle(request, &id))).await
         };
-        headers::add_common(&mut response, config, &id, origin);
+        headers::add_common(&mut response, config, self.state.sites.get(), &id, origin);
         if response.status() == StatusCode::METHOD_NOT_ALLOWED {
             response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(uri.path()));
         }

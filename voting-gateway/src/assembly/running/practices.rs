@@ -98,7 +98,7 @@ async fn empty_server(real: &GatewayState, url: &str, practice: &Arc<Practice>) 
         ..Config::default()
     };
     let state = GatewayState::compose(backend, config, post, SignIn::default(), Some(Arc::clone(practice)));
-    state.return_urls.get_or_init(|| real.return_urls.get().cloned().unwrap_or_default());
+    state.sites.get_or_init(|| real.sites.get().cloned().unwrap_or_default());
     Ok(Server::run(state, None).owning(Authorities::Embedded(Box::new(network))))
 }
 
