@@ -7,7 +7,7 @@ use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
     generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, people,
-    receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, whoami, witness,
+    receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -89,6 +89,7 @@ pub(crate) enum Command {
     Organisation(organisation::Args),
     People(people::Args),
     Mail(mail::Args),
+    Webhooks(webhooks::Args),
     Today(today::Args),
     Members(members::Args),
     Elections(elections::Args),
@@ -144,6 +145,7 @@ impl Command {
             Self::Tokens(args) => tokens::run(args, context).await,
             Self::People(args) => people::run(args, context).await,
             Self::Mail(args) => mail::run(args, context).await,
+            Self::Webhooks(args) => webhooks::run(args, context).await,
             Self::Elections(args) => elections::run(args, context).await,
             Self::Meetings(args) => meetings::run(args, context).await,
             Self::Organisation(args) => organisation::run(args, context).await,

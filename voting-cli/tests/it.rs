@@ -69,5 +69,6 @@ mod upgrade;
 mod verify_corrections;
 mod verify_proceedings;
 mod votes;
+mod webhooks;
 mod weights;
 mod withdrawals;

@@ -9,6 +9,7 @@ use metrics_exporter_prometheus::PrometheusHandle;
 use voting_cluster::Chain;
 use voting_core::seams::Clock;
 pub use voting_gateway_ledger::backend::{Backend, Check};
+use voting_gateway_webhooks::Webhooks;
 
 use crate::access::Access;
 use crate::accounts::welcome::Welcome;
@@ -104,6 +105,7 @@ pub struct Inner {
     pub(crate) repetitions: Repetitions,
     pub(crate) rolls: Arc<Rolls>,
     pub(crate) troubles: Arc<Troubles>,
+    pub(crate) webhooks: Arc<Webhooks>,
 }
 
 impl std::fmt::Debug for GatewayState {
@@ -189,6 +191,8 @@ impl GatewayState {
         let audit = Arc::new(AuditLog::new(audit, clock()));
         let door = Arc::new(Door::new(ledgers.clone(), rolls.clone(), elections.clone(), mail.clone()));
         let meetings = Arc::new(Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()));
+        let troubles = Arc::new(Troubles::default());
+        let webhooks = Arc::new(Webhooks::new(store(), clock(), secret, ledgers.clone(), troubles.clone()));
         Self(Arc::new(Inner {
             access: Access::new(
                 store(),
@@ -239,7 +243,8 @@ impl GatewayState {
             copy_control: OnceLock::new(),
             welcome: OnceLock::new(),
             sites: OnceLock::new(),
-            troubles: Arc::default(),
+            troubles,
+            webhooks,
             auth,
             door,
             elections,
@@ -290,6 +295,12 @@ impl GatewayState {
     /// The store fails.
     pub async fn send_to_person(&self, email: &str, mail: PersonMail) -> Result<(), Problem> {
         self.mail.send_to_person(email, mail).await.map_err(Problem::from)
+    }
+
+    /// Does for a gateway that is put together by hand what [`ServerBuilder::private_webhooks`](crate::ServerBuilder::private_webhooks)
+    /// does.
+    pub fn allow_private_webhooks(&self) {
+        self.webhooks.allow_private();
     }
 
     /// Makes this gateway report on a continuous copy, and wait for it if its plan says so. Call it once, before serving.

@@ -85,4 +85,5 @@ mod together;
 mod trustee_mail;
 mod unlinkable;
 mod viable;
+mod webhooks;
 mod withdrawals;

@@ -95,6 +95,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         network.network = "voting dev".to_owned();
         (network.data, network.redis, network.authorities, network.quorum) = (data, redis, args.authorities, args.quorum);
     });
+    // Its administrator's password is public, so whoever reaches the server could send requests into this network.
+    let builder = builder.private_webhooks(args.host.is_loopback());
     let server = server::start(builder, Settings::Options, context).await?;
     announce(context, &server)?;
     server::run(server, context).await?;

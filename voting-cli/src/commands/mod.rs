@@ -41,5 +41,6 @@ pub(crate) mod trustee;
 pub(crate) mod verify;
 pub(crate) mod vote;
 pub(crate) mod voters;
+pub(crate) mod webhooks;
 pub(crate) mod whoami;
 pub(crate) mod witness;

@@ -51,6 +51,7 @@ Scopes:
   mail     send mailings and report bounces
   run      announce, open, prolong, close and cancel elections, and freeze rolls
   audit    read the audit log
+  webhooks add, test and remove webhooks, if you are an administrator
 
 Tokens need no confirmation. None can withdraw candidates or manage people.
 

@@ -11,7 +11,7 @@ use voting_cluster::clock::ClockConfig;
 use voting_cluster::deploy::{AuthorityLinks, ChainSettings, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings};
 use voting_gateway_settings::{
     BackupSettings, CopySettings, HttpsSettings, ImapSettings, MailAccountSettings, OAuthSettings, ProviderSettings, ServeSettings,
-    ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings,
+    ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
 };
 
 use super::in_repository;
@@ -62,6 +62,11 @@ fn sections() -> Vec<Section> {
             "Trustees",
             "trustees.",
             "For servers and gateways; see [Sealed elections](../guides/sealed.md).",
+        ),
+        section::<WebhookSettings>(
+            "Webhooks",
+            "",
+            "For servers and gateways; see [Webhooks](../embedding/webhooks.md#private-addresses).",
         ),
         section::<BackupSettings>("Backups", "backup.", "For servers and gateways; see [Backups](../operating/backups.md)."),
         section::<CopySettings>(

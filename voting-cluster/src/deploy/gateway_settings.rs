@@ -11,7 +11,8 @@ use voting_config::{ConfigError, Overrides, layered, parse, resolve};
 use voting_core::board::VerifierKey;
 use voting_gateway_settings::defaults::functions as defaults;
 use voting_gateway_settings::{
-    BackupSettings, LISTS, MailAccountSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, check_and_resolve,
+    BackupSettings, LISTS, MailAccountSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
+    check_and_resolve,
 };
 
 use super::config::{GatewayLinks, RedisSettings, check_clock, is_default};
@@ -107,6 +108,7 @@ impl GatewaySettings {
         table.retain(|key, _| key != "sign_in" && key != "chains"); // other types read these
         table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
+        table.remove(WebhookSettings::PRIVATE);
         let mut settings: Self = parse(path, table)?;
         check_clock(path, &settings.clock)?;
         let Self { genesis, data, officer_key, registrar_key, pseudonym_secret, links, .. } = &mut settings;

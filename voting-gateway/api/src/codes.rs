@@ -514,6 +514,12 @@ codes! {
     MailUnavailable = "mail_unavailable", 503, "the mail server is temporarily unavailable",
         retry_seconds: 30;
 
+    // Webhooks
+    InvalidWebhook = "invalid_webhook", 422, "the address or the secret of the webhook cannot be used; `detail` says why";
+    TooManyWebhooks = "too_many_webhooks", 409, "the server has as many webhooks as it may";
+    UnknownWebhook = "unknown_webhook", 404, "no webhook has this id";
+    UnknownDelivery = "unknown_delivery", 404, "the webhook has no delivery with this number, or no longer";
+
     // Ledger entries
     MalformedEntry = "malformed_entry", 400, "an entry could not be decoded by the authorities";
     InvalidSignature = "invalid_signature", 401, "the signature does not verify with the given key";

@@ -153,7 +153,8 @@ impl Totals {
                 | RecordKind::Organisation
                 | RecordKind::Letters(_)
                 | RecordKind::Retention
-                | RecordKind::RollChange,
+                | RecordKind::RollChange
+                | RecordKind::Webhook,
             ) => self.others += 1,
             Some(RecordKind::Voter(election)) => {
                 self.voters += 1;

@@ -11,7 +11,7 @@ use crate::members::storage as members;
 use crate::minutes_text::storage as minutes_text;
 use crate::nominations::storage as nominations;
 use crate::store::BUCKETS;
-use crate::{accounts, keyring, roll, teams};
+use crate::{accounts, keyring, roll, teams, webhooks};
 
 /// The kinds of record in a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,6 +46,8 @@ pub(crate) enum RecordKind {
     Mailing,
     /// A delivery record, a mail setting, or trustees' addresses.
     Mail,
+    /// The endpoint of a webhook, or one of its deliveries.
+    Webhook,
 }
 
 /// Classifies a key. Returns `None` if it does not belong in a backup.
@@ -79,6 +81,9 @@ pub(crate) fn classify(tag: &str, path: &str) -> Option<RecordKind> {
     }
     if tag == crate::organisation::TAG {
         return crate::organisation::is_record(path).then_some(RecordKind::Organisation);
+    }
+    if tag == webhooks::TAG {
+        return webhooks::is_record(path).then_some(RecordKind::Webhook);
     }
     if files::is_key(tag, path) {
         return Some(RecordKind::File);

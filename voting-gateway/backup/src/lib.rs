@@ -34,6 +34,7 @@ use voting_gateway_accounts::accounts;
 use voting_gateway_base::{audit, problem, secrets, store};
 use voting_gateway_ledger::{backend, files, keyring, ledger};
 use voting_gateway_office::{elections, erasure, mail, members, minutes_text, nominations, organisation, proposals, roll, teams};
+use voting_gateway_webhooks::storage as webhooks;
 
 pub use backend::AUDIT_NAME;
 pub use create::create;

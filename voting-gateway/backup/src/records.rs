@@ -16,7 +16,7 @@ use crate::minutes_text::storage as minutes_text;
 use crate::nominations::storage as nominations;
 use crate::store::{BUCKETS, Pager};
 use crate::teams;
-use crate::{accounts, roll};
+use crate::{accounts, roll, webhooks};
 
 /// Values in memory at a time.
 const PAGE_LEN: usize = 500;
@@ -67,6 +67,7 @@ impl<'a> Records<'a> {
         sections.push((teams::TAG.to_owned(), teams::PATH_PREFIX));
         sections.push((custody::TAG.to_owned(), ""));
         sections.push((mail::TRUSTEE_RECORDS.0.to_owned(), mail::TRUSTEE_RECORDS.1));
+        sections.push((webhooks::TAG.to_owned(), ""));
         let page_len = |prefix: &str| {
             if [members::PART_PREFIX, files::PART_PREFIX, minutes_text::PATH_PREFIX].contains(&prefix)
                 || nominations::PREFIXES.contains(&prefix)

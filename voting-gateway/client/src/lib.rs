@@ -29,6 +29,7 @@
 //! | recount an election | [`Client::audit`] |
 //! | copy or cosign a public board | [`board::BoardCopy`], [`Witness`] |
 //! | follow turnout, phases or results | `Client::watch`, with the feature `live` |
+//! | be told when an election closes or has a result | [`Office::webhooks`], and [`webhook`] to receive them |
 //! | sign in | [`Client::sign_in`], or [`Client::with_token`] for a program |
 //! | call any other route | [`Client::get`], [`Client::post`], [`Client::request`], with the models in [`api`] |
 //!
@@ -69,6 +70,7 @@ mod viewing;
 mod views;
 pub mod voter;
 pub mod wallet;
+pub mod webhook;
 mod witness;
 
 pub use voting_api as api;

@@ -41,6 +41,7 @@ mod short_link;
 mod trustee_mail;
 mod visibility;
 mod waiting;
+mod webhooks;
 
 use std::fmt;
 use std::sync::Arc;
@@ -63,6 +64,7 @@ pub use self::practice::Practice;
 pub use self::question::{Audience, Question};
 pub use self::roll::{Invitation, Member, Registered};
 pub use self::waiting::WaitsFor;
+pub use self::webhooks::Webhooks;
 use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::Result;

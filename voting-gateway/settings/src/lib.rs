@@ -14,6 +14,7 @@ mod shared;
 mod short_links;
 mod sign_in;
 mod trustees;
+mod webhooks;
 
 pub use backup::BackupSettings;
 pub use copy::{BucketAddress, CopySettings};
@@ -29,3 +30,4 @@ pub use short_links::ShortLinkSettings;
 pub use sign_in::{ProviderKind, ProviderSettings, SignInSettings};
 pub use trustees::TrusteesSettings;
 pub use voting_config::{ConfigError, Overrides};
+pub use webhooks::WebhookSettings;

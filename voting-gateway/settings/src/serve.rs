@@ -16,6 +16,7 @@ use crate::mail_account::MailAccountSettings;
 use crate::shared::{LISTS, check_and_resolve};
 use crate::short_links::ShortLinkSettings;
 use crate::trustees::TrusteesSettings;
+use crate::webhooks::WebhookSettings;
 
 /// Settings of a server that runs the whole network by itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,6 +76,7 @@ impl ServeSettings {
         table.remove("sign_in");
         table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
+        table.remove(WebhookSettings::PRIVATE);
         let copy = CopySettings::take_from(path, &mut table)?;
         let mut settings = Self { copy, ..parse(path, table)? };
         resolve(path, &mut [&mut settings.data]);

@@ -65,6 +65,7 @@ mod upload;
 mod visibility;
 mod voters;
 mod votes;
+mod webhooks;
 mod withdrawals;
 
 pub use models::*;
@@ -85,7 +86,7 @@ pub(crate) type Api = (
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, short_links::ShortLinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
-    (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi),
+    (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi, webhooks::WebhooksApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi),
     (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
@@ -143,6 +144,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             organisation::OrganisationApi(state.clone()),
             troubles::TroublesApi(state.clone()),
             today::TodayApi(state.clone()),
+            webhooks::WebhooksApi(state.clone()),
         ),
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
         (roll::RollApi(state.clone()), erasure::ErasureApi(state.clone())),

@@ -61,6 +61,7 @@ configure it with `voting_gateway::Limits`.
   at it. A device that has signed in before answers only for its own failures. Further attempts get 429.
 - After five wrong one-time codes, delays double from 30 seconds to a day. Passkeys and recovery codes still work.
 - A gateway holds four practices, for four hours each. A practice takes bodies of 256 KiB, and 32 MiB of them in all.
+- A server has ten webhooks, and keeps 1,000 deliveries of each. A gateway makes four tests or retries at a time. Further ones get 429.
 - When the queue of entries is full, requests get 503 `queue_full`.";
 
 /// Operations that ignore the session.

@@ -19,6 +19,7 @@ impl TroublesApi {
     #[oai(path = "/network/troubles", method = "get", operation_id = "listTroubles")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<ServerTroubles>, Problem> {
         self.0.access.require(headers, Role::Admin).await?;
+        self.0.webhooks.check_trouble().await;
         let current = self.0.troubles.current().into_iter();
         Ok(Json(ServerTroubles::new(current.map(|(trouble, detail)| (word(trouble), detail)))))
     }

@@ -40,6 +40,7 @@ pub struct ServerBuilder {
     pub(super) return_urls: Vec<String>,
     pub(super) post: Post,
     pub(super) sign_in: SignIn,
+    pub(super) private_webhooks: bool,
     pub(super) backups: Option<Plan>,
     pub(super) copy: Option<CopyPlan>,
     /// With it, and without `copy`, administrators can set a copy up.
@@ -63,6 +64,7 @@ impl Default for ServerBuilder {
             return_urls: Vec::new(),
             post: Post::default(),
             sign_in: SignIn::default(),
+            private_webhooks: false,
             backups: None,
             copy: None,
             server_file: None,
@@ -173,6 +175,13 @@ impl ServerBuilder {
     /// Offers OpenID Connect providers, or requires a second factor.
     pub fn sign_in(mut self, sign_in: SignIn) -> Self {
         self.sign_in = sign_in;
+        self
+    }
+
+    /// Lets webhooks go to this machine and to private networks, there also over plain HTTP. Every administrator can then make the
+    /// server send requests to them.
+    pub const fn private_webhooks(mut self, allowed: bool) -> Self {
+        self.private_webhooks = allowed;
         self
     }
 

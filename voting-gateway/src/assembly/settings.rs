@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides};
 use voting_gateway_settings::{
-    BackupSettings, MailAccountSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings,
+    BackupSettings, MailAccountSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
 };
 
 use super::builder::ServerBuilder;
@@ -57,6 +57,7 @@ impl ServerBuilder {
             https: https(&settings)?,
             sign_in: SignIn::from_file(path, overrides, Some(&settings.public_url))?,
             post: post(Some(&settings.public_url), settings.mail.as_ref(), &MailAccountSettings::load(path, overrides)?)?,
+            private_webhooks: WebhookSettings::load(path, overrides)?.private_webhooks,
             backups: settings.backup.as_ref().map(backup_plan),
             copy: CopyPlan::from_settings(&settings, path, overrides)?,
             server_file: Some(SettingsFile { path: path.to_owned(), overrides: overrides.clone() }),
@@ -96,6 +97,7 @@ impl ServerBuilder {
             return_urls: ShortLinkSettings::load(path, overrides)?.return_urls,
             sign_in: SignIn::from_file(path, overrides, settings.public_url.as_deref())?,
             post: post(settings.public_url.as_ref(), settings.mail.as_ref(), &MailAccountSettings::load(path, overrides)?)?,
+            private_webhooks: WebhookSettings::load(path, overrides)?.private_webhooks,
             backups: settings.backup.as_ref().map(backup_plan),
             deployed: Some(Box::new((settings, ChainSettings::load(path, overrides)?))),
             ..Self::default()

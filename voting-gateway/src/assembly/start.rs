@@ -177,6 +177,9 @@ impl ServerBuilder {
                 state.ledgers.set_guard(Arc::clone(&guard));
                 (state.clone(), guard)
             });
+            if self.private_webhooks {
+                state.allow_private_webhooks();
+            }
             if let Some(copier) = &copier {
                 state.watch_copy(copier.monitor());
             } else if let (Some(source), Some(data), Some(file)) = (source.clone(), self.network.data.clone(), self.server_file) {

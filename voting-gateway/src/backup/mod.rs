@@ -33,6 +33,7 @@
 //! | `mail:E` `mailing:…`, `voter:…`, `settings`, `mail` `told:E` | yes, so that nobody gets a mail twice |
 //! | `mail` `server:…` | yes: the mail account, with its secrets encrypted, and its state |
 //! | `trustee-mail` `election:E` | yes: trustees' addresses, and the mails that they have had |
+//! | `webhooks` `endpoint:…`, `delivery:…` | yes, with their URLs and secrets encrypted |
 //! | other keys of `mail:E`, `mail` and `trustee-mail` | no: queued mails may have been sent since |
 //! | `session:…`, `access:…`, `tokens:…`, `ticket:…`, `approval:…`, `provider:…` | no: people sign in again, and a stolen backup opens no session |
 //!

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use crate::codes::CODES;
 
 /// The sections in reading order, by the first segment of the path.
-const SECTIONS: [(&str, &[&str]); 9] = [
+const SECTIONS: [(&str, &[&str]); 10] = [
     ("Sessions", &["auth"]),
     ("Your account", &["account"]),
     ("Elections", &["today", "elections", "nominations", "practice", "files", "jobs"]),
@@ -17,6 +17,7 @@ const SECTIONS: [(&str, &[&str]); 9] = [
     ("The organisation", &["organisation", "retention"]),
     ("People", &["people", "members"]),
     ("Mail", &["mail", "mail-words", "outbox", "bounces"]),
+    ("Webhooks", &["webhooks"]),
     ("The network", &["network", "genesis", "audit"]),
 ];
 

@@ -12,6 +12,7 @@ pub(crate) mod mailing;
 pub(crate) mod passkey;
 pub(crate) mod provider;
 mod queued;
+pub(crate) mod receiver;
 pub(crate) mod site;
 pub(crate) mod straggler;
 

@@ -65,6 +65,8 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "setVisibility" => TokenScope::Drafts,
         "getErasure" | "getToday" => TokenScope::Read,
         "eraseMember" => TokenScope::Members,
+        "listWebhooks" | "addWebhook" | "removeWebhook" | "replaceWebhookSecret" => TokenScope::Webhooks,
+        "testWebhook" | "listWebhookDeliveries" | "retryWebhookDelivery" => TokenScope::Webhooks,
         "readAuditLog" => TokenScope::Audit,
         _ => return None,
     })

@@ -196,12 +196,14 @@ pub enum TokenScope {
     Audit,
     /// Read, replace and delete the member list.
     Members,
+    /// Add, test and remove webhooks. Only an administrator's token can.
+    Webhooks,
 }
 
 impl TokenScope {
     /// All scopes.
     pub const ALL: &[Self] =
-        &[Self::Read, Self::Drafts, Self::Rolls, Self::Links, Self::Mail, Self::Run, Self::Audit, Self::Members];
+        &[Self::Read, Self::Drafts, Self::Rolls, Self::Links, Self::Mail, Self::Run, Self::Audit, Self::Members, Self::Webhooks];
 
     /// Returns the scope's name in the API.
     #[must_use]
@@ -215,6 +217,7 @@ impl TokenScope {
             Self::Run => "run",
             Self::Audit => "audit",
             Self::Members => "members",
+            Self::Webhooks => "webhooks",
         }
     }
 }

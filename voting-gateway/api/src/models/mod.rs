@@ -86,6 +86,7 @@ mod visibility;
 mod voter_standing;
 mod voters;
 mod webauthn;
+mod webhooks;
 mod withdrawals;
 
 pub use account::*;
@@ -156,4 +157,5 @@ pub use visibility::*;
 pub use voter_standing::*;
 pub use voters::*;
 pub use webauthn::*;
+pub use webhooks::*;
 pub use withdrawals::*;

@@ -17,10 +17,12 @@ pub enum Trouble {
     Clock,
     /// The certificate for HTTPS cannot be obtained or renewed.
     Certificate,
+    /// The receiver of a webhook keeps failing.
+    Webhook,
 }
 
 impl Trouble {
-    pub const ALL: [Self; 4] = [Self::Copy, Self::Disk, Self::Clock, Self::Certificate];
+    pub const ALL: [Self; 5] = [Self::Copy, Self::Disk, Self::Clock, Self::Certificate, Self::Webhook];
 }
 
 /// The current troubles. They are kept in memory, because a full disk is one of them.

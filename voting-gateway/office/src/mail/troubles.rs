@@ -58,6 +58,7 @@ impl Mail {
             Trouble::Disk => "mail-troubles-disk",
             Trouble::Clock => "mail-troubles-clock",
             Trouble::Certificate => "mail-troubles-certificate",
+            Trouble::Webhook => "mail-troubles-webhook",
         };
         let text = |key: &str| language.text(&format!("{section}-{key}"));
         let ballots_wait = trouble == Trouble::Copy && self.ledgers.copy_report().is_some_and(|copy| copy.waits);

@@ -392,6 +392,13 @@ mail-troubles-certificate-action = Prüfen Sie, ob die Domain noch auf diesen Se
 mail-troubles-certificate-over = Ihr Wahlserver hat ein gültiges Zertifikat
 mail-troubles-certificate-outcome = Er hat wieder ein gültiges Zertifikat.
 
+mail-troubles-webhook-headline = Ihr Wahlserver erreicht eine angebundene Anwendung nicht
+mail-troubles-webhook-problem = Eine andere Anwendung nimmt die Webhooks nicht an, die sie über Ihre Wahlen informieren.
+mail-troubles-webhook-voters = Sie können wie gewohnt abstimmen, aber die andere Anwendung zeigt den Stand oder das Ergebnis einer Wahl vielleicht verspätet oder gar nicht an.
+mail-troubles-webhook-action = Bitten Sie die Person, die diese Anwendung betreibt, nachzusehen. Öffnen Sie dann Einstellungen → Webhooks und senden Sie einen Test. Wird die Anwendung nicht mehr genutzt, entfernen Sie dort ihren Webhook.
+mail-troubles-webhook-over = Die Webhooks Ihres Wahlservers schlagen nicht mehr fehl
+mail-troubles-webhook-outcome = Kein Webhook schlägt mehr fehl.
+
 mail-trial-subject = Testmail von Ihrem Wahlserver
 mail-trial-heading = Der Versand funktioniert
 mail-trial-text =

@@ -395,6 +395,13 @@ mail-troubles-certificate-action = Check that the domain still points to this se
 mail-troubles-certificate-over = Your voting server has a valid certificate
 mail-troubles-certificate-outcome = It has a valid certificate again.
 
+mail-troubles-webhook-headline = Your voting server cannot reach a connected application
+mail-troubles-webhook-problem = Another application does not accept the webhooks that tell it about your elections.
+mail-troubles-webhook-voters = They can vote as usual, but the other application may show an election’s state or result late, or not at all.
+mail-troubles-webhook-action = Ask whoever runs that application to look into it. Then open Settings → Webhooks, and send a test. If the application is no longer used, remove its webhook there.
+mail-troubles-webhook-over = The webhooks of your voting server no longer fail
+mail-troubles-webhook-outcome = No webhook is failing any more.
+
 mail-trial-subject = Test email from your voting server
 mail-trial-heading = Mail is working
 mail-trial-text =

@@ -392,6 +392,13 @@ mail-troubles-certificate-action = Compruebe que el dominio sigue apuntando a es
 mail-troubles-certificate-over = Su servidor de votación tiene un certificado válido
 mail-troubles-certificate-outcome = Vuelve a tener un certificado válido.
 
+mail-troubles-webhook-headline = Su servidor de votación no consigue comunicarse con una aplicación conectada
+mail-troubles-webhook-problem = Otra aplicación no acepta los webhooks que le informan de sus elecciones.
+mail-troubles-webhook-voters = Se puede votar con normalidad, pero es posible que la otra aplicación muestre tarde el estado o el resultado de una elección, o que no los muestre.
+mail-troubles-webhook-action = Pida a quien gestione esa aplicación que lo revise. Después abra la página Webhooks de los ajustes y envíe una prueba. Si la aplicación ya no se usa, elimine allí su webhook.
+mail-troubles-webhook-over = Los webhooks de su servidor de votación ya no fallan
+mail-troubles-webhook-outcome = Ya no falla ningún webhook.
+
 mail-trial-subject = Correo de prueba de su servidor de votación
 mail-trial-heading = El envío funciona
 mail-trial-text =

@@ -392,6 +392,13 @@ mail-troubles-certificate-action = Vérifiez que le domaine pointe toujours vers
 mail-troubles-certificate-over = Votre serveur de vote a un certificat valide
 mail-troubles-certificate-outcome = Il dispose de nouveau d’un certificat valide.
 
+mail-troubles-webhook-headline = Votre serveur de vote ne parvient pas à joindre une application connectée
+mail-troubles-webhook-problem = Une autre application n’accepte pas les webhooks qui l’informent de vos élections.
+mail-troubles-webhook-voters = Le vote se déroule normalement, mais l’autre application risque d’afficher l’état ou le résultat d’une élection en retard, voire pas du tout.
+mail-troubles-webhook-action = Demandez à la personne qui gère cette application de vérifier. Ouvrez ensuite la page Webhooks des paramètres et envoyez un test. Si l’application ne sert plus, supprimez-y son webhook.
+mail-troubles-webhook-over = Les webhooks de votre serveur de vote n’échouent plus
+mail-troubles-webhook-outcome = Plus aucun webhook n’est en échec.
+
 mail-trial-subject = E-mail de test de votre serveur de vote
 mail-trial-heading = L’envoi fonctionne
 mail-trial-text =
