@@ -12,7 +12,7 @@ use crate::audit::note_about;
 use crate::codes::Code;
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::one_line;
-use crate::roll::{Difference, List, Unlisted, check_changeable};
+use crate::roll::{Difference, List, Unlisted, or_too_late};
 use crate::state::GatewayState;
 
 /// Maximum number of errors or labels in a response.
@@ -57,16 +57,18 @@ impl FillApi {
     /// Fill a roll
     ///
     /// For those who run the election, until it is published. Copies the voters from the member list or from another election's
-    /// roll, as atomically as an import. Later changes to the source do not change this roll.
+    /// roll, as atomically as an import. Later changes to the source do not change this roll. A request that changes nothing is
+    /// also accepted after publication, so that a program can be run again.
     #[oai(path = "/elections/:id/roll/fill", method = "post", operation_id = "fillRoll")]
     async fn fill(&self, headers: &HeaderMap, id: Path<String>, body: Json<RollSource>) -> Result<Json<RollFilled>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
-        check_changeable(&election)?;
-        let source = self.source(headers, election.id(), body.0).await?;
+        let refusal = |problem| or_too_late(&election, problem);
+        self.0.ledgers.check_not_erased(election.id()).map_err(refusal)?;
+        let source = self.source(headers, election.id(), body.0).await.map_err(refusal)?;
         if source.list.voters.is_empty() {
-            return Err(Problem::new(Code::InvalidVoters, "nobody matches this choice; the roll stays as it is"));
+            return Err(refusal(Problem::new(Code::InvalidVoters, "nobody matches this choice; the roll stays as it is")));
         }
-        let (difference, total) = self.0.rolls.fill(election.id(), &source.list, source.unlisted).await?;
+        let (difference, total) = self.0.rolls.fill(election.id(), &source.list, source.unlisted).await.map_err(refusal)?;
         let Difference { added, corrected, removed, .. } = difference;
         note_about(&format!("from {}: {added} added, {corrected} corrected, {removed} removed", source.name));
         Ok(Json(filled(&source, &difference, total)))

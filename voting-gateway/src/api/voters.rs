@@ -22,7 +22,7 @@ use crate::ledger::members::{own_key, roll_id};
 use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{Weight, display_address};
-use crate::roll::{self, ImportSummary, ListedVoter, Voter, check_changeable, refused_list};
+use crate::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late, refused_list};
 use crate::state::GatewayState;
 
 pub(crate) struct VotersApi(pub(super) GatewayState);
@@ -46,7 +46,8 @@ impl VotersApi {
     /// each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or
     /// as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a `charset`. To choose sheets,
     /// columns and rows, send `application/vnd.voting.list+json`. Ask for a preview first: only it has the notes, such as on rows
-    /// that are left out. The import is atomic, even if someone publishes the election at the same time.
+    /// that are left out. The import is atomic, even if someone publishes the election at the same time. A list that changes
+    /// nothing is also accepted later, so that a program can be run again.
     #[oai(path = "/elections/:id/voters", method = "post", operation_id = "addVoters")]
     async fn add(
         &self,
@@ -57,12 +58,14 @@ impl VotersApi {
         body: VoterList,
     ) -> Result<Json<VotersAdded>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
-        check_changeable(&election)?;
-        let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
+        let refusal = |problem| or_too_late(&election, problem);
+        self.0.ledgers.check_not_erased(election.id()).map_err(refusal)?;
+        let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await.map_err(refusal)?;
         if !reading.issues.is_empty() {
-            return Err(refused_list(&reading.issues));
+            return Err(refusal(refused_list(&reading.issues)));
         }
-        let ImportSummary { added, corrected, already, total } = self.0.rolls.enrol(election.id(), &reading.list).await?;
+        let ImportSummary { added, corrected, already, total } =
+            self.0.rolls.enrol(election.id(), &reading.list).await.map_err(refusal)?;
         Ok(Json(VotersAdded { added, corrected: Some(corrected).filter(|corrected| *corrected > 0), already, total }))
     }
 

@@ -93,6 +93,8 @@ impl Rolls {
         match edit {
             // No publication follows that would catch up.
             Edit::Extend { .. } => drop(self.assign_audiences(id).await?),
+            // Only a list that changes nothing gets this far once voting has ended.
+            _ if self.current_election(id)?.phase() > Phase::Open => {}
             _ => self.try_assign_audiences(id).await,
         }
         Ok(edited)
@@ -335,6 +337,11 @@ pub fn check_changeable(election: &ElectionState) -> Result<(), Problem> {
             format!("the election is {phase}; its roll is fixed, and nobody was added or removed"),
         )),
     }
+}
+
+/// Returns the refusal of a list. A fixed roll takes only one that changes nothing, so mending its lines would not help the sender.
+pub fn or_too_late(election: &ElectionState, problem: Problem) -> Problem {
+    check_changeable(election).err().filter(|_| problem.status() < 500).unwrap_or(problem)
 }
 
 fn undecided_list() -> Problem {
