@@ -1,7 +1,7 @@
 //! Holds a secret election in one process, from the draft to the verified result. The server holds the key.
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
 
-use voting_client::{Choice, Draft, Question};
+use voting_client::{Choice, Draft, Outcome, Question};
 use voting_gateway::Server;
 
 #[tokio::main]
@@ -14,8 +14,11 @@ async fn main() -> anyhow::Result<()> {
     election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await?;
     election.open().await?;
     for (invitation, name) in election.invitations().await?.iter().zip(["Ada", "Bob", "Ada"]) {
-        let vote = server.voter(invitation).await?.cast([Choice::one(name)]).await?;
-        println!("{} has voted, and holds the receipt {}", invitation.label, vote.code());
+        let who = &invitation.label;
+        match server.voter(invitation).await?.vote([Choice::one(name)]).await? {
+            Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("{who} has voted: receipt {}", vote.code()),
+            Outcome::AlreadyVoted(_) => println!("{who} had already voted"),
+        }
     }
 
     election.close().await?;

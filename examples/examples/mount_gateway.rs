@@ -3,7 +3,7 @@
 
 use poem::listener::TcpAcceptor;
 use poem::{Route, get, handler};
-use voting_client::{Choice, Client, Draft, Question};
+use voting_client::{Choice, Client, Draft, Outcome, Question};
 use voting_gateway::Server;
 
 #[handler]
@@ -28,7 +28,10 @@ async fn main() -> anyhow::Result<()> {
 
     for invitation in election.invitations().await? {
         let voter = Client::new(&url)?.pin(server.genesis()).with_link(&invitation).await?;
-        println!("ballot {} is recorded through {url}", voter.cast([Choice::one("Friday")]).await?.code());
+        match voter.vote([Choice::one("Friday")]).await? {
+            Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("ballot {} is recorded through {url}", vote.code()),
+            Outcome::AlreadyVoted(_) => println!("an earlier ballot counts"),
+        }
     }
     Ok(server.shutdown().await?)
 }

@@ -12,7 +12,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::{mpsc, oneshot};
-use voting_client::{Choice, Draft, Question};
+use voting_client::{Choice, Draft, Outcome, Question};
 use voting_cluster::store::MemoryStore;
 use voting_core::Timestamp;
 use voting_core::ids::PartitionId;
@@ -36,8 +36,10 @@ async fn main() -> anyhow::Result<()> {
     election.enrol(["ann@example.org"]).await?;
     election.open().await?;
     for invitation in election.invitations().await? {
-        let vote = server.voter(invitation).await?.cast([Choice::one("Bob")]).await?;
-        println!("recorded at {}", vote.recorded.timestamp);
+        match server.voter(invitation).await?.vote([Choice::one("Bob")]).await? {
+            Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("recorded at {}", vote.recorded.timestamp),
+            Outcome::AlreadyVoted(_) => println!("an earlier ballot counts"),
+        }
     }
     election.close().await?;
     println!("elected: {}", election.result().await?.contests[0].options[0].name);

@@ -4,8 +4,7 @@
 //! so the program can be run again after any failure: the vote counts once.
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
 
-use voting_client::{Choice, Client, FolderWallet, Link};
-use voting_core::Digest;
+use voting_client::{Choice, Client, Digest, FolderWallet, Link, Outcome};
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
@@ -15,7 +14,10 @@ async fn main() -> anyhow::Result<()> {
     let link = std::io::read_to_string(std::io::stdin())?;
 
     let client = Client::new(link.parse::<Link>()?.server)?.pin(genesis.parse::<Digest>()?).with_wallet(FolderWallet::new(wallet));
-    let vote = client.with_link(link).await?.cast([Choice::one(name)]).await?;
+    let vote = match client.with_link(link).await?.vote([Choice::one(name)]).await? {
+        Outcome::Recorded(vote) | Outcome::Replaced(vote) => vote,
+        Outcome::AlreadyVoted(_) => anyhow::bail!("You have already voted. That ballot counts, and nothing was cast now."),
+    };
 
     println!(
         "Ballot {} is recorded in block {}, signed by {}.",

@@ -39,7 +39,7 @@ fn run_with_input(example: &str, args: &[&str], input: Stdio) -> String {
 fn the_front_page_quotes_an_example() {
     let quoted = include_str!("../../README.md").split_once("```rust").unwrap().1.split_once("```").unwrap().0;
     let bare = |code: &str| code.split_whitespace().collect::<String>();
-    assert!(quoted.contains(".cast(") && bare(include_str!("../examples/hold_election.rs")).contains(&bare(quoted)));
+    assert!(quoted.contains(".vote(") && bare(include_str!("../examples/hold_election.rs")).contains(&bare(quoted)));
 }
 
 /// A block may leave out lines of its example, but not change or reorder them.

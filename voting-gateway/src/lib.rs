@@ -1,7 +1,7 @@
 //! The server of an election network: its API, its web application and, by default, its authorities.
 //!
 //! ```
-//! use voting_client::{Choice, Draft, Question, system::random_key};
+//! use voting_client::{Choice, Draft, Outcome, Question, system::random_key};
 //! use voting_gateway::Server;
 //!
 //! #[tokio::main]
@@ -17,8 +17,11 @@
 //!     election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await?;
 //!     election.open().await?;
 //!     for (invitation, name) in election.invitations().await?.iter().zip(["Ada", "Bob", "Ada"]) {
-//!         let vote = server.voter(invitation).await?.cast([Choice::one(name)]).await?;
-//!         println!("{} has voted, and holds the receipt {}", invitation.label, vote.code());
+//!         let who = &invitation.label;
+//!         match server.voter(invitation).await?.vote([Choice::one(name)]).await? {
+//!             Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("{who} has voted: receipt {}", vote.code()),
+//!             Outcome::AlreadyVoted(_) => println!("{who} had already voted"),
+//!         }
 //!     }
 //!
 //!     election.close().await?;

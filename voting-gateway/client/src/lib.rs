@@ -1,18 +1,20 @@
 //! A client for the gateway of an election network. It verifies what it is told.
 //!
 //! ```no_run
-//! use voting_client::{Choice, Client, FolderWallet};
+//! use voting_client::{Choice, Client, Digest, FolderWallet, Outcome};
 //!
-//! # async fn vote(genesis: voting_core::Digest, link: &str) -> Result<(), voting_client::Error> {
+//! # async fn vote(genesis: Digest, link: &str) -> Result<(), voting_client::Error> {
 //! let client = Client::new("https://vote.example.org")?.pin(genesis).with_wallet(FolderWallet::new("wallet"));
 //! let voter = client.with_link(link).await?;
-//! let vote = voter.cast([Choice::one("Ada")]).await?;
-//! println!("ballot {} is recorded in block {}", vote.code(), vote.recorded.height);
+//! match voter.vote([Choice::one("Ada")]).await? {
+//!     Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("ballot {} is recorded", vote.code()),
+//!     Outcome::AlreadyVoted(_) => println!("not cast: an earlier ballot counts"),
+//! }
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! [`Voter::cast`] has the voter's key certified, seals the ballot if the election is sealed, stores it, sends it until its
+//! [`Voter::vote`] has the voter's key certified, seals the ballot if the election is sealed, stores it, sends it until its
 //! outcome is known, and verifies the receipt against the network's genesis. Without [`Client::pin`], the client trusts the
 //! genesis that it sees first, and keeps it in its [`Wallet`].
 //!
@@ -20,7 +22,7 @@
 //! |---|---|
 //! | vote | [`Client::with_link`], [`Client::voter`], or [`Client::with_key`] |
 //! | create and run elections | [`Client::office`] |
-//! | run a meeting | [`Office::create_meeting_full`] |
+//! | run a meeting | [`Office::convene`] |
 //! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
 //! | test a seal, and check it on a second device | [`voter::Marked::open_seal`], [`Client::check_seal`] |
@@ -35,6 +37,8 @@
 //!
 //! Two traits are yours to replace: a [`Transport`] carries requests, and a [`Wallet`] keeps what must outlast them. The client
 //! needs a Tokio runtime with timers.
+//!
+//! A program needs no other crate of this project. The types that it names most are here, and all others in [`api`] and [`protocol`].
 
 mod account;
 pub mod audit;
@@ -74,6 +78,14 @@ pub mod webhook;
 mod witness;
 
 pub use voting_api as api;
+pub use voting_api::{MailLanguage, MemberGroup, PlainVerdict, ResultAccount, RollSource, VoteTime};
+pub use voting_core as protocol;
+pub use voting_core::count::RequiredMajority;
+pub use voting_core::election::{Attachment, Languages, Majority, Precedence, ProxyRules, Quorum, ResultVisibility, RevoteRule};
+pub use voting_core::{
+    BallotHash, ContestReport, CountMethodId, Digest, ElectionId, ElectionReport, Genesis, Phase, PublicKey, Receipt, Selection,
+    SigningKey, Timestamp,
+};
 
 pub use audit::VerifiedElection;
 pub use client::{Auth, Client, Download, Request, Response, json_body};
@@ -83,13 +95,13 @@ pub use link::Link;
 pub use missing::MissingBallot;
 pub use nominations::Nominations;
 pub use notice::Notice;
-pub use office::{Audience, Draft, Office, Question};
+pub use office::{Audience, Draft, Ending, MeetingDraft, Office, Question, VoteDraft};
 pub use people::People;
 pub use problem::Problem;
 pub use transport::{BodyStream, Transport, TransportError};
 pub use trustee::Trustee;
 pub use viewing::ViewingLink;
-pub use voter::{Choice, Vote, Voter};
+pub use voter::{Choice, Outcome, Vote, Voter};
 pub use wallet::{FolderWallet, MemoryWallet, Wallet};
 pub use witness::Witness;
 
@@ -109,6 +121,8 @@ mod tests {
         let _ = |client: Client, voter: Voter, trustee: Trustee, witness: Witness, id| {
             sent((client.with_link(""), client.post::<()>("/", &1), client.audit(id), client.sign_in("", "")));
             sent((voter.cast([Choice::Blank]), trustee.step(), trustee.make_key(), witness.cosign(&client, &[])));
+            sent((voter.vote([Choice::Blank]), async { client.office().convene(MeetingDraft::new("")).await }));
+            sent(async { client.office().election(id).wait_for_result().await });
             sent((voter.check_in(), voter.next_question(), voter.cast_for_all([Choice::Blank])));
             sent(board::BoardCopy::new("").update(&client, id));
             sent(async { client.sign_in_by_approval().await?.wait().await });

@@ -5,26 +5,32 @@
 //!
 //! # async fn hold(token: &str) -> voting_client::Result<()> {
 //! let office = Client::new("https://vote.example.org")?.with_token(token).office();
-//! let draft = Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob"])).open_ballots();
+//! let draft = Draft::new("Board").key("board-2030").question(Question::ranking("Chair", ["Ada", "Bob", "Cyd"]));
 //! let election = office.create(draft).await?;
 //! election.enrol(["ann@example.org", "ben@example.org"]).await?;
 //! election.open().await?;
+//! election.invite().await?;
 //! // The members vote.
 //! election.close().await?;
-//! println!("{} is elected", election.result().await?.contests[0].options[0].name);
+//! for winner in election.verdicts().await?[0].winners() {
+//!     println!("{} is elected", winner.name);
+//! }
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! After an error or an interruption, repeat the call: each step goes on from where the election is.
+//! After an error, repeat the call. If the draft has a [key](Draft::key), you can also run the whole program again: a step that has
+//! been taken succeeds, and changes nothing.
 
 mod draft;
 mod election;
+mod ending;
 mod erasure;
 mod list;
 mod mailings;
 mod meeting;
 mod meeting_copy;
+mod meeting_draft;
 mod meeting_vote;
 mod member;
 mod members;
@@ -54,10 +60,12 @@ use voting_core::{ElectionId, Timestamp};
 
 pub use self::draft::Draft;
 pub use self::election::{DEFAULT_PATIENCE, Election, Progress};
+pub use self::ending::Ending;
 pub use self::list::VoterList;
 pub use self::mailings::{Delivery, Mailing, Queued};
 pub use self::meeting::Meeting;
 pub use self::meeting_copy::NextMeeting;
+pub use self::meeting_draft::MeetingDraft;
 pub use self::meeting_vote::{MeetingVote, VoteDraft};
 pub use self::members::{MemberImport, Members};
 pub use self::practice::Practice;

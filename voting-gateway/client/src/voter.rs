@@ -11,7 +11,7 @@
 //! stored before they are sent. A ballot with neither receipt nor refusal is *in doubt*. While one exists, no other is signed, and
 //! the same bytes are resent until the outcome is known.
 //!
-//! [`Voter::cast`] takes all the steps. Take them yourself to ask the voter in between, or to test the seal.
+//! [`Voter::vote`] takes all the steps. Take them yourself to ask the voter in between, or to test the seal.
 
 mod attendance;
 mod booth;
@@ -20,6 +20,7 @@ mod choice;
 mod key;
 mod marked;
 mod meeting;
+mod outcome;
 mod proxies;
 mod questions;
 mod restores;
@@ -43,6 +44,7 @@ pub use self::cast::{Caster, RecordedBallot};
 pub use self::choice::{Choice, option_named};
 pub use self::marked::Marked;
 pub use self::meeting::OpenBallot;
+pub use self::outcome::{EarlierBallot, Outcome};
 pub use self::seal_check::CheckedSeal;
 pub use self::seal_test::SealTest;
 pub use self::sealing::BallotSealer;
@@ -158,11 +160,11 @@ impl Voter {
         self.client.election(self.election).await
     }
 
-    /// Casts a ballot with one choice for each [question that this voter may answer](Booth::questions), and returns it with its
-    /// verified receipt.
+    /// Like [`Self::vote`], which new programs should use: **`Ok` does not mean that these choices were cast.** In a sealed
+    /// election, it may hold the receipt of an earlier ballot, and only [`Vote::is_earlier_seal`] says so.
     ///
     /// After an error, or if the future was dropped, it is safe to call this again. It then sends the same signed bytes, which
-    /// count at most once. In a sealed election, see [`Vote::is_earlier_seal`].
+    /// count at most once.
     pub async fn cast(&self, choices: impl IntoIterator<Item = Choice>) -> Result<Vote> {
         let choices: Vec<_> = choices.into_iter().collect();
         let booth = self.booth().await?;

@@ -1,6 +1,8 @@
 //! The client against real servers.
 #![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
 
+mod outcomes;
+mod reruns;
 mod retries;
 
 use std::net::Ipv4Addr;

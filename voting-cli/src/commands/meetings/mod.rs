@@ -168,7 +168,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
         Command::Announce(args) => {
-            args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_full().await?
+            args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_now().await?
         }
         Command::Open(args) => sitting::open(&args, context).await?,
         Command::Adjourn(args) => sitting::adjourn(args, context).await?,

@@ -54,7 +54,7 @@ pub(super) async fn open(args: &StepArgs, context: &Context) -> Result<Meeting> 
         };
         args.consent.confirm(&context.out, &question, "the meeting stays as it is")?;
     }
-    Ok(meeting.open_full().await?)
+    Ok(meeting.open_now().await?)
 }
 
 fn too_early(meeting: &Meeting) -> Option<String> {

@@ -50,7 +50,7 @@ pub struct Progress {
 pub struct Election {
     pub(super) client: Client,
     id: ElectionId,
-    patience: Duration,
+    pub(super) patience: Duration,
 }
 
 impl Election {
@@ -118,14 +118,16 @@ impl Election {
         self.step("/publish", &Nothing {}).await
     }
 
-    /// Opens the election for voting, and publishes it first if necessary.
+    /// Opens the election for voting, and announces it first if necessary.
+    ///
+    /// An election that has been closed since is returned as it is, and stays closed. [`Self::open_now`] refuses it.
     ///
     /// # Errors
     /// [`Error::Waiting`] if the key ceremony is not finished.
     pub async fn open(&self) -> Result<ShownElection> {
         let shown = self.show().await?;
         match shown.election.phase {
-            Phase::Open => return Ok(shown),
+            phase if has_opened(phase) => return Ok(shown),
             Phase::Draft | Phase::Ready => {
                 self.publish_from(shown).await?.waits_for.map_or(Ok(()), |awaited| Err(Error::Waiting(awaited)))?
             }
@@ -194,15 +196,23 @@ impl Election {
     /// Downloads the election, verifies it and returns the recounted result. The options of each contest are in the order in
     /// which they finished. [`Client::reported_result_full`] is quicker, but takes the gateway's word.
     ///
+    /// It counts a motion's `Against` as elected if that has won. [`Self::verdicts`] says whether the motion is carried.
+    ///
     /// # Errors
     /// [`Error::Waiting`] if the trustees have not decrypted yet, and [`Error::NotCounted`] if there is no count for another reason.
     pub async fn result(&self) -> Result<ElectionReport> {
+        self.counted().await?;
+        let verified = self.client.audit(self.id).await?;
+        verified.summary().report.clone().ok_or(Error::NotCounted(verified.summary().phase))
+    }
+
+    /// Fetches the election, or says why it has no result.
+    pub(super) async fn counted(&self) -> Result<ShownElection> {
         let shown = self.show().await?;
         if !matches!(shown.election.phase, Phase::Tallied | Phase::Published) {
             return Err(shown.waits_for().map_or(Error::NotCounted(shown.election.phase), Error::Waiting));
         }
-        let verified = self.client.audit(self.id).await?;
-        verified.summary().report.clone().ok_or(Error::NotCounted(verified.summary().phase))
+        Ok(shown)
     }
 
     /// Starts downloading the bundle with which anybody can verify the election.

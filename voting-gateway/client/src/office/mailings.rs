@@ -30,8 +30,8 @@ const POLL_INTERVALS: (Duration, Duration) = (Duration::from_millis(50), Duratio
 /// An invitation or a reminder, for [`Election::send`].
 ///
 /// ```
+/// use voting_client::MailLanguage;
 /// use voting_client::office::Mailing;
-/// use voting_client::api::MailLanguage;
 ///
 /// let invitation = Mailing::invitation().text(MailLanguage::En, "Choose our board", "Dear {name},\n\nplease vote: {link}");
 /// ```

@@ -1,26 +1,28 @@
 //! Running a meeting: its roll, its door and its votes.
 //!
 //! ```no_run
-//! use voting_client::Question;
-//! use voting_client::api::NewMeeting;
+//! use voting_client::{MeetingDraft, Question, VoteDraft};
 //!
 //! # async fn hold(office: voting_client::Office) -> voting_client::Result<()> {
-//! let meeting = office.create_meeting(&NewMeeting { title: "Annual Meeting".into(), ..NewMeeting::default() }).await?;
+//! let meeting = office.convene(MeetingDraft::new("Annual Meeting").key("annual-2030")).await?;
 //! meeting.roll().enrol(["ann@example.org", "ben@example.org"]).await?;
 //! meeting.open().await?;
 //! meeting.check_in("ann@example.org").await?;
-//! let vote = meeting.ask(Question::motion("Buy a boat")).await?;
+//! let vote = meeting.ask(VoteDraft::new(Question::motion("Buy a boat")).key("annual-2030-boat")).await?;
 //! // The members vote.
 //! vote.close().await?;
 //! meeting.close().await?;
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! With these keys, the whole program can be run again after an interruption.
 
 use http::Method;
 use voting_api::full::{Meeting as ShownMeeting, MeetingMember, MeetingMembers};
 use voting_api::{DeclaredAudiences, DoorRequest, MeetingAudience, MeetingAudiences, NewMeeting, NewProxy, full};
 use voting_core::ElectionId;
+use voting_core::election::Phase;
 
 use super::meeting_vote::{MeetingVote, VoteDraft};
 use super::{Audience, Election, Office};
@@ -40,10 +42,9 @@ impl Office {
         self.create_meeting_full(&new.clone().into()).await
     }
 
-    /// Creates a meeting, as a draft that members do not see yet.
+    /// Like [`Self::convene`], from the API's own model. Every call creates another meeting.
     pub async fn create_meeting_full(&self, new: &full::NewMeeting) -> Result<Meeting> {
-        let created: ShownMeeting = self.client.post("/meetings", new).await?;
-        Ok(self.meeting(self.client.parse_id(&created.id)?))
+        self.convene(new.clone()).await
     }
 
     /// Returns the handle of an existing meeting. It asks the gateway nothing yet.
@@ -77,13 +78,24 @@ impl Meeting {
     }
 
     /// Fixes the roll, and makes the links work: members can grant proxies and vote ahead. With trustees, the phase stays `ready`
-    /// until they have made the key.
+    /// until they have made the key. A meeting that has been closed since is returned as it is.
     pub async fn announce_full(&self) -> Result<ShownMeeting> {
+        self.or_as_closed(self.announce_now().await).await
+    }
+
+    /// Like [`Self::announce_full`], but a meeting that is over is refused.
+    pub async fn announce_now(&self) -> Result<ShownMeeting> {
         self.client.act(self.path("/announce")).await
     }
 
     /// Opens the meeting for check-ins and votes, and announces it first if necessary. It also resumes an adjourned meeting.
+    /// A meeting that has been closed since is returned as it is, and stays closed.
     pub async fn open_full(&self) -> Result<ShownMeeting> {
+        self.or_as_closed(self.open_now().await).await
+    }
+
+    /// Like [`Self::open_full`], but a meeting that is over is refused.
+    pub async fn open_now(&self) -> Result<ShownMeeting> {
         self.client.act(self.path("/open")).await
     }
 
@@ -138,6 +150,8 @@ impl Meeting {
     }
 
     /// Sets up a vote. Unless the draft says otherwise, it is called at once, which fixes who is entitled.
+    ///
+    /// Every call sets up another vote, unless the draft has a [key](VoteDraft::key).
     pub async fn ask(&self, draft: impl Into<VoteDraft>) -> Result<MeetingVote> {
         let (key, new) = draft.into().into_request();
         let request = self.client.request(Method::POST, self.path("/votes")).with_key(key);
@@ -149,6 +163,28 @@ impl Meeting {
     #[must_use]
     pub fn vote(&self, id: ElectionId) -> MeetingVote {
         MeetingVote::new(self.client.clone(), self.id, id)
+    }
+
+    /// Finds the vote that was set up for the first item of the agenda with this title.
+    pub async fn vote_on(&self, title: &str) -> Result<Option<MeetingVote>> {
+        let agenda = self.show_full().await?.agenda;
+        let found = agenda.iter().filter(|item| item.title == title).find_map(|item| item.votes.first());
+        found.map(|id| self.client.parse_id(id).map(|id| self.vote(id))).transpose()
+    }
+
+    /// Takes the refusal of an early step for its repetition, if the meeting has been held and closed.
+    async fn or_as_closed(&self, stepped: Result<ShownMeeting>) -> Result<ShownMeeting> {
+        match stepped {
+            Err(error) if error.has_code("wrong_phase") => {
+                let shown = self.show_full().await?;
+                if shown.phase().is_ok_and(|phase| matches!(phase, Phase::Closed | Phase::Published)) {
+                    Ok(shown)
+                } else {
+                    Err(error)
+                }
+            }
+            stepped => stepped,
+        }
     }
 
     async fn at_the_door(&self, route: &str, label: &str) -> Result<MeetingMember> {

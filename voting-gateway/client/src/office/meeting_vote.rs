@@ -112,7 +112,7 @@ impl MeetingVote {
         self.id
     }
 
-    /// The vote as an election: for its paper ballots, its run-offs and its [recounted result](Election::result).
+    /// The vote as an election: for its paper ballots, its run-offs and its [recounted result](Election::verdicts).
     #[must_use]
     pub fn election(&self) -> Election {
         Election::new(self.client.clone(), self.id)
@@ -145,10 +145,22 @@ impl MeetingVote {
     }
 
     /// Like [`Self::open_full`], but returns the handle of the vote that members now have. If the motion has been amended, that is a
-    /// new vote on its final wording. Safe to repeat.
+    /// new vote on its final wording. Safe to repeat: a vote that has been closed since stays closed.
     pub async fn call(&self) -> Result<Self> {
-        let called = self.open_full().await?;
+        let called = match self.open_full().await {
+            Err(error) if error.has_code("wrong_phase") => self.as_closed().await?.ok_or(error)?,
+            called => called?,
+        };
         Ok(Self { id: self.client.parse_id(&called.id)?, ..self.clone() })
+    }
+
+    /// Returns this vote, or the one on its amended wording, if that was called and has been closed.
+    async fn as_closed(&self) -> Result<Option<ShownVote>> {
+        let (meeting, id) = (self.client.meeting_full(self.meeting).await?, self.id.to_string());
+        let rounds = meeting.agenda.iter().find(|item| item.votes.first() == Some(&id)).map(|item| item.votes.as_slice());
+        let mut votes =
+            rounds.unwrap_or(std::slice::from_ref(&id)).iter().filter_map(|id| meeting.votes.iter().find(|vote| vote.id == *id));
+        Ok(votes.find(|vote| vote.called_at.is_some()).filter(|vote| vote.closed_at.is_some()).cloned())
     }
 
     /// Opens a vote that is on the agenda for those who cannot come. It must still be [called](Self::open) in the meeting.

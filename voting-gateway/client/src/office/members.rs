@@ -103,6 +103,8 @@ impl Members {
 
 impl Election {
     /// Copies voters from the member list or from another election, until this one is published. Either all are taken or none.
+    ///
+    /// Later, it succeeds only if it would change nothing.
     pub async fn fill_roll(&self, source: &RollSource) -> Result<RollFilled> {
         self.client().request(Method::POST, self.path("/roll/fill")).json(source).patient().fetch().await
     }

@@ -11,10 +11,11 @@ use voting_core::election::{Attachment, Contest, CountMethodId, Majority};
 /// ```
 /// use voting_client::{Audience, Question};
 ///
+/// let board = Question::ranking_for_seats("Board", 2, ["Ada", "Bob", "Cyd"]);
 /// let amendment = Question::motion("Amend the statutes").text("Section 4 now reads: …").required("3/4".parse()?);
 /// let youth = Question::choose_one("Youth seat", ["Ada", "Bob"]).audience(Audience::group("Section", "Youth"));
 /// let discharge = Question::motion("Discharge the treasurer").audience(Audience::everyone().except(["17"])).by_head();
-/// # Ok::<(), voting_core::count::MajorityError>(())
+/// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Debug, Clone)]
 #[must_use]
@@ -42,6 +43,16 @@ impl Question {
     /// Voters mark every option that they approve of, and the most votes win.
     pub fn choose_any(title: impl Into<String>, options: impl IntoIterator<Item = impl Into<String>>) -> Self {
         Self::new(title, CountMethodId::Approval, options)
+    }
+
+    /// Voters rank the options, and one wins by instant runoff.
+    pub fn ranking(title: impl Into<String>, options: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        Self::new(title, CountMethodId::InstantRunoff, options)
+    }
+
+    /// Voters rank the options, and several win by the single transferable vote, under the Scottish rules.
+    pub fn ranking_for_seats(title: impl Into<String>, seats: u16, options: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        Self::new(title, CountMethodId::ScottishStv, options).seats(seats)
     }
 
     /// A motion. Voters choose `For` or `Against`, or abstain with a blank. A tie fails.

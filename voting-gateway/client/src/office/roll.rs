@@ -94,6 +94,8 @@ pub struct Registered {
 
 impl Election {
     /// Puts members on the roll, until the election is published. Either all are accepted or none, and nobody is added twice.
+    ///
+    /// Later, it succeeds only if it would change nothing.
     pub async fn enrol(&self, members: impl IntoIterator<Item = impl Into<Member>>) -> Result<VotersAdded> {
         let voters = members.into_iter().map(|member| member.into().0).collect();
         self.client().request(Method::POST, self.path("/voters")).json(&NewVoters { voters }).patient().fetch().await

@@ -4,6 +4,7 @@
 use voting_api::full::Standing;
 use voting_api::{Holder, SignedStep, StepChange};
 use voting_core::crypto::PublicKey;
+use voting_core::election::Phase;
 use voting_core::entry::{AttendanceChange, AttendanceStep};
 use voting_core::{ElectionId, Pseudonym};
 
@@ -66,9 +67,14 @@ impl Voter {
         let (home, chain) = (self.home_of(&shown)?, shown.election.chain);
         self.client.verifier(chain).await?;
         let holder = if let AttendanceChange::Grant { holder } = change { Some(holder.to_string()) } else { None };
+        let is_over = home == self.election && matches!(shown.election.phase, Phase::Closed | Phase::Published);
         let mut retries = 0;
         loop {
             let standing = self.standing_in(home).await?;
+            // No key can be certified any more, so a repetition on another device could not be signed.
+            if is_over && standing.present && matches!(change, AttendanceChange::Arrive) {
+                return Ok(standing);
+            }
             let key = Keyring::new(self, home, self.key_in(&standing)?).certified_key().await?;
             let step = AttendanceStep::new(self.parse_pseudonym(&standing.pseudonym)?, standing.next_sequence, change);
             let (key, signature) = step.sign(chain, home, &key).signed.expect("the step has just been signed");

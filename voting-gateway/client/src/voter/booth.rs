@@ -34,6 +34,8 @@ pub struct Booth {
     pub(super) contests: Vec<Contest>,
     pub(super) standing: Standing,
     pub(super) seat: Seat,
+    /// The sequence number of the voter's own ballot that counts. Unlike the seat, the gateway tells it after the close too.
+    pub(super) own_sequence: Option<u32>,
     pub(super) keyring: Keyring,
     _lock: Lock,
 }
@@ -76,6 +78,7 @@ impl Voter {
             return Err(VoteError::IsMeeting { meeting: self.election }.into());
         }
         let (home, mut election) = (self.home_of(&shown)?, shown.election);
+        let own_sequence = election.full.my_sequence;
         let seat = self.seat(&mut election, home).await?;
         // The views must show what the seat has changed.
         election.model = election.full.clone().into();
@@ -88,7 +91,19 @@ impl Voter {
         }
         let (standing, keyring) = (self.entitlement(&terms).await?, Keyring::new(self, home, election.my_key));
         let lock = self.wallet.lock().await?;
-        Ok(Booth { voter: self.clone(), trusted, election, notes, terms, contests, standing, seat, keyring, _lock: lock })
+        Ok(Booth {
+            voter: self.clone(),
+            trusted,
+            election,
+            notes,
+            terms,
+            contests,
+            standing,
+            seat,
+            own_sequence,
+            keyring,
+            _lock: lock,
+        })
     }
 }
 
@@ -155,6 +170,8 @@ impl Booth {
         let first_counts = self.election.revote == RevoteRule::FirstCounts;
         let stands = match &wanted {
             Some(_) if is_earlier_seal => stored.in_doubt() || first_counts,
+            // The voter has changed their mind on another device, and now changes it back.
+            Some(_) if self.voter.proxy == 0 && stored.receipt.is_some() && self.is_replaced(&stored.ballot) => false,
             Some(wanted) => *wanted == stored.ballot.ballot.selections,
             None => true,
         };
@@ -179,7 +196,7 @@ impl Booth {
     }
 
     /// Plans a ballot whose sequence number is above `stored`, and above that of the one that counts on the gateway.
-    fn plan_new(self, wanted: Option<Vec<Selection>>, stored: u32) -> Result<Plan> {
+    pub(super) fn plan_new(self, wanted: Option<Vec<Selection>>, stored: u32) -> Result<Plan> {
         self.check_has_question()?;
         let selections = wanted.ok_or(VoteError::NoChoice)?;
         self.check_eligible()?;
@@ -218,13 +235,13 @@ impl Booth {
         }
     }
 
-    fn verify_stored(&self, receipt: &Receipt, ballot: &SignedBallot) -> Result<VerifiedReceipt, VoteError> {
+    pub(super) fn verify_stored(&self, receipt: &Receipt, ballot: &SignedBallot) -> Result<VerifiedReceipt, VoteError> {
         let verified = receipt.verify(&self.trusted.epochs(), Some(ballot));
         verified.map_err(|reason| VoteError::StoredReceipt { place: self.voter.wallet.place(), reason })
     }
 
     /// Returns the newest recorded ballot if the gateway no longer has it.
-    async fn missing_ballot(&self, ballots: &[StoredBallot]) -> Result<Option<MissingBallot>> {
+    pub(super) async fn missing_ballot(&self, ballots: &[StoredBallot]) -> Result<Option<MissingBallot>> {
         let newest = ballots.iter().rev().find_map(|stored| Some((&stored.ballot, stored.receipt.as_ref()?)));
         let Some((signed, receipt)) = newest else { return Ok(None) };
         if (self.election.my_key, self.election.full.my_sequence) == (Some(signed.ballot.voter), Some(signed.ballot.sequence)) {

@@ -1,12 +1,18 @@
 //! Voting in a meeting, and for other members.
 //!
 //! ```no_run
-//! # use voting_client::{Choice, Client};
+//! # use voting_client::{Choice, Client, Outcome};
 //! # async fn attend(client: Client, link: &str) -> voting_client::Result<()> {
 //! let member = client.with_link(link).await?;
 //! member.check_in().await?;
 //! while let Some(voter) = member.next_question().await? {
-//!     voter.cast_for_all([Choice::one("For")]).await?;
+//!     for ballot in voter.ballots_to_cast().await? {
+//!         let name = ballot.for_member.as_deref().unwrap_or("you");
+//!         match ballot.voter.vote([Choice::one("For")]).await? {
+//!             Outcome::Recorded(vote) | Outcome::Replaced(vote) => println!("ballot {} is recorded for {name}", vote.code()),
+//!             Outcome::AlreadyVoted(_) => println!("an earlier ballot counts for {name}"),
+//!         }
+//!     }
 //! }
 //! # Ok(())
 //! # }
@@ -100,7 +106,7 @@ impl Voter {
     }
 
     /// Casts the same choices on all [ballots that are left](Self::ballots_to_cast), while the vote is open. Like [`Self::cast`],
-    /// it is safe to call again.
+    /// it is safe to call again, and may return earlier ballots. To learn whose choices count, [vote](Self::vote) on each.
     pub async fn cast_for_all(&self, choices: impl IntoIterator<Item = Choice>) -> Result<Vec<Vote>> {
         let (choices, mut votes) = (choices.into_iter().collect::<Vec<_>>(), Vec::new());
         for ballot in self.ballots_to_cast().await? {

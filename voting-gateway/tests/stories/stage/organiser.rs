@@ -21,7 +21,7 @@ pub(super) const REASON: &str = "As the board has decided.";
 impl Stage<'_, '_> {
     pub(super) async fn act_as_organiser(&mut self, step: &Step) -> Attempt {
         match *step {
-            Step::OpenMeeting => drop(self.meeting()?.open_full().await?),
+            Step::OpenMeeting => drop(self.meeting()?.open_now().await?),
             Step::CloseMeeting => drop(self.meeting()?.close_full().await?),
             Step::OpenEarly { item } => self.open_vote(item, VoteTime::Ahead).await?,
             Step::Open { item } if self.story.is_meeting() => self.open_vote(item, VoteTime::Now).await?,
@@ -92,7 +92,7 @@ impl Stage<'_, '_> {
             }
             None => self.year.ids[item] = Some(meeting.ask(new_vote(self.story, &self.story.agenda[item], when)).await?.id()),
             Some(id) if when == VoteTime::Ahead => drop(meeting.vote(id).open_ahead_full().await?),
-            Some(id) => self.year.ids[item] = Some(meeting.vote(id).call().await?.id()),
+            Some(id) => self.year.ids[item] = Some(self.office.client().parse_id(&meeting.vote(id).open_full().await?.id)?),
         }
         Ok(())
     }
@@ -104,7 +104,9 @@ impl Stage<'_, '_> {
             self.site.clock.reach(shown.opens_at);
             return Ok(self.await_the_end_of(LedgerPhase::Scheduled, &election).await?);
         }
-        Ok(election.open().await.map(drop)?)
+        // `open` would take it for a repetition.
+        let opened = if shown.phase > LedgerPhase::Open { election.open_now().await } else { election.open().await };
+        Ok(opened.map(drop)?)
     }
 
     async fn close(&self, item: usize) -> Attempt {

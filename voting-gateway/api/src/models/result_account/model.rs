@@ -84,6 +84,14 @@ impl ResultAccount {
         Scale::new(self.decimals).unwrap_or_default()
     }
 
+    /// Whether the motion is carried. One without a quorum or without votes is not. Returns `None` if the question is no motion, or
+    /// has no result.
+    #[must_use]
+    pub fn carried(&self) -> Option<bool> {
+        let has_result = !matches!(self.verdict, PlainVerdict::Pending | PlainVerdict::Withheld);
+        (self.kind == QuestionKind::Motion && has_result).then_some(self.verdict == PlainVerdict::Carried)
+    }
+
     /// Lists the candidates, lists or answers that have won, best first. A motion has none.
     pub fn winners(&self) -> impl Iterator<Item = &OptionAccount> {
         self.options.iter().filter(|option| option.mark == Some(OptionMark::Won))
