@@ -97,7 +97,7 @@ test-long: web-tools webkit crowd ## What CI has no time for: the gateway withou
 background-lints:
 	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api
 installations:
-	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk deb-test machines book-test
+	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk test-python deb-test machines book-test
 
 .PHONY: test-programs
 test-programs: tools
@@ -181,6 +181,10 @@ test-components: node-modules program ## Test forms and wording without a browse
 .PHONY: test-sdk
 test-sdk: node-modules program ## Pack the TypeScript package, install it elsewhere, and vote with it
 	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/debug/voting npm run test:sdk
+
+.PHONY: test-python
+test-python: python-generator program ## Generate a Python client from openapi.json, and hold an election with it
+	VOTING_BIN=$(CURDIR)/target/debug/voting $(PYTHON_OWN)/bin/python .ci/python/check
 
 .PHONY: test-browser
 test-browser: web-tools webkit crowd ## Test the built web application in Chromium, Firefox and WebKit
@@ -564,6 +568,13 @@ $(PYTHON_OWN)/installed: .ci/linters/requirements.txt
 	@python3 -c 'import ensurepip' 2>/dev/null || packaging/install-tools python3-venv
 	python3 -m venv --clear $(PYTHON_OWN)
 	$(PYTHON_OWN)/bin/pip install --quiet --disable-pip-version-check --requirement $<
+	touch $@
+
+.PHONY: python-generator
+python-generator: $(PYTHON_OWN)/generator-installed
+
+$(PYTHON_OWN)/generator-installed: .ci/python/requirements.txt $(PYTHON_OWN)/installed
+	$(PYTHON_OWN)/bin/pip install --quiet --disable-pip-version-check --no-compile --no-deps --requirement $<
 	touch $@
 
 FROM ?= 21d319d ef10e48b 2bb13a85

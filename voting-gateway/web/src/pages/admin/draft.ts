@@ -27,7 +27,7 @@ type Settings = 'unranked' | 'earlier_stages' | 'tie_order' | 'required_majority
 type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | 'by_head' | 'nominated' | 'audience';
 /**
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
- * would be reset to its default at the next save.
+ * would be reset to its default at the next save. Only `members_only` keeps its value, and has its own route.
  */
 type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'sealing' | 'paper' | 'proxies' | 'languages'>;
 type ContestRequest = Required<Omit<NewContest, Settings | Extras>> & Pick<NewContest, Settings> & { [Field in Extras]: NewContest[Field] };
