@@ -7,7 +7,7 @@
 //!
 //! No gateway learns a secret key or an address.
 //!
-//! If the gateway issues the links, [`links_csv`] lists them for an organiser who hands them out.
+//! If the gateway issues the links, [`links_csv`] lists them for an organiser who hands them out, and [`roll_csv`] lists the voters.
 
 mod error;
 mod folder;
@@ -23,7 +23,7 @@ use voting_gateway_office::{mail, organisation};
 
 pub use error::{CredentialError, ListError};
 pub use folder::{CredentialFolder, PUBLIC_FILE, PublicList, VOTERS_FILE};
-pub use links::links_csv;
+pub use links::{links_csv, roll_csv};
 pub use list::{notes_on_voters, numbered_voters, read_voters};
 pub use mailing::{Mailing, MailingEvent, Message, Outcome, Unreached};
 pub use roll::RollCheck;

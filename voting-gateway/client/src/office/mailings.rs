@@ -27,7 +27,7 @@ const PATIENCE: Duration = Duration::from_secs(90);
 /// The shortest and the longest time between two looks at a mailing.
 const POLL_INTERVALS: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(1));
 
-/// An invitation or a reminder, for [`Election::send`].
+/// An invitation, a reminder or the result, for [`Election::send`].
 ///
 /// ```
 /// use voting_client::MailLanguage;
@@ -38,7 +38,7 @@ const POLL_INTERVALS: (Duration, Duration) = (Duration::from_millis(50), Duratio
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Mailing {
-    new: NewMailing,
+    pub(super) new: NewMailing,
     /// How long an earlier mailing of this kind stands for this one.
     period: Duration,
 }
@@ -84,8 +84,13 @@ impl Mailing {
         Self::of(MailKind::Reminder, REMINDER_PERIOD)
     }
 
-    /// Replaces the standard subject and message in one language. The message must contain `{link}`, and may contain other
-    /// placeholders, such as `{name}`.
+    /// The mail that tells all voters the published result, or what a meeting has decided. It has no voting link.
+    pub const fn result() -> Self {
+        Self::of(MailKind::Result, Duration::MAX)
+    }
+
+    /// Replaces the standard subject and message in one language. The message may contain placeholders, such as `{name}`. That of
+    /// an invitation or a reminder must contain `{link}`.
     ///
     /// The first text also goes to voters whose language is unknown, or is neither English nor German.
     pub fn text(mut self, language: MailLanguage, subject: impl Into<String>, message: impl Into<String>) -> Self {
@@ -95,8 +100,8 @@ impl Mailing {
         self
     }
 
-    /// Starts a new mailing if the last of its kind began at least this long ago. The default is never for an invitation, and
-    /// twelve hours for a reminder. With zero, every call mails everybody again.
+    /// Starts a new mailing if the last of its kind began at least this long ago. The default is twelve hours for a
+    /// reminder, and never for the others. With zero, every call mails everybody again.
     pub fn again_after(self, period: Duration) -> Self {
         Self { period, ..self }
     }
@@ -106,7 +111,7 @@ impl Mailing {
     }
 
     /// Whether `earlier` stands for this mailing.
-    fn repeats(&self, earlier: &MailingModel, now: Timestamp) -> bool {
+    pub(super) fn repeats(&self, earlier: &MailingModel, now: Timestamp) -> bool {
         let is_planned = earlier.hours_before_end.is_some() && earlier.counts.sent == 0;
         let age = earlier.created_at.parse::<Timestamp>().map_or(Duration::ZERO, |start| now.since(start));
         earlier.kind == self.new.kind && !is_planned && age < self.period
