@@ -139,7 +139,7 @@ async fn a_call_for_nominations_needs_an_organiser_when_its_mail_is_stuck_or_its
     club.ask(Method::PUT, &format!("{draft}/nominations"), Some(call)).await;
     club.post(&format!("{draft}/nominations/mail"), json!({})).await;
     club.paused().await;
-    assert_eq!(listed().await, "mail-stuck, invite 3; voting 0, draft");
+    assert_eq!(listed().await, "mail-stuck, invite 3; voting 0, nominations");
 
     // The API takes no deadline that has passed.
     let store = club.gateway.state.backend().store.as_ref();

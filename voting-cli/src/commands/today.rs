@@ -38,8 +38,11 @@ fn describe(today: &Today, home: &str) -> String {
 /// Returns the command that deals with an item of the election `id`, if there is one.
 fn command(item: &TodayItem, id: &str) -> Option<String> {
     let words = match item.kind {
-        TodayKind::DecideNominations => "nominations show",
+        TodayKind::DecideNominations | TodayKind::Nominations => "nominations show",
         TodayKind::CloseNominations => "nominations close",
+        TodayKind::Invite => "voters invite",
+        TodayKind::MailBounced => return Some(format!("voting voters list {id} --bounced")),
+        TodayKind::MailResult => "voters mail-result",
         _ if item.meeting => return None,
         TodayKind::ApproveLateVoters => "voters late",
         TodayKind::ApproveWithdrawal => "elections withdraw",
@@ -48,7 +51,7 @@ fn command(item: &TodayItem, id: &str) -> Option<String> {
         TodayKind::HeldResult => "elections results",
         TodayKind::PublishResult => "elections publish-result",
         TodayKind::OpenVoting => "elections open",
-        TodayKind::Announce => "elections publish",
+        TodayKind::Announce => "elections announce",
         TodayKind::Voting | TodayKind::Counting | TodayKind::Announced | TodayKind::Draft => "elections show",
         _ => return None,
     };
@@ -59,7 +62,7 @@ fn command(item: &TodayItem, id: &str) -> Option<String> {
 fn page(item: &TodayItem, home: &str) -> String {
     let Some(id) = item.election_id.as_ref().filter(|_| !item.meeting) else { return home.to_owned() };
     let tab = match item.kind {
-        TodayKind::Invite | TodayKind::MailStuck | TodayKind::MailBounced | TodayKind::MailResult => "/mail",
+        TodayKind::MailStuck => "/mail",
         TodayKind::PrintLetters => "/voters",
         TodayKind::ErasureDue => "/result",
         _ => "",
@@ -98,6 +101,7 @@ fn sentence(item: &TodayItem) -> String {
         }
         TodayKind::Counting => "Being counted".to_owned(),
         TodayKind::Announced => with_time("Announced", "begins"),
+        TodayKind::Nominations => with_time("Nominations are open", "until"),
         TodayKind::Draft => "Draft".to_owned(),
         _ => "Update this program to see what this is".to_owned(),
     }

@@ -35,7 +35,8 @@ pub struct TodayItem {
     /// For `voting`, the number of voters on the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub roll_size: Option<u64>,
-    /// When voting opens or closes, the meeting begins, or the data is erased. Omitted if no time is set.
+    /// When voting opens or closes, the meeting begins, nominations reach their next deadline, or the data is erased.
+    /// Omitted if no time is set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
     /// For `server-trouble`: `copy`, `disk`, `clock` or `certificate`.
@@ -105,6 +106,8 @@ pub enum TodayKind {
     Counting,
     /// Under way: it is announced, and has not begun.
     Announced,
+    /// Under way: it is a draft, and its members can make or support nominations.
+    Nominations,
     /// Under way: it is a draft.
     Draft,
     /// A client reads a kind of a later version as this. No gateway sends it.

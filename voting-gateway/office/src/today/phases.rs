@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use voting_api::{NO_END, NO_START, TodayItem, TodayKind};
+use voting_api::{NO_END, NO_START, OpenCall, TodayItem, TodayKind};
 use voting_core::election::{Phase, SecrecyLevel, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
@@ -84,9 +84,14 @@ fn sitting(meeting: &ElectionState, now: Timestamp) -> Option<TodayItem> {
     Some(timed(TodayKind::MeetingSoon, meeting, start))
 }
 
-/// Says where an election or a meeting stands that is not over.
-pub(super) fn progress(election: &ElectionState) -> TodayItem {
+/// Says where an election or a meeting stands that is not over. `call` is its call for nominations, while that is open.
+pub(super) fn progress(election: &ElectionState, call: Option<&OpenCall>) -> TodayItem {
     match election.phase() {
+        Phase::Draft | Phase::Ready if call.is_some() => {
+            let mut item = item(TodayKind::Nominations, election);
+            item.at = call.map(|call| call.deadline.clone());
+            item
+        }
         Phase::Draft | Phase::Ready => item(TodayKind::Draft, election),
         Phase::Scheduled | Phase::Open if election.is_meeting() => {
             timed(TodayKind::Announced, election, venue(election).starts_at.unwrap_or(NO_START))

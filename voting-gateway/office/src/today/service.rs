@@ -59,6 +59,7 @@ impl Desk<'_> {
             is_mail_paused: self.mail.pause().await?.is_some(),
             has_retention: self.erasures.retention().await?.is_some(),
         };
+        let calls = self.nominations.open_calls().await?;
         let mut today = Today::default();
         for election in self.own(runs) {
             if self.ledgers.is_concluded(&election) {
@@ -67,7 +68,10 @@ impl Desk<'_> {
             }
             match self.next_step(&election, now) {
                 Some(next) => today.needs.push(next),
-                None => today.under_way.push(progress(&election)),
+                None => {
+                    let call = calls.iter().find(|(called, _)| called.id() == election.id()).map(|(_, call)| call);
+                    today.under_way.push(progress(&election, call));
+                }
             }
             today.needs.extend(self.decisions(&election, account).await?);
             // A draft's mailing is its call for nominations.

@@ -12427,7 +12427,7 @@ export interface components {
          * @description The kinds of item, the most urgent first.
          * @enum {string}
          */
-        TodayKind: "server-trouble" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "draft" | "other";
+        TodayKind: "server-trouble" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
         /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.

@@ -29,6 +29,7 @@ const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: strin
   voting: [''],
   counting: ['', ''],
   announced: ['', ''],
+  nominations: ['/nominations'],
   draft: ['', ''],
 };
 
