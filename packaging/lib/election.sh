@@ -12,7 +12,7 @@ open_election() {
   ann --quiet login --email ann@example.org <<<"$password"
   ann --quiet elections create --title Chair --candidate Ada --candidate Grace --open
   ann --quiet voters add Chair - <<<$'email,name\nann@example.org,Ann'
-  ann --quiet elections publish Chair --yes
+  ann --quiet elections announce Chair --yes
   ann --quiet elections open Chair --yes
   ann --quiet vote Chair --choice Ada --yes
 } >/dev/null

@@ -1,6 +1,6 @@
 //! The command line: global options, the list of commands, and dispatch. Each command declares its own arguments.
 
-use clap::{CommandFactory as _, Parser, Subcommand};
+use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 #[cfg(feature = "bench")]
 use crate::commands::bench;
@@ -11,6 +11,7 @@ use crate::commands::{
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::help;
 use crate::output::Format;
 
 /// Shown under `voting --help`.
@@ -21,7 +22,17 @@ Examples:
   voting elections list                             what there is to vote on
   voting vote \"Board 2026\" --choice Ada             vote, and keep a receipt that proves it
   voting receipt verify                             check that receipt, offline
-  voting export \"Board 2026\" -o board.bundle && voting verify board.bundle";
+  voting export \"Board 2026\" -o board.bundle && voting verify board.bundle
+
+Holding an election, step by step; each command names the next:
+  voting elections create --title Board --candidate Ada --candidate Bob
+  voting voters add Board members.xlsx
+  voting elections announce Board
+  voting voters invite Board
+  voting elections open Board
+  voting voters remind Board
+  voting elections close Board
+  voting elections results Board";
 
 /// The rules that all commands follow. Shown under `voting --help`.
 const CONVENTIONS: &str = "\
@@ -40,12 +51,25 @@ In every command:
 #[derive(Debug, Parser)]
 #[command(name = "voting", version = env!("VOTING_VERSION"), after_help = "`voting COMMAND --help` shows a command's options and examples.")]
 #[command(after_long_help = format!("{EXAMPLES}\n\n{CONVENTIONS}\n\n{}", Exit::help()))]
-#[command(arg_required_else_help = true, max_term_width = 110)]
+#[command(arg_required_else_help = true, max_term_width = help::WIDTH_MAX)]
 pub(crate) struct Cli {
     #[command(flatten)]
     pub(crate) global: Global,
     #[command(subcommand)]
     pub(crate) command: Command,
+}
+
+impl Cli {
+    /// Parses the program's arguments. On a usage error, clap prints it and exits with 2.
+    pub(crate) fn read() -> Self {
+        let mut matches = Self::grouped().get_matches();
+        Self::from_arg_matches_mut(&mut matches).unwrap_or_else(|error| error.format(&mut Self::grouped()).exit())
+    }
+
+    /// Returns the description of all commands, sorted by their readers.
+    fn grouped() -> clap::Command {
+        help::grouped(Self::command())
+    }
 }
 
 /// Options that every command takes.
@@ -66,7 +90,7 @@ pub(crate) struct Global {
     pub(crate) verbose: u8,
 }
 
-/// The commands, in the order of `--help`.
+/// The commands. Each also needs its place in the table of [`help`], which lists them by reader.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     Dev(dev::Args),
@@ -167,8 +191,8 @@ impl Command {
             Self::Simulate(args) => simulate::run(args, context).await,
             Self::Trust(args) => trust::run(args, context).await,
             Self::Doctor(args) => doctor::run(args, context).await,
-            Self::Completions(args) => completions::run(args, Cli::command(), context),
-            Self::Man(args) => man::run(args, Cli::command(), context),
+            Self::Completions(args) => completions::run(args, Cli::grouped(), context),
+            Self::Man(args) => man::run(args, Cli::grouped(), context),
         }
     }
 
@@ -190,7 +214,49 @@ mod tests {
 
     #[test]
     fn the_command_line_is_consistent() {
-        Cli::command().debug_assert();
+        Cli::grouped().debug_assert();
+    }
+
+    #[test]
+    fn every_command_is_in_one_group() {
+        let cli = Cli::command();
+        let listed: Vec<_> = help::groups(&cli).flat_map(|(_, commands)| commands).map(clap::Command::get_name).collect();
+        for name in cli.get_subcommands().map(clap::Command::get_name) {
+            let places = listed.iter().filter(|listed| **listed == name).count();
+            assert_eq!(places, 1, "give `{name}` one place in READERS, in help.rs");
+        }
+    }
+
+    #[test]
+    fn help_lists_each_command_under_its_readers() {
+        let text = Cli::grouped().render_help().to_string();
+        for (heading, commands) in help::groups(&Cli::command()) {
+            let section = text.split("\n\n").find_map(|section| section.strip_prefix(heading)?.strip_prefix(":\n")).unwrap();
+            let entries = section.lines().filter(|line| !line.starts_with("   "));
+            let names: Vec<_> = entries.filter_map(|line| line.split_whitespace().next()).collect();
+            assert_eq!(names, commands.iter().map(|command| command.get_name()).collect::<Vec<_>>(), "{text}");
+        }
+        let headings: Vec<_> = text.lines().filter(|line| line.starts_with("For ")).take(2).collect();
+        assert_eq!(headings, ["For voters:", "For organisers:"]);
+    }
+
+    #[test]
+    fn help_has_one_word_for_one_thing() {
+        fn look(command: &clap::Command, path: &str) {
+            let about = [command.get_about(), command.get_long_about(), command.get_after_long_help()];
+            let mut text: String = about.into_iter().flatten().map(|text| format!("{text} ")).collect();
+            for arg in command.get_arguments().filter(|arg| !arg.is_hide_set()) {
+                let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
+                text += &format!("--{} {help} ", arg.get_long().unwrap_or_default());
+            }
+            for old in ["--contest", "--audience", "--ahead", "elections publish ", "elections publish`", "voters import"] {
+                assert!(!text.contains(old), "{path} says {old}; see the glossary");
+            }
+            for sub in command.get_subcommands().filter(|sub| !sub.is_hide_set()) {
+                look(sub, &format!("{path} {}", sub.get_name()));
+            }
+        }
+        look(&Cli::command(), "voting");
     }
 
     #[test]

@@ -36,7 +36,7 @@ pub(crate) fn explain_reason(reason: &str) -> &str {
 pub(crate) fn vote_options(contests: &[Contest]) -> &'static str {
     match contests {
         [contest] => vote_option(contest.method.form()),
-        _ => "--contest 1:NAME --contest 2:NAME",
+        _ => "--question 1:NAME --question 2:NAME",
     }
 }
 
@@ -56,10 +56,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn several_questions_are_answered_with_contest() {
+    fn several_questions_are_answered_by_number() {
         let contest = definition(1, &["Ada", "Bob"]).contests.remove(0);
         assert_eq!(vote_options(std::slice::from_ref(&contest)), "--choice NAME");
-        assert!(vote_options(&[contest.clone(), contest]).starts_with("--contest 1:NAME"));
+        assert!(vote_options(&[contest.clone(), contest]).starts_with("--question 1:NAME"));
     }
 
     #[test]

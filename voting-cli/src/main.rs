@@ -28,6 +28,8 @@ mod erasure;
 mod exit;
 mod files;
 mod heartbeats;
+mod help;
+mod journey;
 mod keys;
 mod lists;
 mod local;
@@ -63,8 +65,6 @@ mod vote_numbers;
 
 use std::process::ExitCode;
 
-use clap::Parser as _;
-
 use crate::args::Cli;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
@@ -76,7 +76,7 @@ use crate::output::Output;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    let Cli { global, command } = Cli::parse(); // on a usage error clap prints it and exits with 2
+    let Cli { global, command } = Cli::read();
     let out = Output::new(global.output, global.quiet, global.verbose);
     log::start(command.default_log_filter());
     match run(global, command, out) {

@@ -111,6 +111,13 @@ impl Output {
         }
     }
 
+    /// Suggests what to do next, in order, unless `--quiet` is given.
+    pub(crate) fn next(&self, steps: &[String]) {
+        if !steps.is_empty() {
+            self.note(format!(" next: {}", steps.join("\n then: ")));
+        }
+    }
+
     /// Prints a message only with `-v`.
     pub(crate) fn detail(&self, text: impl AsRef<str>) {
         if self.verbose > 0 {
@@ -200,18 +207,23 @@ impl Output {
 
 /// Formats a table. Numeric columns are right-aligned.
 pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
+    table_of(&headings, rows.into_iter().map(Vec::from))
+}
+
+/// Like [`table`], for columns that are chosen at run time.
+pub(crate) fn table_of(headings: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let mut table = Table::new();
-    table.load_style(TABLE_STYLE).set_header(headings);
+    table.load_style(TABLE_STYLE).set_header(headings.to_vec());
     if io::stdout().is_terminal() && table.width().is_some_and(|width| width >= MIN_TABLE_WIDTH) {
         table.set_content_arrangement(ContentArrangement::Dynamic);
     }
-    let mut numbers = [true; N];
+    let mut numbers = vec![true; headings.len()];
     for row in rows {
         for (cell, number) in row.iter().zip(&mut numbers) {
             *number &=
                 cell.starts_with(|c: char| c.is_ascii_digit()) && cell.chars().all(|c| c.is_ascii_digit() || " .%".contains(c));
         }
-        table.add_row(row.map(|cell| sanitize(&cell)));
+        table.add_row(row.iter().map(|cell| sanitize(cell)).collect::<Vec<_>>());
     }
     for (column, _) in table.column_iter_mut().zip(numbers).filter(|(_, number)| *number) {
         column.set_cell_alignment(CellAlignment::Right);

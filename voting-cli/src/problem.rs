@@ -42,6 +42,11 @@ const ADVICE: &[(&str, &str)] = &[
         "exception_not_on_roll",
         "put them on the roll, or create the election again with --except as the roll has them: by member number, or else by address",
     ),
+    (
+        "empty_roll",
+        "add them from a file, with `voting voters add ELECTION FILE`, or from the member list, with `voting voters fill`",
+    ),
+    ("invalid_words", "correct the text, and run the command again; `voting voters invite --help` describes it"),
     ("invalid_ticket", "run the command again, and give the second factor within ten minutes"),
     ("invalid_groups", "choose other columns with --group-by, or correct the file"),
     (

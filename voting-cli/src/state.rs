@@ -50,6 +50,14 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<bool> {
     Ok(files::write_new(path, bytes)?)
 }
 
+/// Writes a private file that the user has named. Replaces an existing one only with `force`.
+pub(crate) fn write_unless_exists(path: &Path, bytes: &[u8], force: bool) -> Result<()> {
+    if force {
+        return write(path, bytes);
+    }
+    if write_new(path, bytes)? { Ok(()) } else { Err(exists_error(path)) }
+}
+
 /// The error for a file that cannot be used.
 pub(crate) fn io_error(what: &'static str, path: &Path, error: &io::Error) -> CliError {
     StorageError::io(what, path, io::Error::new(error.kind(), error.to_string())).into()

@@ -350,7 +350,7 @@ fn completions_and_manual_pages_are_made() {
     for shell in ["bash", "zsh", "fish"] {
         assert!(person.run(&["completions", shell]).exits(0).stdout.contains("voting"));
     }
-    assert!(person.run(&["man"]).exits(0).stdout.contains(".TH voting"));
+    person.run(&["man"]).exits(0).says(".TH voting").says(".SS \"For organisers\"");
     let dir = person.path("man").display().to_string();
     person.run(&["man", "--dir", &dir]).exits(0);
     for page in ["voting.1", "voting-vote.1", "voting-elections-create.1"] {

@@ -188,6 +188,8 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
 
     announce("Unfrozen", &[&authority.keys], false);
     authority.send("Unfrozen", &["--dry-run"]).exits(0).says("is not frozen");
+    let by_position = ["voters", "send", "Unfrozen", &authority.keys, "--mail", authority.config.to_str().unwrap(), "--dry-run"];
+    authority.person.run(&by_position).exits(0).says("is not frozen");
     announce("Exact", &[&authority.keys], true);
     authority.send("Exact", &["--dry-run"]).exits(0).says("the roll is frozen, with exactly the keys");
 

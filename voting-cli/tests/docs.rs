@@ -3,6 +3,8 @@
 //! Hashes, keys, times, ledger positions and request ids differ between runs, so only their form is compared. `…` stands for the
 //! rest of a line or, on a line of its own, for any number of lines.
 
+mod command_line;
+
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -123,14 +125,17 @@ fn check_document(document: &str) {
 }
 
 fn check_on(machine: &Machine, document: &str) {
-    let text = read(document);
-    let typed = parse(&text);
+    let (typed, home) = (parse(&read(document)), tempfile::tempdir().unwrap());
+    compare(document, &typed, &run(&typed, machine, home.path()));
+}
+
+/// Compares what a document's commands have printed with what it says, or writes that down.
+fn compare(document: &str, typed: &[Example], actual: &[Vec<String>]) {
     assert!(!typed.is_empty(), "{document} has console blocks");
-    let actual = run(&typed, machine);
-    let pairs = || typed.iter().zip(&actual);
+    let pairs = || typed.iter().zip(actual);
     if std::env::var_os(REGENERATE).is_some() {
         let kept = pairs().map(|(typed, actual)| if fits(&typed.output, actual) { &typed.output } else { actual }).cloned();
-        std::fs::write(path_of(document), rewrite(&text, &typed, &kept.collect::<Vec<_>>())).unwrap();
+        std::fs::write(path_of(document), rewrite(&read(document), typed, &kept.collect::<Vec<_>>())).unwrap();
         return;
     }
     for (Example { line, command, output }, actual) in pairs() {
@@ -169,8 +174,7 @@ fn parse(text: &str) -> Vec<Example> {
 }
 
 /// Runs all commands in one shell, and returns their outputs without trailing blank lines.
-fn run(typed: &[Example], machine: &Machine) -> Vec<Vec<String>> {
-    let home = tempfile::tempdir().unwrap();
+fn run(typed: &[Example], machine: &Machine, home: &Path) -> Vec<Vec<String>> {
     let binary = assert_cmd::cargo::cargo_bin!("voting");
     let path = format!("{}:{}", binary.parent().unwrap().display(), std::env::var("PATH").unwrap());
     let mut script = machine.localize(machine.prelude);
@@ -178,8 +182,8 @@ fn run(typed: &[Example], machine: &Machine) -> Vec<Vec<String>> {
         script.push_str(&format!("{}\nprintf '%s%s\\n' '{END}' $?\n", machine.localize(command)));
     }
     let mut shell = Command::new("bash");
-    shell.env_clear().env("PATH", path).env("HOME", home.path()).env("VOTING_URL", &machine.url).current_dir(home.path());
-    let file = home.path().join("script");
+    shell.env_clear().env("PATH", path).env("HOME", home).env("VOTING_URL", &machine.url).current_dir(home);
+    let file = home.join("script");
     std::fs::write(&file, &script).unwrap();
     let output = shell.arg("-c").arg(format!("exec 2>&1; . {}", file.display())).stdin(Stdio::null()).output().unwrap();
     let output = machine.as_documented(&String::from_utf8(output.stdout).unwrap());

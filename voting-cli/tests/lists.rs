@@ -49,13 +49,16 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
 }
 
 #[test]
-fn links_are_printed_or_saved_as_text_for_a_spreadsheet() {
+fn links_and_the_roll_are_printed_or_saved_as_text_for_a_spreadsheet() {
     let server = Server::start("");
     let secretary = server.administrator("secretary@example.org");
     secretary.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
     let roll = "Member number,Name,Email,Address\n7,\"Lee, Zoë\",lee@example.org,\n8,=1+1,,1 High Street\n";
     secretary.with_stdin(roll, &["voters", "add", "Board", "-"]).exits(0);
-    secretary.line("elections publish Board").exits(0);
+    secretary.line("elections open Board").exits(3).says("announce it first: voting elections announce");
+    secretary.line("voters list Board --not-voted").exits(2).says("does not say who has voted");
+    secretary.line("elections publish Board").exits(0).says("is scheduled").says("voting voters links");
+    secretary.line("voters invite Board").exits(3).says("no mail server").says("/app/mail-server").says("voting voters links");
     secretary.line("elections open Board").exits(0);
 
     let listed = secretary.json(&["voters", "links", "Board"]);
@@ -80,4 +83,27 @@ fn links_are_printed_or_saved_as_text_for_a_spreadsheet() {
     }
     save(&[]).exits(2).says("exists already");
     save(&["--force"]).exits(0);
+
+    let labels = |options: &[&str]| -> Vec<String> {
+        let listed = secretary.json(&[&["voters", "list", "Board"], options].concat());
+        listed["voters"].as_array().unwrap().iter().map(|voter| voter["label"].as_str().unwrap().to_owned()).collect()
+    };
+    assert_eq!(labels(&["--voted"]), ["7"]);
+    assert_eq!(labels(&["--no-address", "--not-voted"]), ["8"]);
+    assert_eq!(labels(&["--not-invited", "--search", "lee"]), ["7"]);
+    secretary.run(&["voters", "list", "Board", "--csv", path.to_str().unwrap(), "--force"]).exits(0).says("wrote 2 voters");
+    let expected = [
+        "\u{feff}label,name,email,postal_address,language,weight,invitation,undeliverable,voted\r\n",
+        "8,'=1+1,,1 High Street,,1,no-address,,no\r\n",
+        "7,\"Lee, Zoë\",lee@example.org,,,1,not-sent,,yes\r\n",
+    ];
+    assert_eq!(std::fs::read_to_string(&path).unwrap(), expected.concat());
+
+    // More than one page.
+    secretary.line("elections create --title Large --open --candidate Ada --candidate Bob").exits(0);
+    let roll: String = (0..250).map(|number| format!("member{number}@example.org\n")).collect();
+    secretary.with_stdin(&roll, &["voters", "import", "Large", "-"]).exits(0);
+    let listed = secretary.json(&["voters", "list", "Large"]);
+    assert_eq!(listed["voters"].as_array().unwrap().len(), 250);
+    assert!(listed["voters"][0]["has_voted"].is_null(), "a draft does not tell");
 }

@@ -158,7 +158,7 @@ fn the_paper_part_is_told_apart_and_its_tellers_are_named() {
     secretary.line(create).exits(0).says("the paper ballot counts");
     let [keys, bundle, blt] = ["keys", "board.bundle", "board.blt"].map(|name| secretary.path(name).display().to_string());
     secretary.line(&format!("voters credentials --count 3 --out {keys}")).exits(0);
-    secretary.line(&format!("voters register {keys}/public.json --election Board")).exits(0);
+    secretary.line(&format!("voters register Board {keys}/public.json")).exits(0);
     secretary.line("elections publish Board").exits(0);
     secretary.line("elections open Board").exits(0);
     let vote = |voter: u8| Person::at(&server.url).line(&format!("vote Board --rank Ada --credential {keys}/{voter:04}.key"));

@@ -19,9 +19,9 @@ pub(super) fn with_options(advice: &Advice) -> String {
         Advice::AddUpAsScores => "count with --method score, which adds them up".into(),
         Advice::ChangeMethodOrFile => "choose another --method, or give a file with a column per candidate".into(),
         Advice::ChooseSheet(sheets) => format!("choose one with --sheet: {}", listed(sheets)),
-        Advice::ChooseContest(contests) if contests.is_empty() => "choose one with --contest".into(),
-        Advice::ChooseContest(contests) => format!("choose one with --contest: {}", listed(contests)),
-        Advice::ChooseOtherContest => "choose another question with --contest".into(),
+        Advice::ChooseContest(contests) if contests.is_empty() => "choose one with --question".into(),
+        Advice::ChooseContest(contests) => format!("choose one with --question: {}", listed(contests)),
+        Advice::ChooseOtherContest => "choose another question with --question".into(),
         Advice::NameCandidates => "list the candidates with --candidates".into(),
         Advice::NameCandidatesOrCorrect => "list the candidates with --candidates, or correct the file".into(),
         Advice::NameCandidatesOrRearrange => {
@@ -44,7 +44,7 @@ pub(super) fn with_options(advice: &Advice) -> String {
         }
         Advice::CountAsNoOpinion => "--unranked no-opinion leaves them out of its comparisons".into(),
         Advice::KeepWriteIns => "--write-ins keep lets them stand as a candidate".into(),
-        Advice::ChooseContestOrApproval => "choose one with --contest; if they are candidates, say --method approval".into(),
+        Advice::ChooseContestOrApproval => "choose one with --question; if they are candidates, say --method approval".into(),
         Advice::SayWhichIsFor(answers) if answers.len() == 1 => {
             "name it with --for, or give both answers with --candidates, starting with the one for the motion".into()
         }
@@ -147,7 +147,7 @@ mod tests {
         );
         let either = "say which: --candidate-columns 'Choice 1,Choice 2', or --rank-columns 'Choice 1,Choice 2'";
         assert_eq!(advice("Choice 1,Choice 2\n2,1\n1,2\n"), either);
-        assert_eq!(with_options(&Advice::ChooseContest(Vec::new())), "choose one with --contest");
+        assert_eq!(with_options(&Advice::ChooseContest(Vec::new())), "choose one with --question");
         let notes: Vec<_> = read("Ada,Bob,Cyd\n1,2,3\n-,1,2\n", Schulze).unwrap().file.notes.iter().map(note_text).collect();
         let note = "unranked candidates count as last on that ballot; --unranked no-opinion leaves them out of its comparisons";
         assert!(notes.iter().any(|text| text == note), "{notes:?}");

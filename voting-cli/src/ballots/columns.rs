@@ -26,7 +26,7 @@ pub(crate) struct Columns {
     #[arg(long, value_name = "SHEET")]
     sheet: Option<String>,
     /// The question to count, if the file contains several
-    #[arg(long, value_name = "QUESTION")]
+    #[arg(long = "question", alias = "contest", value_name = "QUESTION")]
     contest: Option<String>,
     /// Which of the numbers beside the candidates is the best [default: lowest, unless the file looks otherwise]
     #[arg(long, value_enum, value_name = "NUMBER")]

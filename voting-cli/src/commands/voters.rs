@@ -2,13 +2,19 @@
 
 mod add;
 mod credentials;
+mod edit;
+mod election_flag;
 mod fill;
 mod late;
 mod links;
+mod list;
+mod mail;
+mod outcome;
 mod remove;
 mod send;
 mod short_link;
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::Subcommand;
@@ -17,6 +23,8 @@ use voting_client::office::{Election, VoterList};
 use voting_gateway::api::VotersAdded;
 use voting_gateway::credentials::PublicList;
 
+use self::election_flag::ElectionFlag;
+use self::mail::Purpose;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::election::REVEALING_ROLL;
@@ -24,9 +32,9 @@ use crate::exit::{CliError, Result};
 use crate::lists::{print_findings, read_file};
 use crate::naming::managed;
 use crate::output::{fields, pluralize};
-use crate::state;
+use crate::{journey, state};
 
-/// Manage the roll of an election or a meeting.
+/// Put voters on the roll of an election or a meeting, list them, and invite and remind them.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -35,11 +43,17 @@ pub(crate) struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    List(list::ListArgs),
     Add(add::AddArgs),
     Fill(fill::FillArgs),
+    Edit(edit::EditArgs),
     Remove(remove::RemoveArgs),
     Late(late::LateArgs),
+    Invite(mail::InviteArgs),
+    Remind(mail::RemindArgs),
+    MailResult(mail::ResultArgs),
     Links(links::LinksArgs),
+    #[command(hide = true)]
     Import(ImportArgs),
     Credentials(credentials::CredentialsArgs),
     Register(RegisterArgs),
@@ -50,15 +64,20 @@ enum Command {
 
 /// Put pre-registered keys on an election's roll (organisers).
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = "\
+#[command(
+    override_usage = "voting voters register [OPTIONS] <ELECTION> <FILE>",
+    after_long_help = "\
 Examples:
-  voting voters register credentials/public.json --election \"Board 2026\"")]
+  voting voters register \"Board 2026\" credentials/public.json"
+)]
 struct RegisterArgs {
-    /// The list that `voting voters credentials` wrote
-    file: PathBuf,
     /// The election: its title, its id, or a prefix of either
-    #[arg(long, short, value_name = "ELECTION")]
-    election: String,
+    election: OsString,
+    /// The list that `voting voters credentials` wrote
+    #[arg(required_unless_present = "election_flag", conflicts_with = "election_flag")]
+    file: Option<PathBuf>,
+    #[command(flatten)]
+    flag: ElectionFlag,
 }
 
 /// Freeze an election's roll, so that only the voters certified so far can vote (organisers).
@@ -75,25 +94,35 @@ struct FreezeArgs {
     consent: Consent,
 }
 
-/// Add the voters in a file to an election's roll; `voting voters add` does the same and offers a preview.
+/// The earlier name of `voting voters add`, which also offers a preview.
 ///
 /// Either all lines are accepted or none. Nobody is added twice, so importing a file again is harmless. Accounts need not exist
 /// yet. The roll is fixed when the election is announced.
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = "\
+#[command(
+    override_usage = "voting voters import [OPTIONS] <ELECTION> <FILE>",
+    after_long_help = "\
 Examples:
-  voting voters import voters.csv --election \"Board 2026\"
-  printf 'email,name\\nada@example.com,Ada\\n' | voting voters import - --election 3f9a")]
+  voting voters import \"Board 2026\" voters.csv
+  printf 'email,name\\nada@example.com,Ada\\n' | voting voters import - --election 3f9a"
+)]
 struct ImportArgs {
-    /// The file, or `-` for standard input
-    file: PathBuf,
     /// The election: its title, its id, or a prefix of either
-    #[arg(long, short, value_name = "ELECTION")]
-    election: String,
+    election: OsString,
+    /// The file, or `-` for standard input
+    #[arg(required_unless_present = "election_flag", conflicts_with = "election_flag")]
+    file: Option<PathBuf>,
+    #[command(flatten)]
+    flag: ElectionFlag,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
+        Command::List(args) => list::run(args, context).await,
+        Command::Edit(args) => edit::run(args, context).await,
+        Command::Invite(args) => mail::run(&args.mail, Purpose::Invitation, context).await,
+        Command::Remind(args) => mail::run(&args.mail, Purpose::Reminder, context).await,
+        Command::MailResult(args) => mail::run(&args.mail, Purpose::Result, context).await,
         Command::Add(args) => add::run(args, context).await,
         Command::Fill(args) => fill::run(args, context).await,
         Command::Remove(args) => remove::run(args, context).await,
@@ -124,12 +153,13 @@ async fn freeze(args: &FreezeArgs, context: &Context) -> Result<()> {
 }
 
 async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
-    let bytes = std::fs::read(&args.file).map_err(|error| state::io_error("read", &args.file, &error))?;
+    let (election, file) = args.flag.election_and_path(&args.election, args.file.as_deref());
+    let bytes = std::fs::read(&file).map_err(|error| state::io_error("read", &file, &error))?;
     let list: PublicList = serde_json::from_slice(&bytes).map_err(|error| {
-        let what = format!("{} is not a list of credentials: {error}", args.file.display());
+        let what = format!("{} is not a list of credentials: {error}", file.display());
         CliError::usage(what, "give the public.json that `voting voters credentials` wrote")
     })?;
-    let election = managed(&context.client()?, &args.election).await?;
+    let election = managed(&context.client()?, &election).await?;
     let keys = list.into_keys();
     let earlier = election.show().await?.election.full.certified;
     let bar = context.out.progress(keys.len() as u64, "registering keys {bar:40} {pos} of {len}");
@@ -149,11 +179,12 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
 }
 
 async fn import(args: ImportArgs, context: &Context) -> Result<()> {
-    let list = VoterList::csv(read_file(&args.file)?);
-    let election = managed(&context.client()?, &args.election).await?;
+    let (election, file) = args.flag.election_and_path(&args.election, args.file.as_deref());
+    let list = VoterList::csv(read_file(&file)?);
+    let election = managed(&context.client()?, &election).await?;
     print_notes(&election, &list, context).await?;
     print_added(&election.enrol_from_file(list).await?, context)?;
-    warn_of_weights(&election, context).await;
+    follow_up(&election, context).await;
     Ok(())
 }
 
@@ -168,11 +199,14 @@ async fn print_notes(election: &Election, list: &VoterList, context: &Context) -
     Ok(())
 }
 
-/// Warns if the roll's weights may reveal sealed votes. A failure is ignored, because publishing warns again.
-async fn warn_of_weights(election: &Election, context: &Context) {
-    if election.show().await.is_ok_and(|shown| shown.election.full.weights_may_reveal == Some(true)) {
+/// Warns if the roll's weights may reveal sealed votes, and names the next step. A failure is ignored, because announcing warns
+/// again.
+async fn follow_up(election: &Election, context: &Context) {
+    let Ok(shown) = election.show().await else { return };
+    if shown.election.full.weights_may_reveal == Some(true) {
         context.out.warn(REVEALING_ROLL);
     }
+    journey::lead_on(election, &shown.election, &context.out).await;
 }
 
 /// Prints the outcome of an upload.

@@ -5,7 +5,7 @@
   voting login --email admin@example.com <<<adminpass
   voting elections create --title 'Board 2030' --candidate Ada --candidate Bob --open
   voting voters add 'Board 2030' - <<<admin@example.com
-  voting elections publish 'Board 2030'
+  voting elections announce 'Board 2030'
   voting elections open 'Board 2030'
   voting vote 'Board 2030' --choice Ada
   voting elections close 'Board 2030'

@@ -32,7 +32,7 @@ const IN_FILE: [&str; 9] = ["opens", "closes", "timing", "revote", "results", "o
 /// instead, name them with --trustee, or reuse those of an earlier election with --key-of. If the office has trustees of its own,
 /// they are the default. With --open the office can read the ballots.
 ///
-/// Next steps: `voters add`, `elections publish`, `elections open`.
+/// Next steps: `voters add`, `elections announce`, `elections open`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -146,6 +146,6 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
         } else {
             String::new()
         };
-        format!("{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections publish {id}\n  voting elections open {id}\n")
+        format!("{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections announce {id}\n  voting elections open {id}\n")
     })
 }

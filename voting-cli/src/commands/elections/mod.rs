@@ -54,9 +54,10 @@ enum Command {
     /// waiting for, and how to go on.
     #[command(after_long_help = "\
 Examples:
-  voting elections publish \"Board 2026\"
-  voting elections publish Shed --wait 600     while the trustees are at their screens")]
-    Publish(PublishArgs),
+  voting elections announce \"Board 2026\"
+  voting elections announce Shed --wait 600     while the trustees are at their screens")]
+    #[command(alias = "publish")]
+    Announce(AnnounceArgs),
     /// Continue the key ceremony without the trustees that it waits for (organisers)
     ///
     /// They take no part in the election from then on. Enough trustees must be left to decrypt.
@@ -127,7 +128,7 @@ struct ElectionArg {
 }
 
 #[derive(Debug, clap::Args)]
-struct PublishArgs {
+struct AnnounceArgs {
     #[command(flatten)]
     step: StepArgs,
     #[command(flatten)]
@@ -178,7 +179,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Files(args) => files::run(&client, context, &args).await,
         Command::Create(args) => create::run(&client, context, *args).await,
         Command::Practise(args) => practise::run(&client, context, &args).await,
-        Command::Publish(PublishArgs { step, patience }) => steps::take(&client, context, &step, Step::Publish(patience)).await,
+        Command::Announce(AnnounceArgs { step, patience }) => steps::take(&client, context, &step, Step::Announce(patience)).await,
         Command::LeaveOut(args) => steps::leave_out(&client, context, &args).await,
         Command::Open(args) => steps::take(&client, context, &args, Step::Open).await,
         Command::Close(CloseArgs { step, patience, hold_result, hold_revealing }) => {

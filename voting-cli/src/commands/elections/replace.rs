@@ -50,7 +50,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     (request.reason, request.stop, request.new_links) = (args.reason, Some(args.stop), Some(args.new_links));
     let draft = handle.replace(&request).await?.show().await?.election;
     let (id, text) = (draft.id, describe(&draft, draft.full.units.scale(), &context.out)?);
-    let next = format!("Edit it at {}/app/admin/{id}\nThen announce it: voting elections publish {id}", client.address());
+    let next = format!("Edit it at {}/app/admin/{id}\nThen announce it: voting elections announce {id}", client.address());
     context.out.result(&draft.full, || format!("{text}\n{next}"))?;
     for note in draft.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
         context.out.warn(note.message());

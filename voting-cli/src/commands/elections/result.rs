@@ -8,6 +8,7 @@ use voting_gateway::api::{AwaitedPaper, ParsedElection, RestoreModel};
 use super::{ElectionArg, run_off};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::journey;
 use crate::naming::readable;
 use crate::output::Format;
 
@@ -31,12 +32,12 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     };
     context.out.result(&Shown { result: &result, restores: &election.full.restores }, || text)?;
     let has_unfilled = |contest: &ContestResult| contest.options.iter().map(|option| option.seats).sum::<u16>() < contest.seats;
-    if election.full.managed
-        && election.full.meeting.is_none()
-        && election.phase == Phase::Published
-        && result.contests.iter().any(has_unfilled)
-    {
-        run_off::mention(&client.office().election(id), context).await;
+    if election.full.managed && election.full.meeting.is_none() && election.phase == Phase::Published {
+        let handle = client.office().election(id);
+        if result.contests.iter().any(has_unfilled) {
+            run_off::mention(&handle, context).await;
+        }
+        journey::wind_up(&handle, &context.out).await;
     }
     Ok(())
 }

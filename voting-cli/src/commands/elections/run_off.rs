@@ -114,7 +114,7 @@ fn describe_offer(offer: &RunOffOffer, contests: &[Contest]) -> String {
 fn next_steps(run_off: &ParsedElection) -> String {
     let id = run_off.id;
     match run_off.phase {
-        Phase::Draft => format!("\nNext:\n  voting elections publish {id}\n  voting elections open {id}\n"),
+        Phase::Draft => format!("\nNext:\n  voting elections announce {id}\n  voting elections open {id}\n"),
         _ => String::new(),
     }
 }

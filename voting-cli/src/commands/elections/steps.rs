@@ -7,7 +7,7 @@ use voting_client::ShownElection;
 use voting_client::office::{DEFAULT_PATIENCE, Election, WaitsFor};
 use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, NO_START, ParsedElection, ReplacementNote};
+use voting_gateway::api::{AwaitedPaper, ElectionNews, NO_END, ParsedElection, ReplacementNote};
 
 use super::ElectionArg;
 use crate::client::Client;
@@ -16,6 +16,7 @@ use crate::context::Context;
 use crate::disclosure::revealed;
 use crate::election::REVEALING_ROLL;
 use crate::exit::Result;
+use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
 use crate::output::sanitize;
@@ -40,7 +41,7 @@ pub(super) struct Patience {
 /// A step that an organiser takes.
 #[derive(Debug)]
 pub(super) enum Step {
-    Publish(Patience),
+    Announce(Patience),
     Open,
     Close { hold_result: bool, hold_revealing: bool, patience: Patience },
     PublishResult,
@@ -88,7 +89,7 @@ impl Step {
                 return Ok((cancelled, None));
             }
             Self::PublishResult => return Ok((election.publish_result().await?.election, None)),
-            Self::Publish(patience) => match patient(patience).publish_from(current.await?).await? {
+            Self::Announce(patience) => match patient(patience).publish_from(current.await?).await? {
                 stalled if stalled.waits_for.is_some() && was_ready => return Ok((election.publish_now().await?.election, None)),
                 progress => progress,
             },
@@ -109,10 +110,20 @@ impl Step {
         Ok((progress.shown.election, progress.waits_for))
     }
 
+    /// Returns the first phase in which the step can be taken.
+    const fn earliest_phase(&self) -> Phase {
+        match self {
+            Self::Announce(_) | Self::Cancel { .. } => Phase::Draft,
+            Self::Open | Self::Prolong { .. } => Phase::Scheduled,
+            Self::Close { .. } => Phase::Open,
+            Self::PublishResult => Phase::Tallied,
+        }
+    }
+
     /// Returns the prompt, or `None` if the server would refuse or ignore the step in this phase.
     const fn question(&self, phase: Phase, voters: Option<u64>) -> Option<Prompt> {
         let (warning, ask, ends_now) = match (self, phase) {
-            (Self::Publish(_), Phase::Draft | Phase::Ready) if !matches!(voters, Some(0)) => {
+            (Self::Announce(_), Phase::Draft | Phase::Ready) if !matches!(voters, Some(0)) => {
                 ("Once it is announced, its text and its roll can no longer be changed.", "Announce it", false)
             }
             (Self::Open, Phase::Scheduled) => ("Once it is open, it can only be closed or cancelled.", "Open it", false),
@@ -136,19 +147,19 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     let handle = managed(client, &args.which.election).await?;
     let id = handle.id();
     // A script gets no prompt, but its log should still show these warnings.
-    let may_reveal = matches!(step, Step::Publish(_) | Step::PublishResult | Step::Close { hold_result: false, .. });
+    let may_reveal = matches!(step, Step::Announce(_) | Step::PublishResult | Step::Close { hold_result: false, .. });
     let asks = args.consent.needs_prompt(&context.out);
     let before = if asks || may_reveal { Some(handle.show().await?) } else { None };
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| may_reveal) {
         match revealed(election) {
-            _ if matches!(step, Step::Publish(_)) && election.full.weights_may_reveal == Some(true) => {
+            _ if matches!(step, Step::Announce(_)) && election.full.weights_may_reveal == Some(true) => {
                 context.out.warn(REVEALING_ROLL)
             }
             reasons if !asks && !reasons.is_empty() => context.out.warn(reasons.trim_start()),
             _ => {}
         }
     }
-    if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Publish(_))) {
+    if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Announce(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
         super::show::note_single_votes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
@@ -167,9 +178,14 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             )?;
         }
     }
-    let (announces, closes) = (matches!(step, Step::Publish(_)), matches!(step, Step::Close { .. }));
+    let (announces, closes) = (matches!(step, Step::Announce(_)), matches!(step, Step::Close { .. }));
     let announces_proxies = announces && before.as_ref().is_some_and(|draft| draft.election.full.proxies.is_some());
-    let (election, waits_for) = step.take(context, handle.clone(), before, asks).await?;
+    let prolongs = matches!(step, Step::Prolong { .. });
+    let earliest = step.earliest_phase();
+    let (election, waits_for) = match step.take(context, handle.clone(), before, asks).await {
+        Ok(taken) => taken,
+        Err(error) => return Err(journey::explain(error, &handle, earliest).await),
+    };
     if announces_proxies {
         handle.proxies_full().await?.warnings.iter().for_each(|warning| context.out.warn(sanitize(&warning.message)));
     }
@@ -182,12 +198,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             .out
             .warn(format!("a cancelled election has no result and no minutes. To hold it again: voting elections replace {id}"));
     }
-    if announces && election.phase == Phase::Scheduled && election.opens_at == NO_START {
-        context.out.note(format!("it is announced, and voting begins when you open it: voting elections open {id}"));
-    }
     if let Some(awaited) = waits_for {
         let next = match awaited {
-            WaitsFor::Ceremony { .. } => format!("when it is over, announce the election: voting elections publish {id}"),
+            WaitsFor::Ceremony { .. } => format!("when it is over, announce the election: voting elections announce {id}"),
             WaitsFor::TooFewBallots { .. } => format!("cancel it: voting elections cancel {id} --reason TEXT"),
             WaitsFor::Paper(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),
             WaitsFor::Paper(AwaitedPaper::Figures) => format!("see which figures are missing: voting paper status {id}"),
@@ -197,11 +210,13 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             _ => format!("then publish the result: voting elections close {id}"),
         };
         context.out.note(format!("{awaited}\n next: {next}"));
+    } else if !prolongs {
+        journey::lead_on(&handle, &election, &context.out).await;
     }
     Ok(())
 }
 
-/// Deletes an election that was never published.
+/// Deletes an election that was never announced.
 pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) -> Result<()> {
     let handle = managed(client, &args.which.election).await?;
     let id = handle.id();
@@ -237,7 +252,7 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
     })
 }
 
-/// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
+/// Returns the size of the roll. Before the announcement only the gateway knows it, not the ledger.
 async fn roll_size(handle: &Election, election: &ParsedElection) -> Result<Option<u64>> {
     if !matches!(election.phase, Phase::Draft | Phase::Ready) {
         return Ok(Some(election.full.roll_size));

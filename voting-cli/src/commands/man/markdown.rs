@@ -5,16 +5,21 @@ use std::fmt::Write as _;
 use clap::builder::{PossibleValue, StyledStr};
 use clap::{Arg, Command};
 
-/// Returns the global options and conventions, an index, and a section for each command.
+use crate::help::groups;
+
+/// Returns the global options and conventions, an index by reader, and a section for each command.
 pub(super) fn reference(mut cli: Command) -> String {
     cli.build();
     let mut page = format!("## Options and conventions\n\n{}", options(cli.get_arguments()));
     page += &help_text(cli.get_after_long_help());
-    page += "## Commands\n\n| command | purpose |\n|---|---|\n";
-    for command in subcommands(&cli) {
-        let _ = writeln!(page, "| [`{0}`](#voting-{0}) | {1} |", command.get_name(), cell(command.get_about()));
+    page += "## Commands\n\n";
+    for (heading, commands) in groups(&cli) {
+        let _ = writeln!(page, "### {heading}\n\n| command | purpose |\n|---|---|");
+        for command in commands {
+            let _ = writeln!(page, "| [`{0}`](#voting-{0}) | {1} |", command.get_name(), cell(command.get_about()));
+        }
+        page.push('\n');
     }
-    page.push('\n');
     for command in subcommands(&cli) {
         section(&mut page, &cli, command, "##");
     }

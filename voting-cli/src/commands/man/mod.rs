@@ -1,5 +1,6 @@
 //! `voting man`: manual pages, made from the same descriptions as `--help`.
 
+mod front_page;
 mod markdown;
 
 use std::path::{Path, PathBuf};
@@ -30,14 +31,11 @@ pub(crate) fn run(args: Args, cli: clap::Command, context: &Context) -> Result<(
     if args.markdown {
         return context.out.raw(markdown::reference(cli).as_bytes());
     }
-    let Some(dir) = args.dir else {
-        let mut page = Vec::new();
-        let rendered = clap_mangen::Man::new(cli).render(&mut page);
-        rendered.map_err(|error| state::io_error("write", Path::new("voting.1"), &error))?;
-        return context.out.raw(&page);
-    };
+    let front_page = front_page::render(&cli).map_err(|error| state::io_error("write", Path::new("voting.1"), &error))?;
+    let Some(dir) = args.dir else { return context.out.raw(&front_page) };
     std::fs::create_dir_all(&dir).map_err(|error| state::io_error("create", &dir, &error))?;
-    clap_mangen::generate_to(cli, &dir).map_err(|error| state::io_error("write to", &dir, &error))?;
+    let written = clap_mangen::generate_to(cli, &dir).and_then(|()| std::fs::write(dir.join("voting.1"), front_page));
+    written.map_err(|error| state::io_error("write to", &dir, &error))?;
     context.out.result(&json!({ "dir": dir }), || {
         format!("the pages are in {}; read them with: man -l {}/voting.1", dir.display(), dir.display())
     })

@@ -16,7 +16,7 @@ use crate::output::{pluralize, table};
 /// Mail the notice or the results to all members, or show what has been mailed (organisers).
 ///
 /// The server sends the mails in the background, each in the member's language. Every run with --notice or --results starts another
-/// mailing.
+/// mailing. `voting voters invite` and `voting voters mail-result` send the same, but write to nobody twice.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

@@ -53,11 +53,11 @@ pub(super) struct AskArgs {
     /// Only put the question on the agenda
     #[arg(long)]
     later: bool,
-    /// Open it now for members who cannot come, and call it in the meeting with open-vote
-    #[arg(long, conflicts_with = "later")]
-    ahead: bool,
+    /// Open it now for early voting by members who cannot come, and call it in the meeting with open-vote
+    #[arg(long, alias = "ahead", conflicts_with = "later")]
+    early: bool,
     /// Put the question in the place of this vote on the agenda: its number, its title, its id, or a prefix of either
-    #[arg(long, value_name = "VOTE", conflicts_with = "ahead")]
+    #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
 }
 
@@ -68,15 +68,15 @@ pub(super) struct AskArgs {
 #[command(after_long_help = "\
 Examples:
   voting meetings open-vote \"Annual Meeting\" Chair
-  voting meetings open-vote \"Annual Meeting\" 2 --ahead")]
+  voting meetings open-vote \"Annual Meeting\" 2 --early")]
 pub(super) struct OpenArgs {
     #[command(flatten)]
     which: MeetingArg,
     /// The vote: its number, its title, its id, or a prefix of either
     vote: String,
-    /// Only open it for members who cannot come
-    #[arg(long)]
-    ahead: bool,
+    /// Only open it for early voting, by members who cannot come
+    #[arg(long, alias = "ahead")]
+    early: bool,
 }
 
 /// Close a vote, count it and publish the result (organisers).
@@ -184,7 +184,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     new.secret = if args.by_name { Some(false) } else { election.secrecy.map(|secrecy| secrecy != SecrecyRule::Open) };
     new.paper = election.paper;
     new.revote = args.revote.map(|choice| RevoteRule::from(choice).into()).or(election.revote);
-    new.when = args.later.then_some(VoteTime::Later).or(args.ahead.then_some(VoteTime::Ahead));
+    new.when = args.later.then_some(VoteTime::Later).or(args.early.then_some(VoteTime::Ahead));
     if args.for_against {
         if new.sole_candidate().is_none() {
             return Err(CliError::usage("--for-against needs one candidate who stands alone for one seat", "leave it out"));
@@ -232,7 +232,7 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
     let vote = meeting.vote(find_vote_or_warn(&meeting.show_full().await?, &args.vote, &context.out)?);
-    print(&client, &meeting, &if args.ahead { vote.open_ahead_full().await? } else { vote.open_full().await? }, context).await
+    print(&client, &meeting, &if args.early { vote.open_ahead_full().await? } else { vote.open_full().await? }, context).await
 }
 
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {

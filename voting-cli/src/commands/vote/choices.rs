@@ -40,7 +40,11 @@ pub(super) fn choices(
         (Some((form, _)), [(first, _), (second, _), ..]) => {
             return Err(CliError::usage(
                 format!("your ballot has {} questions, so {} is not clear", questions.len(), vote_option(form)),
-                format!("say which question: --contest {}:NAME --contest {}:NAME, and --blank for the rest", first + 1, second + 1),
+                format!(
+                    "say which question: --question {}:NAME --question {}:NAME, and --blank for the rest",
+                    first + 1,
+                    second + 1
+                ),
             ));
         }
         _ => {}
@@ -186,7 +190,7 @@ pub(super) fn no_choice(questions: &[OwnQuestion], order_seed: Digest) -> CliErr
             let names: Vec<_> = names.chain(contest.thresholds.is_motion().then_some(ABSTAIN)).collect();
             format!("{}, of: {}", vote_option(contest.method.form()), names.join(", "))
         }
-        _ => "--contest N:NAME for each question".to_owned(),
+        _ => "--question N:NAME for each question".to_owned(),
     };
     CliError::usage("no choice is given", format!("say what you vote for: {how}; or --blank"))
 }
@@ -269,13 +273,13 @@ mod tests {
     fn several_contests_need_numbers() {
         let mut contests = definition(1, &["Ada", "Bob"]).contests;
         contests.extend(definition(2, &["Yes", "No"]).contests);
-        let both = marks(&contests, &["--contest", "2:no", "--contest", "1:Ada"]).unwrap().unwrap();
+        let both = marks(&contests, &["--question", "2:no", "--question", "1:Ada"]).unwrap().unwrap();
         assert_eq!(both, [Selection::Marks(vec![0]), Selection::Marks(vec![1])]);
-        let rest = marks(&contests, &["--contest", "2:no", "--blank"]).unwrap().unwrap();
+        let rest = marks(&contests, &["--question", "2:no", "--blank"]).unwrap().unwrap();
         assert_eq!(rest, [Selection::Blank, Selection::Marks(vec![1])]);
         assert!(marks(&contests, &["--choice", "Ada"]).unwrap_err().what.contains("2 questions"));
-        assert!(marks(&contests, &["--contest", "1:Ada"]).unwrap_err().what.contains("question 2"));
-        assert!(marks(&contests, &["--contest", "3:Ada", "--blank"]).unwrap_err().what.contains("no question 3"));
+        assert!(marks(&contests, &["--question", "1:Ada"]).unwrap_err().what.contains("question 2"));
+        assert!(marks(&contests, &["--question", "3:Ada", "--blank"]).unwrap_err().what.contains("no question 3"));
         assert!(
             parse_contest_choice("0:Ada").is_err() && parse_contest_choice("Ada").is_err() && parse_contest_choice("1:").is_err()
         );

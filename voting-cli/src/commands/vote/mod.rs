@@ -61,8 +61,8 @@ Examples:
   voting vote Council --rank Ada --rank Cyd                 where options are ranked, the best first
   voting vote Logo --score Owl=5 --score Fox=2              where options are scored; those left out get 0
   voting vote \"Amend section 5\" --choice Abstain          a motion: For, Against or Abstain
-  voting vote Assembly --contest 1:Ada --contest 2:Yes      several questions
-  voting vote Assembly --contest 1:Ada --blank              the rest left blank
+  voting vote Assembly --question 1:Ada --question 2:Yes    several questions
+  voting vote Assembly --question 1:Ada --blank             the rest left blank
   voting vote Shed --choice Yes --test-seal 1               sealed ballots: test one seal, then vote
   voting vote \"Board 2026\" --choice Ada --credential 0017.key     with a key that was handed out
   voting vote 'https://vote.example.org/vote/3f9a…#…' --choice Ada  with the link from a mail, without an account
@@ -93,7 +93,8 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAME_OR_NUMBER=SCORE", conflicts_with_all = ["choice", "rank"])]
     score: Vec<String>,
     /// With several questions: mark, rank (best first) or score (NAME=SCORE) an option of question N, counted from 1
-    #[arg(long, value_name = "N:NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score"], value_parser = parse_contest_choice)]
+    #[arg(long = "question", alias = "contest")]
+    #[arg(value_name = "N:NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score"], value_parser = parse_contest_choice)]
     contest: Vec<(usize, String)>,
     /// Leave all questions without a choice blank
     #[arg(long)]

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use voting_gateway::api::{FactCorrection, ImportProgress, ListReview};
 
-use super::{print_added, print_notes, read_file, warn_of_weights};
+use super::{follow_up, print_added, print_notes, read_file};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::lists::{ListArgs, describe_finding};
@@ -76,7 +76,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
         error => error,
     })?;
     print_added(&added, context)?;
-    warn_of_weights(&election, context).await;
+    follow_up(&election, context).await;
     Ok(())
 }
 

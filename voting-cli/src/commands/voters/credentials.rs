@@ -92,7 +92,7 @@ impl From<CredentialError> for CliError {
             CredentialError::NotVoting { .. } => {
                 (Exit::Refused, "send the keys once the election is announced, and before it closes")
             }
-            CredentialError::VoteOfMeeting(_) => (Exit::Usage, "name the meeting with --election"),
+            CredentialError::VoteOfMeeting(_) => (Exit::Usage, "name the meeting instead of its vote"),
             CredentialError::NotRegistered { .. } => (Exit::Refused, "use the folder whose keys were registered for this election"),
             CredentialError::OtherVoters { .. } => {
                 (Exit::Verification, "nothing was sent; ask the office who the others are, and add --accept-roll if they may vote")

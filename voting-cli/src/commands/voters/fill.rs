@@ -2,7 +2,7 @@
 
 use voting_gateway::api::{MemberGroup, RollFilled, RollSource};
 
-use super::warn_of_weights;
+use super::follow_up;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::managed;
@@ -64,7 +64,7 @@ pub(super) async fn run(args: FillArgs, context: &Context) -> Result<()> {
         context.out.warn(format!("{} with a pre-registered key cannot be copied", pluralize(filled.skipped, "voter", "voters")));
     }
     if !args.dry_run {
-        warn_of_weights(&election, context).await;
+        follow_up(&election, context).await;
     }
     Ok(())
 }

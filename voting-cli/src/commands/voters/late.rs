@@ -1,4 +1,4 @@
-//! `voting voters late`: adds voters after the election was published.
+//! `voting voters late`: adds voters after the election was announced.
 
 use std::path::PathBuf;
 

@@ -1,11 +1,13 @@
 //! `voting voters links`: the voters' personal links, for an organiser who hands them out.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
-use voting_client::office::Invitation;
+use voting_client::office::{Election, Invitation};
 use voting_gateway::credentials::links_csv;
 
+use super::list::invitations_unknown;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::managed;
@@ -20,10 +22,14 @@ use crate::state;
 #[command(after_long_help = "\
 Examples:
   voting voters links \"Board 2026\"
-  voting voters links \"Board 2026\" --csv links.csv")]
+  voting voters links \"Board 2026\" --csv links.csv
+  voting voters links \"Board 2026\" --not-invited --csv letters.csv")]
 pub(super) struct LinksArgs {
     /// The election or meeting: its title, its id, or a prefix of either
     election: String,
+    /// Only those whom no invitation has reached, such as voters without an email address
+    #[arg(long)]
+    not_invited: bool,
     /// Write the links, with postal addresses and access codes, to a CSV file that only you can read
     #[arg(long, value_name = "FILE")]
     csv: Option<PathBuf>,
@@ -35,13 +41,20 @@ pub(super) struct LinksArgs {
 pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
     let election = managed(&context.client()?, &args.election).await?;
     let mut invitations = election.invitations().await?;
+    let has_links = !invitations.is_empty();
+    if args.not_invited {
+        let labels = not_invited(&election).await?;
+        invitations.retain(|invitation| labels.contains(&invitation.label));
+    }
     invitations.sort_by(|one, other| one.name.cmp(&other.name).then_with(|| one.label.cmp(&other.label)));
     // A gateway without a public URL gives only the path.
     for invitation in invitations.iter_mut().filter(|invitation| invitation.link.starts_with('/')) {
         invitation.link.insert_str(0, election.client().address());
     }
-    if invitations.is_empty() {
+    if !has_links {
         context.out.warn("nobody has a link: the roll is empty, or all its keys were generated offline");
+    } else if invitations.is_empty() {
+        context.out.note("the invitation has reached everybody");
     } else {
         context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
     }
@@ -51,13 +64,19 @@ pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
     }
 }
 
-fn save(invitations: &[Invitation], path: &Path, force: bool, context: &Context) -> Result<()> {
-    let csv = links_csv(invitations);
-    if force {
-        state::write(path, csv.as_bytes())?;
-    } else if !state::write_new(path, csv.as_bytes())? {
-        return Err(state::exists_error(path));
+/// Returns the labels of the voters whom no invitation has reached.
+async fn not_invited(election: &Election) -> Result<HashSet<String>> {
+    let mut labels = HashSet::new();
+    for voter in election.voters(None).await? {
+        if voter.invitation.ok_or_else(invitations_unknown)?.is_missing() {
+            labels.insert(voter.label);
+        }
     }
+    Ok(labels)
+}
+
+fn save(invitations: &[Invitation], path: &Path, force: bool, context: &Context) -> Result<()> {
+    state::write_unless_exists(path, links_csv(invitations).as_bytes(), force)?;
     let (file, count) = (path.display().to_string(), invitations.len() as u64);
     context
         .out

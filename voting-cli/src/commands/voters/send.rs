@@ -1,5 +1,6 @@
 //! `voting voters send`: emails each voter a link with their key, from the machine that generated the keys.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
@@ -10,6 +11,7 @@ use voting_gateway::credentials::{
 use voting_gateway::mail::{CustomTemplate, MailAccountSettings, Post, Recipient};
 
 use super::credentials::list_error;
+use super::election_flag::ElectionFlag;
 use super::read_file;
 use crate::consent::Consent;
 use crate::context::Context;
@@ -29,11 +31,13 @@ use crate::state;
 /// The command first verifies the election's ledger. It sends nothing unless the roll has exactly the folder's keys, and warns if
 /// the roll is not frozen.
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = "\
+#[command(
+    override_usage = "voting voters send [OPTIONS] --mail <FILE> <ELECTION> <FOLDER>",
+    after_long_help = "\
 Examples:
-  voting voters send credentials --election \"Board 2026\" --mail mail.toml --dry-run
-  voting voters send credentials --election \"Board 2026\" --mail mail.toml --letters letters.csv
-  voting voters send credentials --election \"Board 2026\" --mail mail.toml --reminder
+  voting voters send \"Board 2026\" credentials --mail mail.toml --dry-run
+  voting voters send \"Board 2026\" credentials --mail mail.toml --letters letters.csv
+  voting voters send \"Board 2026\" credentials --mail mail.toml --reminder
 
 mail.toml has what the configuration of `voting serve` has as well:
   public_url = \"https://vote.example.org\"        where the links lead
@@ -44,13 +48,16 @@ mail.toml has what the configuration of `voting serve` has as well:
   password_file = \"mail.password\"
 
 A text of your own has its subject on the first line, and {link} somewhere; {name}, {title}, {organiser}, {opens} and {closes} are filled in as
-well.")]
+well."
+)]
 pub(super) struct SendArgs {
-    /// The folder that `voting voters credentials` made
-    folder: PathBuf,
     /// The election or meeting: its title, its id, or a prefix of either
-    #[arg(long, short, value_name = "ELECTION")]
-    election: String,
+    election: OsString,
+    /// The folder that `voting voters credentials` made
+    #[arg(required_unless_present = "election_flag", conflicts_with = "election_flag")]
+    folder: Option<PathBuf>,
+    #[command(flatten)]
+    flag: ElectionFlag,
     /// The settings: `public_url`, and the section `[mail]`
     #[arg(long, value_name = "FILE")]
     mail: PathBuf,
@@ -85,13 +92,14 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let MailingSettings { public_url, mail } = MailingSettings::load(&args.mail, &overrides).map_err(invalid_config)?;
     let account = MailAccountSettings::load(&args.mail, &overrides).map_err(invalid_config)?;
     let post = Post::by_account(&mail, &account, public_url.clone()).map_err(|error| invalid_config(format!("mail: {error}")))?;
-    let folder = CredentialFolder::open(&args.folder)?;
-    let recipients = read_recipients(&args, &folder)?;
+    let (election, dir) = args.flag.election_and_path(&args.election, args.folder.as_deref());
+    let folder = CredentialFolder::open(&dir)?;
+    let recipients = read_recipients(&args, &dir, &folder)?;
     let message = Message { is_reminder: args.reminder, text: args.text.as_deref().map(read_words).transpose()? };
 
     // Check the election at the server that the links point to.
     let client = context.client_at(&public_url)?;
-    let shown = client.election(resolve(&client, &args.election).await?).await?;
+    let shown = client.election(resolve(&client, &election).await?).await?;
     let mut mailing = Mailing::prepare(&folder, recipients, &client, &shown, post, message)?;
     mailing.fetch_organisation().await;
     mailing.fetch_notice().await?;
@@ -176,10 +184,10 @@ fn without_address(to: &Recipient, args: &SendArgs, folder: &CredentialFolder) -
     Unreached::new(to, format!("has no mail address: {instead}"))
 }
 
-fn read_recipients(args: &SendArgs, folder: &CredentialFolder) -> Result<Vec<Recipient>> {
-    let path = args.to.clone().unwrap_or_else(|| args.folder.join(VOTERS_FILE));
+fn read_recipients(args: &SendArgs, dir: &Path, folder: &CredentialFolder) -> Result<Vec<Recipient>> {
+    let path = args.to.clone().unwrap_or_else(|| dir.join(VOTERS_FILE));
     if args.to.is_none() && !path.exists() {
-        let what = format!("{} has no {VOTERS_FILE}, because these keys were made without mail addresses", args.folder.display());
+        let what = format!("{} has no {VOTERS_FILE}, because these keys were made without mail addresses", dir.display());
         return Err(CliError::usage(what, "give a list with the columns `label` and `email`: --to LIST"));
     }
     folder.recipients(&read_file(&path)?).map_err(|error| list_error(&path, &error))

@@ -1,0 +1,55 @@
+//! `voting voters edit`: corrects one voter's details on a roll.
+
+use serde_json::json;
+use voting_gateway::api::VoterFacts;
+
+use crate::context::Context;
+use crate::exit::Result;
+use crate::naming::managed;
+use crate::output::fields;
+
+/// Correct one voter's name, addresses or language, even after the announcement (organisers).
+///
+/// Their link stays the same, and the member list does not change. If the link went to somebody else, replace it:
+/// `voting members send --new-link`.
+#[derive(Debug, clap::Args)]
+#[command(group = clap::ArgGroup::new("details").required(true).multiple(true), after_long_help = "\
+Examples:
+  voting voters edit \"Board 2026\" 1042 --email ada@example.net && voting voters invite \"Board 2026\"
+  voting voters edit \"Board 2026\" ada@example.org --name \"Ada Archer\" --language de")]
+pub(super) struct EditArgs {
+    /// The election or meeting: its title, its id, or a prefix of either
+    election: String,
+    /// The voter, as the first column of `voting voters list` has them
+    voter: String,
+    /// Their name
+    #[arg(long, group = "details")]
+    name: Option<String>,
+    /// Their email address; an empty one removes it
+    #[arg(long, value_name = "ADDRESS", group = "details")]
+    email: Option<String>,
+    /// Their postal address, with line breaks
+    #[arg(long, value_name = "ADDRESS", group = "details")]
+    postal: Option<String>,
+    /// The language of their emails and their letter, such as de
+    #[arg(long, group = "details")]
+    language: Option<String>,
+}
+
+pub(super) async fn run(args: EditArgs, context: &Context) -> Result<()> {
+    let EditArgs { election, voter, name, email, postal, language } = args;
+    let election = managed(&context.client()?, &election).await?;
+    let now = election.correct_voter(&voter, &VoterFacts { name, email, language, postal, ..VoterFacts::default() }).await?;
+    let shown = json!({ "label": now.label, "name": now.name, "email": now.email, "postal": now.postal, "language": now.language });
+    context.out.result(&shown, || {
+        let mut rows = vec![
+            ("voter", now.label),
+            ("name", now.name),
+            ("email", now.email.unwrap_or_default()),
+            ("postal", now.postal.unwrap_or_default().replace('\n', ", ")),
+            ("language", now.language.unwrap_or_default()),
+        ];
+        rows.retain(|(_, value)| !value.is_empty());
+        fields(&rows)
+    })
+}

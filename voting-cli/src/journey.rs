@@ -1,0 +1,120 @@
+//! The hints that lead an organiser from one command to the next.
+//!
+//! ```text
+//!  create ─▶ voters add ─▶ announce ─▶ invite ─▶ open ─▶ remind ─▶ close ─▶ results ─▶ mail-result, minutes
+//! ```
+//!
+//! They follow from where the election is, so a step that was taken in the browser is not suggested again.
+
+use voting_client::api::full::Mailings;
+use voting_client::api::{MailKind, ParsedElection};
+use voting_client::office::Election;
+use voting_core::election::{Phase, Timing};
+
+use crate::exit::CliError;
+use crate::output::Output;
+
+/// Prints what an organiser does next with an election or a meeting.
+pub(crate) async fn lead_on(handle: &Election, election: &ParsedElection, out: &Output) {
+    if is_vote_of_meeting(election) {
+        return;
+    }
+    let id = election.id;
+    let steps = match election.phase {
+        Phase::Draft | Phase::Ready => before_announcement(election),
+        Phase::Scheduled | Phase::Open => while_running(election, mailings(handle).await.as_ref()),
+        Phase::Published => vec![format!("see the result: voting elections results {id}")],
+        Phase::Closed | Phase::Tallied | Phase::Cancelled => Vec::new(),
+    };
+    out.next(&steps);
+}
+
+/// Prints what is left to do once an organiser has seen the result.
+pub(crate) async fn wind_up(handle: &Election, out: &Output) {
+    let id = handle.id();
+    let is_untold = mailings(handle).await.is_some_and(|all| all.can_send && !has_sent(&all, MailKind::Result));
+    let mut steps = Vec::from_iter(is_untold.then(|| format!("email the result: voting voters mail-result {id}")));
+    steps.push(format!("save the minutes: voting export {id} --format pdf -o minutes.pdf"));
+    out.next(&steps);
+}
+
+/// Names the step that is missing, if a command that needs the phase `needed` was refused as too early.
+pub(crate) async fn explain(error: CliError, handle: &Election, needed: Phase) -> CliError {
+    if !error.has_code("wrong_phase") {
+        return error;
+    }
+    match handle.show().await {
+        Ok(shown) if shown.election.phase < needed && !is_vote_of_meeting(&shown.election) => {
+            CliError { next: missing_step(&shown.election), ..error }
+        }
+        _ => error,
+    }
+}
+
+/// Returns the advice to take an election or a meeting to its next phase first.
+pub(crate) fn missing_step(election: &ParsedElection) -> String {
+    let (noun, id) = (noun(election), election.id);
+    match election.phase {
+        Phase::Draft | Phase::Ready => format!("announce it first: voting {noun} announce {id}"),
+        Phase::Scheduled if is_by_hand(election) => format!("open it first: voting {noun} open {id}"),
+        Phase::Open if is_by_hand(election) => format!("close it first: voting {noun} close {id}"),
+        Phase::Closed => format!("have it counted first: voting {noun} close {id}"),
+        Phase::Tallied => format!("publish its result first: voting elections publish-result {id}"),
+        _ => format!("see where it stands: voting {noun} show {id}"),
+    }
+}
+
+pub(crate) const fn is_meeting(election: &ParsedElection) -> bool {
+    election.full.quorum_rule.is_some()
+}
+
+/// The commands of its meeting have their own hints.
+const fn is_vote_of_meeting(election: &ParsedElection) -> bool {
+    election.full.meeting.is_some() && !is_meeting(election)
+}
+
+/// Returns the command that runs it.
+const fn noun(election: &ParsedElection) -> &'static str {
+    if is_meeting(election) { "meetings" } else { "elections" }
+}
+
+fn is_by_hand(election: &ParsedElection) -> bool {
+    election.definition.as_ref().is_none_or(|definition| definition.timing == Timing::Officer)
+}
+
+fn before_announcement(election: &ParsedElection) -> Vec<String> {
+    let id = election.id;
+    let has_posts = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
+    let awaits_candidates = has_posts && election.full.nominations_hash.is_none();
+    let call = awaits_candidates.then(|| format!("collect the nominations: voting nominations call {id} --deadline TIME"));
+    call.into_iter().chain([format!("announce it: voting {} announce {id}", noun(election))]).collect()
+}
+
+fn while_running(election: &ParsedElection, mailings: Option<&Mailings>) -> Vec<String> {
+    let (noun, id, is_open) = (noun(election), election.id, election.phase == Phase::Open);
+    let mail = match mailings {
+        // The voters of a frozen roll have their keys already.
+        _ if election.full.frozen_roll.is_some() => None,
+        Some(all) if !all.can_send => (!is_open).then(|| format!("hand out the links: voting voters links {id} --csv links.csv")),
+        Some(all) if !has_sent(all, MailKind::Invitation) => Some(format!("invite the voters: voting voters invite {id}")),
+        Some(all) if is_open && !is_meeting(election) && !has_sent(all, MailKind::Reminder) => {
+            Some(format!("later, remind those who have not voted: voting voters remind {id}"))
+        }
+        _ => None,
+    };
+    let step = match (is_by_hand(election), is_open) {
+        (true, false) => format!("open it: voting {noun} open {id}"),
+        (true, true) => format!("when voting is over, close it: voting {noun} close {id}"),
+        (false, _) => format!("once it has closed by itself, see the result: voting elections results {id}"),
+    };
+    mail.into_iter().chain([step]).collect()
+}
+
+/// A hint is not worth an error, and a program with a token reads none.
+async fn mailings(handle: &Election) -> Option<Mailings> {
+    if handle.client().has_token() { None } else { handle.mailings().await.ok() }
+}
+
+fn has_sent(all: &Mailings, kind: MailKind) -> bool {
+    all.mailings.iter().any(|mailing| mailing.kind == kind)
+}
