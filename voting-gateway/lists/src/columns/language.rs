@@ -1,5 +1,7 @@
 //! Parses the language column of a list.
 
+use unicode_normalization::UnicodeNormalization as _;
+
 /// Codes, and words for them in their own language, in English and in German; for the languages of mails also in French and Spanish.
 const KNOWN: [(&str, &[&str]); 14] = [
     ("de", &["german", "deutsch", "ger", "deu", "allemand", "alemán", "aleman"]),
@@ -34,8 +36,10 @@ pub fn parse(text: &str) -> Option<String> {
     (is_code(code, 2..=2) && is_code(region, 2..=8)).then(|| code.to_owned())
 }
 
-/// Like [`parse`], and also reads SAP's single letters, and `English (UK)`.
+/// Like [`parse`], and also reads SAP's single letters, `English (UK)`, `eng.` and full-width letters.
 pub(super) fn of_cell(cell: &str) -> Option<String> {
+    let cell: String = cell.trim_end_matches('.').nfkc().collect();
+    let cell = cell.as_str();
     let by_letter = || LETTERS.iter().find(|(letter, _)| cell.eq_ignore_ascii_case(letter)).map(|(_, code)| (*code).to_owned());
     parse(cell.split(['(', ',', ';', '/']).next().unwrap_or(cell)).or_else(by_letter)
 }
@@ -56,6 +60,9 @@ mod tests {
         }
         for text in ["", "Klingon", "d", "de-", "dé"] {
             assert_eq!(parse(text), None, "{text}");
+        }
+        for cell in ["en.", "ｅｎ", "English (UK)"] {
+            assert_eq!(of_cell(cell).as_deref(), Some("en"), "{cell}");
         }
     }
 }

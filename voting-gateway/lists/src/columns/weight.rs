@@ -37,9 +37,10 @@ impl Weight {
     pub(super) fn parse_with(text: &str, decimal_mark: Option<char>) -> Result<Self, Kind> {
         let is_gap = |c: char| c.is_whitespace() || matches!(c, '\'' | '’');
         let text: String = text.strip_prefix('+').unwrap_or(text).nfkc().filter(|c| !is_gap(*c)).collect();
-        if let Some(number) = scientific(&text) {
-            return Ok(Self::whole(number));
-        }
+        let (text, decimal_mark) = match scientific(&text) {
+            Some(number) => (number.to_string(), Some('.')),
+            None => (text, decimal_mark),
+        };
         let (units, scale) = Scale::read(&text, decimal_mark).map_err(|error| match error {
             ParseVotesError::Ambiguous => Kind::WeightAmbiguous,
             ParseVotesError::TooFine => Kind::WeightDecimals,
@@ -79,12 +80,12 @@ pub(super) fn without_unit(cell: &str) -> &str {
     if !number.is_empty() && (unit == "%" || UNITS.is(unit)) { number } else { cell }
 }
 
-/// Parses a whole number in a spreadsheet's scientific notation, such as `2E+00`.
-pub(super) fn scientific(text: &str) -> Option<u64> {
+/// Parses a number in a spreadsheet's scientific notation, such as `1.5E+00`.
+pub(super) fn scientific(text: &str) -> Option<f64> {
     let (digits, exponent) = text.split_once(['e', 'E'])?;
     let is_number = !exponent.is_empty() && digits.starts_with(|c: char| c.is_ascii_digit());
     let number: f64 = format!("{}e{exponent}", digits.replace(',', ".")).parse().ok().filter(|_| is_number)?;
-    (number.fract() == 0.0 && (0.0..1e15).contains(&number)).then_some(number as u64)
+    (0.0..1e15).contains(&number).then_some(number)
 }
 
 /// As people write it: 125 tenths are `12.5`.
@@ -116,6 +117,9 @@ mod tests {
             ("1'234", weight(1_234, 0)),
             ("2E+00", weight(2, 0)),
             ("1,2E+1", weight(12, 0)),
+            ("1.5E+00", weight(15, 1)),
+            ("1,125E+00", weight(1_125, 3)),
+            ("1E-05", Err(Kind::WeightDecimals)),
             ("２", weight(2, 0)),
             ("1.234", Err(Kind::WeightAmbiguous)),
             ("1,234", Err(Kind::WeightAmbiguous)),
