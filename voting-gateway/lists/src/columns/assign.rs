@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use voting_core::formats::table::{Row, Table};
 
 use super::Field;
-use super::guess::{Certainty, guess};
+use super::guess::{Certainty, guess, is_short_number};
 use super::layout::MAX_COLUMNS;
-use super::serial::first_serial;
+use super::serial::{counts_rows, first_serial};
 use super::weight::{Weight, without_unit};
 use super::words::{Words, answer, has_digit, has_letter, is_digits, plain, words};
 
@@ -127,12 +127,14 @@ impl<'a> Columns<'a> {
 
     /// Returns what the heading says, unless the cells contradict it.
     fn confirmed(&self, at: usize, column: &Profile<'_>) -> Option<(Field, Certainty)> {
-        let (field, certainty) = guess(column.heading)?;
+        let short = || is_short_number(column.heading).then_some((Field::Number, Certainty::Short));
+        let (field, certainty) = guess(column.heading).or_else(short)?;
         let is_answer = column.mostly(|cell| !has_digit(cell)) && column.cells.iter().all(|cell| answer(cell).is_some());
         let is_borne_out = match field {
             Field::Postal if column.has_addresses() => return Some((Field::Email, Certainty::Likely)),
             Field::Name if column.mostly(is_digits) && self.identifies(column) => return Some((Field::Number, Certainty::Weak)),
             Field::Name | Field::OtherName => !is_answer && (certainty == Certainty::Sure || !column.has_addresses()),
+            Field::Number if certainty == Certainty::Short => self.has_member_numbers(at, column),
             Field::Number if certainty == Certainty::Bare => self.identifies(column) && !self.numbers_something_else(at),
             Field::Number if certainty == Certainty::Weak => self.identifies(column),
             Field::Number if certainty == Certainty::Likely => column.filled > 0,
@@ -158,6 +160,18 @@ impl<'a> Columns<'a> {
             && !column.has_addresses()
             && column.filled * 4 >= most * 3
             && distinct.len() * 4 >= column.cells.len() * 3
+    }
+
+    /// Whether a column headed just `No` leaves no doubt. A row's number would pass to another person when somebody leaves.
+    fn has_member_numbers(&self, at: usize, column: &Profile<'_>) -> bool {
+        let is_address = |other: &Profile<'_>| matches!(guess(other.heading), Some((Field::Street | Field::Postal, _)));
+        let is_beside_address = at > 0 && self.profiles.iter().skip(at - 1).take(3).any(is_address);
+        let mut seen = HashSet::new();
+        self.identifies(column)
+            && column.cells.iter().filter(|cell| has_digit(cell)).all(|cell| seen.insert(*cell))
+            && !is_beside_address
+            && !self.numbers_something_else(at)
+            && !counts_rows(self.rows().map(|row| row.cell(at)))
     }
 
     /// Whether a column headed just `Number` has the numbers of houses or phones, or the totals of a sheet without people.

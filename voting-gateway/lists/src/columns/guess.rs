@@ -7,6 +7,8 @@ use super::words::{PARTICLES, Words, is_digits, words};
 /// How firmly a heading names a field. Of several columns for one field, the firmest is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Certainty {
+    /// `No`, `Nr.` or `#`, which often just number the rows. Only the cells can tell.
+    Short,
     /// `Number`, which does not say of what. The cells and the other columns must bear it out.
     Bare,
     /// The cells must bear it out: `Contact ID`.
@@ -20,8 +22,8 @@ pub(super) enum Certainty {
 
 static GENERAL: Words = Words::new("id label kennung");
 static NUMBER: Words = Words::new("no nr n num number nummer numero numer id ref reference code codice codigo");
-/// Only the whole word: `No` and `Nr.` often just number the rows.
 static BARE_NUMBER: Words = Words::new("number nummer numero");
+static SHORT_NUMBER: Words = Words::new("no nr nro num");
 /// Whose number identifies a voter.
 static MEMBER: Words = Words::new(
     "mem memb mbr member membership mship mitglied mitglieder mitgl mgl mg voter elector waehler employee emp staff personnel pers \
@@ -120,6 +122,11 @@ pub(super) fn guess(heading: &str) -> Option<(Field, Certainty)> {
         None if BARE_NUMBER.is(heading) => Some((Field::Number, Certainty::Bare)),
         None => number.or_else(|| likely(&core).map(|field| (field, Certainty::Likely))),
     }
+}
+
+/// Whether a heading is short for `Number`. [`guess`] must not say so, or a row with the answer `no` would look like headings.
+pub(super) fn is_short_number(heading: &str) -> bool {
+    SHORT_NUMBER.is(heading) || ["#", "N°", "n°", "N.°", "n.°"].contains(&heading)
 }
 
 /// Recognises `Mem. No.`, `Lidnummer` and `N° adhérent`.

@@ -1,4 +1,4 @@
-//! Tells serial numbers, such as those of share certificates, from amounts.
+//! Tells serial numbers, such as those of share certificates, from amounts, and the numbers of rows from those of members.
 
 /// Fewer numbers in a row are chance.
 const MIN_NUMBERS: usize = 3;
@@ -17,4 +17,15 @@ pub(super) fn first_serial<'a>(cells: impl Iterator<Item = &'a str>) -> Option<u
     let (steps, in_a_row) = (numbers.len() - 1, numbers.windows(2).filter(|pair| pair[1] - pair[0] == 1).count());
     let follow = if count >= MANY { in_a_row * 2 >= steps } else { first >= HIGH_START && in_a_row * 3 >= steps * 2 };
     (count >= MIN_NUMBERS && numbers.len() * 10 >= count * 9 && follow).then_some(first)
+}
+
+/// Whether the cells could be the numbers of rows: 1, 2, 3 and so on, even if they were sorted since, or a few were deleted.
+pub(super) fn counts_rows<'a>(cells: impl Iterator<Item = &'a str>) -> bool {
+    let mut numbers: Vec<u64> = cells.filter_map(|cell| cell.trim_end_matches(['.', ')']).parse().ok()).collect();
+    numbers.sort_unstable();
+    numbers.dedup();
+    let (Some(first), Some(last)) = (numbers.first(), numbers.last()) else { return false };
+    // A formula gives 2 in the row below the headings, and a second sheet may go on where the first has ended.
+    let begins_low = *first <= 2 || numbers.len() >= MANY && *first < HIGH_START;
+    begins_low && (last - first).saturating_add(1).saturating_mul(9) <= numbers.len() as u64 * 10
 }

@@ -171,14 +171,14 @@ test.describe('setting up', () => {
     const id = await draft('Members');
     const { page } = office;
     await page.goto(`/app/admin/${id}/edit?step=voters`);
-    const list = 'Members 2026\n\nNr.;Vorname;Nachname;E-Mail;Stimmen\n017;Ann;M\xfcller;ann@example.org;12,5\n018;Ben;=1+1;ben@example.org;1\n';
+    const list = 'Members 2026\n\nKarte;Vorname;Nachname;E-Mail;Stimmen\n017;Ann;M\xfcller;ann@example.org;12,5\n018;Ben;=1+1;ben@example.org;1\n';
     await page.getByLabel('Or open a file').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(list, 'latin1') });
     await page.getByText('2 voters will be added').waitFor();
     await page.getByText('They are counted exactly').waitFor();
     await page.getByText('Check that “Müller” looks right.').waitFor();
-    await page.getByText('Not read: Nr.').waitFor();
+    await page.getByText('Not read: Karte').waitFor();
     await page.getByText('Change how the columns are read').click();
-    await page.getByLabel('What “Nr.” means').selectOption('Member number');
+    await page.getByLabel('What “Karte” means').selectOption('Member number');
     await page.getByText('Not read:').waitFor({ state: 'detached' });
     await audit(page, 'columns of a list');
     await button(page, 'Add 2 voters').click();
