@@ -5,16 +5,20 @@ use std::path::Path;
 
 use voting_client::api::uploads::MAX_LIST_BYTES;
 use voting_client::office::VoterList;
-use voting_gateway::api::{CellCorrection, CellValue, ColumnChoice, ListChoices, ListFinding, ListReading, RowFilter, RowMatch};
+use voting_gateway::api::{
+    CellCorrection, CellValue, ColumnChoice, Ignored, ListChoices, ListFinding, ListReading, RowFilter, RowMatch,
+};
 
 use crate::exit::{CliError, Result};
-use crate::output::{Output, sanitize};
+use crate::output::{Output, pluralize, sanitize};
 use crate::state;
 
 /// The most that a gateway accepts. It also guards against endless input.
 const MAX_FILE_BYTES: u64 = MAX_LIST_BYTES as u64;
 /// A remedy that takes more options than these is better made in the file.
 const REMEDY_OPTIONS_MAX: usize = 8;
+/// Maximum number of ignored rows, and of ignored columns, to print.
+const IGNORED_MAX: usize = 20;
 
 /// How to read a list.
 #[derive(Debug, Default, clap::Args)]
@@ -70,6 +74,24 @@ impl ListArgs {
         list
     }
 
+    /// Writes a file's name and these options as they would be typed, for a command that is to read the list in the same way.
+    pub(crate) fn typed_with(&self, file: &Path) -> String {
+        let pair = |CellValue { column, value }: &CellValue| quoted(&format!("{column}={value}"));
+        let mut words = vec![quoted(&file.to_string_lossy())];
+        words.extend(self.sheet.iter().map(|sheet| format!("--sheet {}", quoted(sheet))));
+        words.extend(self.columns.iter().map(|columns| format!("--columns {}", quoted(columns))));
+        for (option, cells) in [("--column", &self.column), ("--keep", &self.keep), ("--skip", &self.skip), ("--take", &self.take)]
+        {
+            words.extend(cells.iter().map(|cell| format!("{option} {}", pair(cell))));
+        }
+        words.extend(self.correct.as_chunks::<2>().0.iter().map(|[row, new]| format!("--correct {} {}", pair(row), pair(new))));
+        let flags =
+            [("--take-hidden", self.take_hidden), ("--take-struck", self.take_struck), ("--skip-repeats", self.skip_repeats)];
+        words.extend(flags.into_iter().filter(|(_, is_set)| *is_set).map(|(flag, _)| flag.to_owned()));
+        words.extend(self.encoding.iter().map(|name| format!("--encoding {}", quoted(name))));
+        words.join(" ")
+    }
+
     fn choices(&self) -> ListChoices {
         let rows = |cell: &CellValue| RowMatch { cells: vec![cell.clone()], occurrence: None };
         let field = |CellValue { column, value }| ColumnChoice { column, field: value };
@@ -121,6 +143,24 @@ pub(crate) fn print_findings(reading: &ListReading, out: &Output) {
         let text = describe_finding(finding, reading);
         if finding.is_warning { out.warn(text) } else { out.instruct(format!("note: {text}")) }
     }
+}
+
+/// Returns a paragraph on the parts of a list that were not used. It is empty if there are none.
+pub(crate) fn describe_ignored(ignored: Option<&Ignored>) -> String {
+    let Some(Ignored { row_count, rows, column_count, columns, sheets, .. }) = ignored else { return String::new() };
+    let more = |all: u64, one: &str, many: &str| {
+        let rest = all.saturating_sub(IGNORED_MAX as u64);
+        (rest > 0).then(|| format!("and {}", pluralize(rest, one, many)))
+    };
+    let mut lines: Vec<String> = sheets.iter().map(|sheet| format!("sheet {sheet}")).collect();
+    lines.extend(rows.iter().take(IGNORED_MAX).map(|row| {
+        let sheet = row.sheet.as_ref().map(|sheet| format!(" of {sheet}")).unwrap_or_default();
+        format!("row {}{sheet} ({}): {}", row.row, row.text, row.message)
+    }));
+    lines.extend(more(*row_count, "more row", "more rows"));
+    lines.extend(columns.iter().take(IGNORED_MAX).map(|column| format!("column {}: {}", column.name, column.message)));
+    lines.extend(more(*column_count, "more column", "more columns"));
+    format!("\nignored\n  {}\n", lines.join("\n  "))
 }
 
 /// Returns a finding's message, and the options that settle it.
@@ -177,8 +217,8 @@ fn options(choices: &ListChoices, reading: &ListReading) -> Option<String> {
 }
 
 /// Quotes a text for a POSIX shell, so that a cell cannot become a command when the line is pasted.
-fn quoted(text: &str) -> String {
-    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "=@._-".contains(c));
+pub(crate) fn quoted(text: &str) -> String {
+    let is_plain = !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "=@._-/".contains(c));
     if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
 }
 
@@ -206,4 +246,25 @@ fn meaning(text: &str) -> Result<CellValue, String> {
 fn split(parts: Option<(&str, &str)>, advice: &str) -> Result<CellValue, String> {
     let (column, value) = parts.filter(|(column, _)| !column.trim().is_empty()).ok_or(advice)?;
     Ok(CellValue { column: column.trim().to_owned(), value: value.trim().to_owned() })
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+
+    #[derive(Parser)]
+    struct Line {
+        #[command(flatten)]
+        reading: ListArgs,
+    }
+
+    #[test]
+    fn every_option_is_written_as_it_was_typed() {
+        let typed = "--sheet Youth --columns - --column Card=number --keep Left= --skip Card=31 --take Card=5 \
+                     --correct Card=17 Email=ann@example.org --take-hidden --take-struck --skip-repeats --encoding cp850";
+        let Line { reading } = Line::parse_from(std::iter::once("voting").chain(typed.split(' ')));
+        assert_eq!(reading.typed_with(Path::new("our list.xlsx")), format!("'our list.xlsx' {typed}"));
+    }
 }

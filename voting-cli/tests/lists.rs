@@ -46,6 +46,16 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
     let added = add(&options).exits(0);
     assert!(added.stderr.contains("1 row is left out as you chose") && !added.stderr.contains("warning"), "{}", added.stderr);
     assert_eq!(added.json()["total"], 3);
+    let ignored = &added.json()["ignored"];
+    assert_eq!((ignored["row_count"].as_u64(), ignored["rows"][0]["row"].as_u64()), (Some(2), Some(4)), "{ignored}");
+    assert_eq!(*ignored, preview["ignored"]);
+
+    let as_text = &options[..options.len() - 2];
+    add(as_text).exits(0).says("row 5 of Sheet1 (Total 3): it looks like a total");
+    secretary.line("elections publish Board").exits(0);
+    let next = add(&[as_text, &["--take", "Card=K3"]].concat()).exits(3).stderr;
+    let (_, late) = next.split_once("voting voters late ").unwrap();
+    assert!(late.contains("members.xlsx --sheet Sheet1 --sheet Sheet2 --column Card=number --keep status=Active --skip"), "{next}");
 }
 
 #[test]

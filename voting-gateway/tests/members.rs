@@ -9,7 +9,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use voting_api::{ChangedMembers, MemberDetails, MemberGroup, RollFilled, RollSource};
-use voting_client::office::{Election, MemberImport, Members};
+use voting_client::office::{Election, Member, MemberImport, Members, VoterList};
 use voting_client::{Client, Notice};
 use voting_core::Canonical as _;
 use voting_core::seams::{KeyClass, Store};
@@ -207,6 +207,76 @@ async fn one_member_is_put_and_removed_and_the_next_import_says_what_it_undoes()
     assert!(members.review_full(&MemberImport::new(CLUB_LATER)).await.unwrap().changes.unwrap().undone.is_none());
     let log = club.gateway.get("/audit", Some(&club.admin)).await.1.to_string();
     assert!(log.contains("a member was added") && !log.contains("PUT /members/2") && !log.contains("DELETE /members/4"), "{log}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn members_as_data_are_stored_like_the_rows_of_a_file() {
+    let club = Club::start().await;
+    let (members, from_file, from_data) = (&club.members, club.draft().await, club.draft().await);
+    let file = "Member no,Name,Email,Votes,Language,Address,Section,IBAN\n\
+                0017,Ann Lee,ann@example.org,2.5,de,,Rowing; Chess,XX01\n2,Ben Ott,,,,1 High Street,,XX02\n5,,,,,,,\n";
+    let ann = Member::numbered("0017").named("Ann Lee").with_email("Ann@Example.org").with_weight("2.5").speaking("de");
+    let ann = ann.in_group("Section", "Rowing").in_group("Section", "Chess");
+    let typed = [Member::numbered(2).named("Ben Ott").with_postal("1 High Street"), ann.clone()];
+
+    let ignored = members.import_full(&MemberImport::new(file).group_by(["Section"])).await.unwrap().ignored.unwrap();
+    assert_eq!((ignored.rows[0].row, ignored.rows[0].reason.as_str(), ignored.column_count), (4, "vacant", 1));
+    let (imported, version) = (json!(members.list(&[], "").await.unwrap()), members.summary().await.unwrap().version);
+    let same = members.sync(typed.clone()).await.unwrap();
+    assert_eq!((same.joined.count, same.changed.count, same.left.count, same.ignored), (0, 0, 0, None));
+    assert!(!members.put("0017", &ann.into()).await.unwrap().has_changed);
+    assert!(members.sync(Vec::<Member>::new()).await.unwrap_err().has_code("invalid_voters"));
+    assert_eq!(members.summary().await.unwrap().version, version, "nothing was written");
+    members.delete().await.unwrap();
+    members.sync(typed.clone()).await.unwrap();
+    assert_eq!(json!(members.list(&[], "").await.unwrap()), imported);
+
+    assert_eq!(from_file.review_list_full(file).await.unwrap().ignored.unwrap().column_count, 2);
+    assert_eq!(from_file.enrol_from_file_full(file).await.unwrap().ignored.unwrap().row_count, 1);
+    assert_eq!(from_data.enrol_full(typed.clone()).await.unwrap().ignored.unwrap().columns[0].reason, "groups");
+    assert_eq!(club.roll(&from_data).await, club.roll(&from_file).await);
+    from_data.publish().await.unwrap();
+    let later = VoterList::of(typed.into_iter().chain([Member::numbered(3)]));
+    let asked = from_data.request_late_voters_full(later, "Joined in May").await.unwrap();
+    assert_eq!((asked.voters.len(), asked.ignored.unwrap().rows[1].reason.as_str()), (1, "already_on_roll"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_program_removes_most_members_only_after_a_review() {
+    let club = Club::start().await;
+    let first = |count: u32| (1..=count).map(Member::numbered).collect::<Vec<_>>();
+    club.members.sync(first(44)).await.unwrap();
+    assert!(club.members.sync(first(21)).await.unwrap_err().has_code("too_many_leave"));
+    assert_eq!(club.members.sync(first(22)).await.unwrap().left.count, 22);
+    let import = MemberImport::new(VoterList::of(first(2)));
+    let changes = club.members.review_full(&import).await.unwrap().changes.unwrap();
+    let reviewed = import.as_reviewed_full(&changes);
+    for left in [20, 0] {
+        assert_eq!(club.members.import_full(&reviewed).await.unwrap().left.count, left, "it can be repeated");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_who_were_imported_without_their_numbers_stay_the_same_people() {
+    let club = Club::start().await;
+    let (members, draft) = (&club.members, club.draft().await);
+    let file = "number,name,email\n1,Ann Lee,lee@example.org\n2,Ben Ott,ben@example.org\n";
+    members.import_full(&MemberImport::new(VoterList::new(file).columns("-,name,email"))).await.unwrap();
+    draft.fill_roll(&RollSource::members([])).await.unwrap();
+    assert_eq!(draft.review_list(file).await.unwrap().preview.errors[0].code, "known_by_address");
+
+    let changes = members.import_full(&MemberImport::new(format!("{file}3,Abe Lee,lee@example.org\n"))).await.unwrap();
+    assert_eq!(
+        [&changes.joined, &changes.changed, &changes.left].map(named),
+        [vec!["Abe Lee"], vec!["Ann Lee", "Ben Ott"], vec![]]
+    );
+    members.import_full(&MemberImport::new(file)).await.unwrap();
+    assert_eq!(counts(&draft.fill_roll(&RollSource::members([])).await.unwrap()), [0, 0, 2, 0, 0, 2]);
+
+    let leaving = "number,name,email,IBAN\n2,Ben Ott,ben@example.org,XX02\n3,Abe Lee,lee@example.org,XX03\n";
+    let done = draft.remove_listed_full(leaving).await.unwrap();
+    assert_eq!((done.absent_labels, done.ignored.unwrap().column_count), (vec!["3".to_owned()], 1));
+    assert_eq!(club.labels(&draft).await, "lee@example.org");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

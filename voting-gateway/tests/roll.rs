@@ -85,7 +85,8 @@ async fn a_membership_list_is_shown_before_it_is_taken() {
     assert_eq!(office.roll("").await["total"], 0, "nothing has changed");
 
     let (status, added) = office.list("", kind, xlsx(&[&rows])).await;
-    assert_eq!((status, added), (200, json!({"added": 2, "already": 0, "total": 2})));
+    assert_eq!((status, added), (200, json!({"added": 2, "already": 0, "total": 2, "ignored": preview["ignored"]})));
+    assert_eq!(preview["ignored"]["columns"][0]["name"], "Team");
     assert_eq!(office.ledger().await, (json!(2), json!(135)), "12.5 votes and one, in tenths");
     let ann = json!({"label": "17", "name": "Ann Lee", "weight": 125, "decimals": 1, "email": "home@example.org", "certified": false, "has_voted": false});
     assert_eq!(office.roll("").await["voters"][0], ann);

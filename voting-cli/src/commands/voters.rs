@@ -20,7 +20,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use serde_json::json;
 use voting_client::office::{Election, VoterList};
-use voting_gateway::api::VotersAdded;
+use voting_gateway::api::full::VotersAdded;
 use voting_gateway::credentials::PublicList;
 
 use self::election_flag::ElectionFlag;
@@ -29,7 +29,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::election::REVEALING_ROLL;
 use crate::exit::{CliError, Result};
-use crate::lists::{print_findings, read_file};
+use crate::lists::{describe_ignored, print_findings, read_file};
 use crate::naming::managed;
 use crate::output::{fields, pluralize};
 use crate::{journey, state};
@@ -183,7 +183,7 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
     let list = VoterList::csv(read_file(&file)?);
     let election = managed(&context.client()?, &election).await?;
     print_notes(&election, &list, context).await?;
-    print_added(&election.enrol_from_file(list).await?, context)?;
+    print_added(&election.enrol_from_file_full(list).await?, context)?;
     follow_up(&election, context).await;
     Ok(())
 }
@@ -216,6 +216,6 @@ fn print_added(response: &VotersAdded, context: &Context) -> Result<()> {
         let mut rows = vec![("added", voters(response.added)), ("already there", voters(response.already))];
         rows.extend(response.corrected.filter(|corrected| *corrected > 0).map(|corrected| ("corrected", voters(corrected))));
         rows.push(("on the roll", voters(response.total)));
-        fields(&rows)
+        fields(&rows) + &describe_ignored(response.ignored.as_ref())
     })
 }

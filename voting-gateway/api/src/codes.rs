@@ -238,6 +238,7 @@ codes! {
     InvalidGroups = "invalid_groups", 422, "a column cannot make groups; `detail` says why";
     InvalidMember = "invalid_member", 422, "a detail of the member is invalid; `field` says which";
     MemberExists = "member_exists", 409, "the number or address belongs to another member";
+    TooManyLeave = "too_many_leave", 409, "most members would leave the list, and the request does not confirm that";
 
     // Erasing personal data
     UnknownMember = "unknown_member", 404, "no member has this number or address",

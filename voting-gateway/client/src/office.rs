@@ -22,6 +22,7 @@
 //! After an error, repeat the call. If the draft has a [key](Draft::key), you can also run the whole program again: a step that has
 //! been taken succeeds, and changes nothing.
 
+mod details;
 mod draft;
 mod election;
 mod ending;
@@ -60,6 +61,7 @@ use voting_api::{NewCharter, NewTerms, full};
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 
+pub use self::details::Member;
 pub use self::draft::Draft;
 pub use self::election::{DEFAULT_PATIENCE, Election, Progress};
 pub use self::ending::Ending;
@@ -72,7 +74,7 @@ pub use self::meeting_vote::{MeetingVote, VoteDraft};
 pub use self::members::{MemberImport, Members};
 pub use self::practice::Practice;
 pub use self::question::{Audience, Question};
-pub use self::roll::{Invitation, Member, Registered};
+pub use self::roll::{Invitation, Registered};
 pub use self::voters::{MailState, RollEntry};
 pub use self::waiting::WaitsFor;
 pub use self::webhooks::Webhooks;

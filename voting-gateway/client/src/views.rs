@@ -9,7 +9,7 @@ use crate::client::Client;
 use crate::election::{ShownElection, ShownResult};
 use crate::error::Result;
 use crate::meeting::MeetingChanges;
-use crate::office::{Draft, Election, Meeting, MeetingVote, MemberImport, Members, Question, VoteDraft};
+use crate::office::{Draft, Election, Meeting, MeetingVote, MemberImport, Members, Question, VoteDraft, VoterList};
 use crate::voter::Voter;
 
 impl Client {
@@ -157,6 +157,35 @@ impl Election {
     /// Like [`Self::set_terms_full`], but returns the deprecated view.
     pub async fn set_terms(&self, terms: &NewTerms) -> Result<api::SecrecyModel> {
         self.set_terms_full(terms).await.map(Into::into)
+    }
+
+    /// Like [`Self::enrol_from_file_full`], but returns the deprecated view.
+    pub async fn enrol_from_file(&self, list: impl Into<VoterList>) -> Result<api::VotersAdded> {
+        self.enrol_from_file_full(list).await.map(Into::into)
+    }
+
+    /// Like [`Self::enrol_with_progress_full`], but returns the deprecated view.
+    pub async fn enrol_with_progress(
+        &self,
+        list: VoterList,
+        progress: impl FnMut(api::ImportProgress),
+    ) -> Result<api::VotersAdded> {
+        self.enrol_with_progress_full(list, progress).await.map(Into::into)
+    }
+
+    /// Like [`Self::review_list_full`], but returns the deprecated view.
+    pub async fn review_list(&self, list: impl Into<VoterList>) -> Result<api::ListReview> {
+        self.review_list_full(list).await.map(Into::into)
+    }
+
+    /// Like [`Self::remove_listed_full`], but returns the deprecated view.
+    pub async fn remove_listed(&self, list: impl Into<VoterList>) -> Result<api::VotersRemoved> {
+        self.remove_listed_full(list).await.map(Into::into)
+    }
+
+    /// Like [`Self::request_late_voters_full`], but returns the deprecated view.
+    pub async fn request_late_voters(&self, list: impl Into<VoterList>, reason: &str) -> Result<api::LateRequest> {
+        self.request_late_voters_full(list, reason).await.map(Into::into)
     }
 }
 

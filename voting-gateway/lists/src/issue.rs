@@ -65,6 +65,7 @@ pub enum Kind {
     Total,
     NameText,
     PostalText,
+    Language,
     Weight,
     WeightAmbiguous,
     WeightDecimals,
@@ -106,6 +107,7 @@ impl Kind {
             Self::Total => "total",
             Self::NameText => "name_text",
             Self::PostalText => "postal_text",
+            Self::Language => "language",
             Self::Weight => "weight",
             Self::WeightAmbiguous => "weight_ambiguous",
             Self::WeightDecimals => "weight_decimals",
@@ -173,6 +175,7 @@ impl fmt::Display for Issue {
             Kind::Total => write!(f, "`{value}` looks like a total, not a voter: leave out the row"),
             Kind::NameText => write!(f, "the name `{value}` {other}: correct it"),
             Kind::PostalText => write!(f, "the postal address `{value}` {other}: correct it"),
+            Kind::Language => write!(f, "the language `{value}` is not a code such as `en` or `de`"),
             Kind::Weight => write!(f, "the weight `{value}` is not a number: write one such as 2 or 12.5"),
             Kind::WeightAmbiguous => write!(
                 f,

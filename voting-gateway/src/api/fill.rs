@@ -6,8 +6,9 @@ use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiRequest, OpenApi};
 use voting_core::ids::ElectionId;
 
-use super::models::{ListFinding, ListProblem, ListUpload, RollFilled, RollSource, VoterLabels, VotersRemoved};
-use super::upload::{VoterList, read_list};
+use super::models::full::VotersRemoved;
+use super::models::{ListProblem, ListUpload, RollFilled, RollSource, VoterLabels};
+use super::upload::{VoterList, blocking, read_list};
 use crate::audit::note_about;
 use crate::codes::Code;
 use crate::problem::{LineError, Problem};
@@ -99,28 +100,30 @@ impl FillApi {
         body: Removal,
     ) -> Result<Json<VotersRemoved>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
-        let (labels, findings) = self.labels(body, headers, columns.0.as_deref()).await?;
+        let (labels, mut done) = self.labels(election.id(), body, headers, columns.0.as_deref()).await?;
         let (Difference { removed, mut absent, .. }, total) = self.0.rolls.remove(&election, &labels).await?;
         note_about(&format!("{removed} removed"));
-        let count = absent.len() as u64;
+        (done.removed, done.absent, done.total) = (removed, absent.len() as u64, total);
         absent.truncate(MAX_REPORTED);
-        Ok(Json(VotersRemoved { removed, absent: count, absent_labels: absent, total, findings }))
+        done.absent_labels = absent;
+        Ok(Json(done))
     }
 }
 
 impl FillApi {
-    /// Returns the labels to remove, and the parts of a file that were not read.
+    /// Returns the labels to remove, and a response that names the parts of a file that were not read.
     async fn labels(
         &self,
+        election: ElectionId,
         body: Removal,
         headers: &HeaderMap,
         columns: Option<&str>,
-    ) -> Result<(Vec<String>, Vec<ListFinding>), Problem> {
+    ) -> Result<(Vec<String>, VotersRemoved), Problem> {
         let file = match body {
-            Removal::Labels(Json(VoterLabels { labels })) => return Ok((labels, Vec::new())),
+            Removal::Labels(Json(VoterLabels { labels })) => return Ok((labels, VotersRemoved::default())),
             Removal::Upload(upload) => VoterList::Upload(upload),
             Removal::File(bytes) | Removal::Csv(bytes) | Removal::Text(bytes) => match one_per_line(&bytes) {
-                Some(labels) if columns.is_none() => return Ok((labels, Vec::new())),
+                Some(labels) if columns.is_none() => return Ok((labels, VotersRemoved::default())),
                 _ => VoterList::File(bytes),
             },
         };
@@ -129,8 +132,11 @@ impl FillApi {
             let refusal = Problem::new(Code::InvalidVoters, "the list has invalid lines; nobody was removed");
             return Err(refusal.with_lines(file.issues.iter().map(LineError::from).collect()));
         }
-        let findings = file.findings().filter(|finding| UNREAD_PARTS.contains(&finding.code.as_str())).collect();
-        Ok((file.list.voters.into_iter().map(|voter| voter.label).collect(), findings))
+        let mut done = VotersRemoved::default();
+        done.findings = file.findings().filter(|finding| UNREAD_PARTS.contains(&finding.code.as_str())).collect();
+        let (ignored, file) = blocking(move || (file.ignored(), file)).await?;
+        done.ignored = ignored;
+        Ok((self.0.rolls.labels_on_roll(election, file.list).await?, done))
     }
 
     async fn source(&self, headers: &HeaderMap, filled: ElectionId, source: RollSource) -> Result<Source, Problem> {

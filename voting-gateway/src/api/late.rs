@@ -6,8 +6,8 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 
-use super::models::{LateRequest, LateRequests};
-use super::upload::{VoterList, read_list};
+use super::models::full::{LateRequest, LateRequests};
+use super::upload::{VoterList, blocking, read_list};
 use super::voters::voter_model;
 use crate::accounts::Account;
 use crate::problem::Problem;
@@ -22,7 +22,8 @@ impl LateApi {
     /// Request to add late voters
     ///
     /// For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
-    /// of added voters, the time and the reason then become public.
+    /// of added voters, the time and the reason then become public. Whoever is on the roll already stays as they are, and is
+    /// named in `ignored`.
     #[oai(path = "/elections/:id/late-voters", method = "post", operation_id = "askToAddVoters")]
     async fn ask(
         &self,
@@ -44,7 +45,10 @@ impl LateApi {
             .rolls
             .request_late_voters(&election, &caller.account, &reading.list, reason.0.as_deref().unwrap_or_default())
             .await?;
-        Ok(Json(self.show(&election, &caller.account, request)?))
+        let added: Vec<String> = request.proposal.voters.iter().map(|voter| voter.label.clone()).collect();
+        let mut shown = self.show(&election, &caller.account, request)?;
+        shown.ignored = blocking(move || reading.ignored_when_adding(&added.iter().map(String::as_str).collect())).await?;
+        Ok(Json(shown))
     }
 
     /// List requests to add late voters
@@ -55,7 +59,7 @@ impl LateApi {
         let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let requests = self.0.rolls.late_requests(election.id()).await?;
         let shown = requests.into_iter().map(|request| self.show(&election, &caller.account, request));
-        Ok(Json(LateRequests { requests: shown.collect::<Result<_, _>>()? }))
+        Ok(Json(LateRequests::new(shown.collect::<Result<_, _>>()?)))
     }
 
     /// Approve a request to add late voters
@@ -85,16 +89,12 @@ impl LateApi {
     fn show(&self, election: &ElectionState, account: &Account, request: Request<LateVoters>) -> Result<LateRequest, Problem> {
         let (is_awaited, state) = (request.awaits(account), request.state("added"));
         let Request { number, proposal: LateVoters { voters, reason, .. }, asked, answer } = request;
-        Ok(LateRequest {
-            number,
-            state: state.to_owned(),
-            reason,
-            voters: voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect::<Result<_, _>>()?,
-            asked_by: asked.name,
-            asked_at: asked.at.to_string(),
-            answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),
-            answered_by: answer.map(|answer| answer.said.name),
-            may_agree: is_awaited,
-        })
+        let mut shown = LateRequest::default();
+        (shown.number, shown.state, shown.reason, shown.may_agree) = (number, state.to_owned(), reason, is_awaited);
+        shown.voters = voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect::<Result<_, _>>()?;
+        (shown.asked_by, shown.asked_at) = (asked.name, asked.at.to_string());
+        shown.answered_at = answer.as_ref().map(|answer| answer.said.at.to_string());
+        shown.answered_by = answer.map(|answer| answer.said.name);
+        Ok(shown)
     }
 }

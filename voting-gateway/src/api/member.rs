@@ -37,7 +37,8 @@ impl MemberApi {
 
     /// Add or replace one member
     ///
-    /// For administrators. The details are checked like a line of an import, and replace all that the list says about the member.
+    /// For administrators. The label is the member number, or the e-mail address of a member who has none.
+    /// The details are checked like a line of an import, and replace all that the list says about the member.
     /// A request that changes nothing writes nothing, so it is safe to repeat. Changes to different members never undo each other.
     /// Another `number` renumbers the member, and rolls go on knowing them by the old one. No roll changes. The next import
     /// replaces the whole list, this member included.
@@ -67,7 +68,9 @@ impl MemberApi {
 
     /// Remove one member
     ///
-    /// For administrators. Rolls keep their copies. To clear the server's files of the member too, erase them instead.
+    /// For administrators. The label is the member number, or the e-mail address of a member who has none. If the list lacks it,
+    /// the response is 404 `unknown_member`. Rolls keep their copies. To clear the server's files of the member too, erase them
+    /// instead.
     #[oai(path = "/members/:label", method = "delete", operation_id = "removeMember")]
     async fn remove(
         &self,

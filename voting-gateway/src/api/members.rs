@@ -73,7 +73,8 @@ impl MembersApi {
         headers: &HeaderMap,
         /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
-        /// The headings of the columns that make groups. Default: those of the current list. One empty value means none.
+        /// The headings of the columns that make groups. Default: those of the current list, or all that `members` name. One
+        /// empty value means none.
         #[oai(default)]
         group_by: Query<Vec<String>>,
         body: VoterList,
@@ -87,7 +88,12 @@ impl MembersApi {
     /// Import the member list
     ///
     /// For administrators. The file replaces the whole list, atomically, including members who were added or changed on their own.
-    /// If any line is invalid, nothing changes. No roll changes.
+    /// If any line is invalid, or the list is empty, nothing changes. No roll changes. `ignored` names the rows and columns that
+    /// were not used.
+    ///
+    /// A program sends all its `members` as JSON, as often as it likes: if nothing differs, nothing is written. Their groups become
+    /// those of the list. If more than half of the list would leave, and more than ten members, the request fails with
+    /// `too_many_leave` unless it has `If-Match`.
     #[oai(path = "/members", method = "post", operation_id = "importMembers")]
     async fn import(
         &self,
@@ -97,7 +103,8 @@ impl MembersApi {
         if_match: Header<Option<String>>,
         /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
-        /// The headings of the columns that make groups. Default: those of the current list. One empty value means none.
+        /// The headings of the columns that make groups. Default: those of the current list, or all that `members` name. One
+        /// empty value means none.
         #[oai(default)]
         group_by: Query<Vec<String>>,
         body: VoterList,

@@ -6,9 +6,10 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 
 use super::links::link_model;
+use super::models::full::ListReview;
 use super::models::{
-    FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, ListReview, RowWindow, Scale, VoterCorrection,
-    VoterFacts, VoterItem, VoterStruckOut, VotingLink,
+    FactCorrection, ImportProgress, ListColumn, ListFinding, ListNote, ListPreview, RowWindow, Scale, VoterCorrection, VoterFacts,
+    VoterItem, VoterStruckOut, VotingLink,
 };
 use super::upload::{VoterList, describe_list, read_list};
 use super::voters::voter_model;
@@ -110,7 +111,7 @@ async fn review(mut list: ParsedList, window: Option<RowWindow>, difference: Dif
     let has_weights = list.list.voters.iter().any(|voter| voter.weight.is_some());
     let headings = list.headings();
     list.add_issues(difference.issues);
-    let mut reading = describe_list(list, window).await?;
+    let (mut reading, ignored) = describe_list(list, window).await?;
     if difference.decimals > 0 && has_weights {
         let at = reading.findings.partition_point(|finding| finding.is_warning);
         reading.findings.insert(at, weights_in_parts(difference.decimals));
@@ -137,7 +138,7 @@ async fn review(mut list: ParsedList, window: Option<RowWindow>, difference: Dif
         errors: reading.errors.clone(),
         notes: notes.map(|ListFinding { code, value, message, .. }| ListNote { code, value, message }).collect(),
     };
-    Ok(ListReview { preview, reading })
+    Ok(ListReview::new(preview, reading, ignored))
 }
 
 fn weights_in_parts(decimals: u8) -> ListFinding {

@@ -7,11 +7,12 @@ use poem_openapi::ApiRequest;
 use poem_openapi::payload::{Binary, Json};
 use voting_core::formats::table::TableError;
 
-use super::models::{ListChoices, ListReading, ListUpload, NewVoters, RowWindow};
+use super::models::full::NewVoters;
+use super::models::{Ignored, ListChoices, ListReading, ListUpload, RowWindow};
 use crate::codes::Code;
 use crate::middleware::body::ORIGINAL_CONTENT_TYPE;
 use crate::problem::{LineError, Problem};
-use crate::roll::columns::ParsedList;
+use crate::roll::columns::{ParsedList, read_members};
 use crate::roll::{self, ParseOptions};
 use crate::state::GatewayState;
 
@@ -42,7 +43,7 @@ pub(super) enum VoterList {
     /// Any supported file, with choices on how to read it.
     #[oai(content_type = "application/vnd.voting.list+json")]
     Upload(Json<Box<ListUpload>>),
-    /// Addresses, names and weights as JSON.
+    /// People as data. Nothing about them is guessed.
     Json(Json<NewVoters>),
 }
 
@@ -55,10 +56,7 @@ pub(super) async fn read_list(
     columns: Option<&str>,
 ) -> Result<(ParsedList, Option<RowWindow>), Problem> {
     let (bytes, choices, window) = match body {
-        VoterList::Json(Json(list)) => {
-            let rows = (1..).zip(list.voters).map(|(line, voter)| (line, voter.email, voter.name, voter.weight));
-            return Ok((roll::check_rows(rows), None));
-        }
+        VoterList::Json(Json(list)) => return Ok((blocking(move || typed(list)).await??, None)),
         VoterList::Upload(Json(upload)) => {
             let ListUpload { file, choices, window } = *upload;
             let bytes = STANDARD
@@ -77,14 +75,27 @@ pub(super) async fn read_list(
         }
     };
     let options = ParseOptions::new(columns, choices, Some(state.clock.now()))?;
-    // A large workbook is slow to parse, and must not block other requests.
-    let read = tokio::task::spawn_blocking(move || roll::parse(&bytes, &options)).await;
-    Ok((read.map_err(Problem::internal)?.map_err(unreadable)?, window))
+    Ok((blocking(move || roll::parse(&bytes, &options)).await?.map_err(unreadable)?, window))
 }
 
-/// Describes a list for a preview. That takes several passes over it, which must not block other requests either.
-pub(super) async fn describe_list(list: ParsedList, window: Option<RowWindow>) -> Result<ListReading, Problem> {
-    tokio::task::spawn_blocking(move || list.reading(window.as_ref())).await.map_err(Problem::internal)?
+/// Describes a list for a preview.
+pub(super) async fn describe_list(list: ParsedList, window: Option<RowWindow>) -> Result<(ListReading, Option<Ignored>), Problem> {
+    blocking(move || list.reading(window.as_ref()).map(|reading| (reading, list.ignored()))).await?
+}
+
+/// Runs a pass over a list. A long one takes time, and must not block other requests.
+pub(super) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
+    tokio::task::spawn_blocking(work).await.map_err(Problem::internal)
+}
+
+fn typed(list: NewVoters) -> Result<ParsedList, Problem> {
+    match (list.members, list.voters) {
+        (Some(members), None) => Ok(read_members(&members)),
+        (None, Some(voters)) => {
+            Ok(roll::check_rows((1..).zip(voters).map(|(line, voter)| (line, voter.email, voter.name, voter.weight))))
+        }
+        _ => Err(Problem::new(Code::InvalidRequest, "give either `members` or `voters`")),
+    }
 }
 
 fn charset(headers: &HeaderMap) -> Option<String> {

@@ -12,10 +12,9 @@ use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 
-use super::models::{
-    CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VoterStanding, VotersAdded,
-};
-use super::upload::{VoterList, read_list};
+use super::models::full::VotersAdded;
+use super::models::{CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VoterStanding};
+use super::upload::{VoterList, blocking, read_list};
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::ledger::members::{own_key, roll_id};
@@ -43,11 +42,12 @@ impl VotersApi {
     /// Import voters
     ///
     /// For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-    /// each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or
-    /// as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a `charset`. To choose sheets,
-    /// columns and rows, send `application/vnd.voting.list+json`. Ask for a preview first: only it has the notes, such as on rows
-    /// that are left out. The import is atomic, even if someone publishes the election at the same time. A list that changes
-    /// nothing is also accepted later, so that a program can be run again.
+    /// each such line. Voters who are already on the roll are updated from the list. A program sends `members` as JSON. Send a file
+    /// with its own content type or as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a
+    /// `charset`. To choose sheets, columns and rows, send `application/vnd.voting.list+json`. `ignored` names the rows and columns
+    /// that were not used. Only a preview has the warnings, such as on members who seem to have left. The import is atomic, even if
+    /// someone publishes the election at the same time. A list that changes nothing is also accepted later, so that a program can
+    /// be run again.
     #[oai(path = "/elections/:id/voters", method = "post", operation_id = "addVoters")]
     async fn add(
         &self,
@@ -64,9 +64,13 @@ impl VotersApi {
         if !reading.issues.is_empty() {
             return Err(refusal(refused_list(&reading.issues)));
         }
+        let (ignored, reading) = blocking(move || (reading.ignored(), reading)).await?;
         let ImportSummary { added, corrected, already, total } =
             self.0.rolls.enrol(election.id(), &reading.list).await.map_err(refusal)?;
-        Ok(Json(VotersAdded { added, corrected: Some(corrected).filter(|corrected| *corrected > 0), already, total }))
+        let mut done = VotersAdded::default();
+        (done.added, done.already, done.total, done.ignored) = (added, already, total, ignored);
+        done.corrected = Some(corrected).filter(|corrected| *corrected > 0);
+        Ok(Json(done))
     }
 
     /// List the roll

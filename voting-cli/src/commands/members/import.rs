@@ -10,7 +10,7 @@ use super::groups;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::lists::{ListArgs, print_findings, read_file};
+use crate::lists::{ListArgs, describe_ignored, print_findings, quoted, read_file};
 use crate::output::{Output, fields, pluralize, sanitize};
 
 /// Maximum number of problems to print, and of people for each kind of change.
@@ -46,10 +46,20 @@ pub(super) struct ImportArgs {
     reading: ListArgs,
 }
 
+impl ImportArgs {
+    /// Returns the command that imports the list as this one reads it.
+    fn without_dry_run(&self) -> String {
+        let mut words = vec!["voting members import".to_owned(), self.reading.typed_with(&self.file)];
+        words.extend(self.group_by.iter().map(|column| format!("--group-by {}", quoted(column))));
+        words.extend(self.no_groups.then(|| "--no-groups".to_owned()));
+        words.join(" ")
+    }
+}
+
 pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }: &Context) -> Result<()> {
     let mut import = MemberImport::new(args.reading.list(read_file(&args.file)?));
     if args.no_groups || !args.group_by.is_empty() {
-        import = import.group_by(args.group_by);
+        import = import.group_by(&args.group_by);
     }
     let bar = out.progress(1, "reading the list {spinner} {elapsed}");
     let review = members.review_full(&import).await?;
@@ -63,12 +73,15 @@ pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }
         out.warn(format!("{who} added or edited since the last import, and this file undoes that:\n{}", lines.trim_end()));
     }
     if args.dry_run {
-        return out.result(&review, || describe(changes) + "\nThis was a dry run; nothing has changed.");
+        let ignored = describe_ignored(review.ignored.as_ref());
+        out.result(&review, || format!("{}{ignored}\nThis was a dry run; nothing has changed.", describe(changes)))?;
+        out.note(format!(" next: {}", args.without_dry_run()));
+        return Ok(());
     }
     let replaces_a_list = changes.left.count > 0 || changes.total > changes.joined.count;
     let asks = replaces_a_list && args.consent.needs_prompt(out);
     if asks {
-        out.instruct(describe(changes));
+        out.instruct(describe(changes) + &describe_ignored(review.ignored.as_ref()));
         args.consent.confirm(out, "Replace the member list?", "the list stays as it is")?;
     }
     let bar = out.progress(1, "importing the list {bar:40} {percent} %");
@@ -80,7 +93,11 @@ pub(super) async fn run(args: ImportArgs, members: &Members, Context { out, .. }
     })?;
     bar.finish_and_clear();
     out.result(&done, || {
-        if asks { format!("The list now has {}.", pluralize(done.total, "member", "members")) } else { describe(&done) }
+        if asks {
+            format!("The list now has {}.", pluralize(done.total, "member", "members"))
+        } else {
+            describe(&done) + &describe_ignored(done.ignored.as_ref())
+        }
     })
 }
 

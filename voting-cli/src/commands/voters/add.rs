@@ -2,12 +2,13 @@
 
 use std::path::PathBuf;
 
-use voting_gateway::api::{FactCorrection, ImportProgress, ListReview};
+use voting_gateway::api::full::ListReview;
+use voting_gateway::api::{FactCorrection, ImportProgress};
 
 use super::{follow_up, print_added, print_notes, read_file};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::lists::{ListArgs, describe_finding};
+use crate::lists::{ListArgs, describe_finding, describe_ignored};
 use crate::naming::managed;
 use crate::output::{fields, pluralize, sanitize, table};
 
@@ -48,11 +49,15 @@ pub(super) struct AddArgs {
 pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     let list = args.reading.list(read_file(&args.file)?);
     let election = managed(&context.client()?, &args.election).await?;
+    let arguments = format!("{} {}", election.id(), args.reading.typed_with(&args.file));
     if args.dry_run {
-        let review = election.review_list(list).await?;
+        let review = election.review_list_full(list).await?;
         context.out.result(&review, || describe(&review))?;
         return match review.preview.problems {
-            0 => Ok(()),
+            0 => {
+                context.out.note(format!("nothing has changed\n next: voting voters add {arguments}"));
+                Ok(())
+            }
             problems => {
                 let what = format!("{} invalid", pluralize(problems, "line is", "lines are"));
                 Err(CliError::new(
@@ -69,9 +74,10 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
         bar.set_length(of.max(1));
         bar.set_position(done);
     };
-    let added = election.enrol_with_progress(list, show).await.map_err(|error| match CliError::from(error) {
+    let added = election.enrol_with_progress_full(list, show).await.map_err(|error| match CliError::from(error) {
         late if late.has_code("wrong_phase") => {
-            CliError { next: "two organisers can still add forgotten voters: `voting voters late --help`".to_owned(), ..late }
+            let next = format!("two organisers can still add forgotten voters: voting voters late {arguments} --reason REASON");
+            CliError { next, ..late }
         }
         error => error,
     })?;
@@ -80,7 +86,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     Ok(())
 }
 
-fn describe(ListReview { preview, reading, .. }: &ListReview) -> String {
+fn describe(ListReview { preview, reading, ignored, .. }: &ListReview) -> String {
     let mut text = String::new();
     if !preview.columns.is_empty() {
         let rows = (1..).zip(&preview.columns).map(|(number, column)| {
@@ -120,7 +126,7 @@ fn describe(ListReview { preview, reading, .. }: &ListReview) -> String {
     let problems =
         preview.errors.iter().take(LISTED_MAX).map(|problem| format!("  line {}: {}", problem.line, sanitize(&problem.message)));
     list("invalid", problems.collect(), preview.problems);
-    text
+    text + &describe_ignored(ignored.as_ref())
 }
 
 fn quote(value: &str) -> String {

@@ -7,7 +7,7 @@ use voting_gateway::api::{LateRequest, VoterItem};
 use super::{print_notes, read_file};
 use crate::context::Context;
 use crate::exit::Result;
-use crate::lists::ListArgs;
+use crate::lists::{ListArgs, describe_ignored};
 use crate::naming::managed;
 use crate::output::{pluralize, sanitize, table};
 
@@ -51,7 +51,7 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     if let Some(request) = answered {
         return context.out.result(&request, || match request.state.as_str() {
             "declined" => "Nobody was added.\n".to_owned(),
-            _ => format!("On the roll now: {}.\n", names(&request)),
+            _ => format!("On the roll now: {}.\n", names(&request.voters)),
         });
     }
     let Some(bytes) = list else {
@@ -60,20 +60,21 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     };
     let list = args.reading.list(bytes);
     print_notes(&election, &list, context).await?;
-    let request = election.request_late_voters(list, &args.reason.unwrap_or_default()).await?;
+    let request = election.request_late_voters_full(list, &args.reason.unwrap_or_default()).await?;
     context.out.result(&request, || {
         let (id, number) = (election.id(), request.number);
         format!(
-            "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n",
+            "Asked for {}: {}.\nThey can vote once another organiser agrees: voting voters late {id} --agree {number}\n{}",
             pluralize(request.voters.len() as u64, "voter", "voters"),
-            names(&request),
+            names(&request.voters),
+            describe_ignored(request.ignored.as_ref()),
         )
     })
 }
 
-fn names(request: &LateRequest) -> String {
+fn names(voters: &[VoterItem]) -> String {
     let name = |voter: &VoterItem| if voter.name.is_empty() { sanitize(&voter.label) } else { sanitize(&voter.name) };
-    request.voters.iter().map(name).collect::<Vec<_>>().join(", ")
+    voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
 fn describe(requests: &[LateRequest]) -> String {
@@ -84,7 +85,7 @@ fn describe(requests: &[LateRequest]) -> String {
         let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         [
             request.number.to_string(),
-            names(request),
+            names(&request.voters),
             sanitize(&request.reason),
             sanitize(&request.asked_by),
             request.state.clone(),

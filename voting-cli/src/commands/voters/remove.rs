@@ -6,7 +6,7 @@ use voting_gateway::api::ListReading;
 
 use crate::context::Context;
 use crate::exit::Result;
-use crate::lists::{ListArgs, describe_finding, read_file};
+use crate::lists::{ListArgs, describe_finding, describe_ignored, read_file};
 use crate::naming::managed;
 use crate::output::{fields, pluralize, sanitize};
 
@@ -40,8 +40,8 @@ pub(super) async fn run(args: RemoveArgs, context: &Context) -> Result<()> {
     let election = managed(&context.client()?, &args.election).await?;
     let bar = context.out.progress(1, "removing voters {bar:40} {percent} %");
     let done = match list {
-        Some(list) => election.remove_listed(list).await?,
-        None => election.remove_voters(args.labels).await?,
+        Some(list) => election.remove_listed_full(list).await?,
+        None => election.remove_voters(args.labels).await?.into(),
     };
     bar.finish_and_clear();
     for finding in &done.findings {
@@ -53,5 +53,6 @@ pub(super) async fn run(args: RemoveArgs, context: &Context) -> Result<()> {
         context.out.warn(format!("{} not on the roll: {named}{more}", pluralize(done.absent, "was", "were")));
     }
     let voters = |number| pluralize(number, "voter", "voters");
-    context.out.result(&done, || fields(&[("removed", voters(done.removed)), ("on the roll", voters(done.total))]))
+    let rows = [("removed", voters(done.removed)), ("on the roll", voters(done.total))];
+    context.out.result(&done, || fields(&rows) + &describe_ignored(done.ignored.as_ref()))
 }

@@ -139,6 +139,8 @@ pub struct RowWindow {
 }
 
 /// The changes that a voter list would make to the roll, and how the list was read.
+///
+/// Deprecated: use [`full::ListReview`](crate::full::ListReview), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 // Generated clients know the response by this name.
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "ListPreview"))]

@@ -14,18 +14,20 @@ use super::roll::FactCorrection;
 /// The `If-Match` of a request that may only add a member, and must not replace one.
 pub const NO_MEMBER_VERSION: &str = "none";
 
-/// All that the member list says about a member. It replaces what was there, so an omitted field is cleared.
+/// A member's details. They need a number or an e-mail address. In the member list, they replace what was there, so an omitted
+/// field is cleared. On a roll, it stays as it is.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct MemberDetails {
-    /// The member number. Default: the label in the path, unless that is an e-mail address. If it is empty, the member is known
-    /// by their address.
+    /// The member number, exactly as it is written: `0017` is not `17`. Without one, the member is known by their address. Where
+    /// the path has a label, that is the default, unless it is an address.
     pub number: Option<String>,
     /// Name.
     pub name: Option<String>,
-    /// E-mail address. Default: the label in the path, if that is an address.
+    /// E-mail address. Members with numbers may share one, or have none. Where the path has an address as its label, that is the
+    /// default.
     pub email: Option<String>,
     /// Postal address, with line breaks.
     pub postal: Option<String>,
@@ -33,7 +35,8 @@ pub struct MemberDetails {
     pub weight: Option<String>,
     /// The member's language, such as `de`.
     pub language: Option<String>,
-    /// The groups that the member is in. A column or a value that the list lacks is added to it.
+    /// The groups that the member is in. A column or a value that the list lacks is added to it. A semicolon in a value
+    /// separates two groups. A roll keeps no groups.
     #[cfg_attr(feature = "openapi", oai(default))]
     #[serde(default)]
     pub groups: Vec<MemberGroup>,

@@ -251,6 +251,8 @@ pub struct VoterLabels {
 }
 
 /// The outcome of removing several voters.
+///
+/// Deprecated: use [`full::VotersRemoved`](crate::full::VotersRemoved), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]

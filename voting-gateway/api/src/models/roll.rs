@@ -178,6 +178,8 @@ impl From<&RollExtension> for RollExtensionModel {
 }
 
 /// A request to add voters after the election was published.
+///
+/// Deprecated: use [`full::LateRequest`](crate::full::LateRequest), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct LateRequest {
@@ -204,6 +206,8 @@ pub struct LateRequest {
 }
 
 /// All requests to add late voters to an election.
+///
+/// Deprecated: use [`full::LateRequests`](crate::full::LateRequests), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 pub struct LateRequests {

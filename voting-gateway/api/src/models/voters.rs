@@ -15,6 +15,8 @@ pub struct NewVoter {
 }
 
 /// Voters to add to the roll.
+///
+/// Deprecated: use [`full::NewVoters`](crate::full::NewVoters), which has every field.
 #[derive(Debug, Clone, Serialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
 pub struct NewVoters {
@@ -23,6 +25,8 @@ pub struct NewVoters {
 }
 
 /// The outcome of adding voters to the roll.
+///
+/// Deprecated: use [`full::VotersAdded`](crate::full::VotersAdded), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 pub struct VotersAdded {

@@ -8,18 +8,18 @@ use data_encoding::BASE64;
 use futures_util::future::{Either, select};
 use http::Method;
 use serde::de::DeserializeOwned;
-use voting_api::{
-    ImportProgress, LIST_UPLOAD_TYPE, ListChoices, ListPreview, ListReview, ListUpload, RowFilter, RowWindow, VotersAdded,
-};
+use voting_api::full::{ListReview, NewVoters, VotersAdded};
+use voting_api::{ImportProgress, LIST_UPLOAD_TYPE, ListChoices, ListPreview, ListUpload, RowFilter, RowWindow};
 
-use super::Election;
+use super::{Election, Member};
 use crate::client::{Auth, Client, Request, json_body, with_query};
-use crate::error::Result;
+use crate::error::{Error, Result};
 
 /// The time between two looks at an import's progress.
 const POLL_INTERVAL: Duration = Duration::from_millis(400);
 
-/// The contents of a workbook or a text file with a voter on each line. Bytes and text convert to one.
+/// The contents of a workbook or a text file with a voter on each line, or [members as data](Self::of). Bytes and text convert
+/// to one.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct VoterList {
@@ -29,6 +29,8 @@ pub struct VoterList {
     encoding: Option<String>,
     choices: ListChoices,
     window: Option<RowWindow>,
+    /// They take the place of the contents.
+    members: Option<NewVoters>,
 }
 
 impl VoterList {
@@ -41,6 +43,7 @@ impl VoterList {
             encoding: None,
             choices: ListChoices::default(),
             window: None,
+            members: None,
         }
     }
 
@@ -49,11 +52,16 @@ impl VoterList {
         Self { content_type: "text/csv".to_owned(), ..Self::new(contents) }
     }
 
+    /// A list of these members, for whatever takes a file. Nothing about them is guessed, so it takes no choices on how to read it.
+    pub fn of(members: impl IntoIterator<Item = impl Into<Member>>) -> Self {
+        let members = members.into_iter().map(Into::<Member>::into).map(Into::into).collect();
+        Self { members: Some(NewVoters::members(members)), ..Self::new(Bytes::new()) }
+    }
+
     /// A list of one person, such as a member whom the door [asks to add](Election::request_late_voters). `label` is their member
     /// number or their e-mail address.
     pub fn of_one(label: &str, name: &str) -> Self {
-        let quoted = |cell: &str| format!("\"{}\"", cell.replace('"', "\"\""));
-        Self::csv(format!("number,name\n{},{}\n", quoted(label), quoted(name)))
+        Self::of([Member::numbered(label).named(name)])
     }
 
     /// Names the encoding of a text file that does not declare one, such as `windows-1250` or `cp850`.
@@ -98,6 +106,12 @@ impl VoterList {
 
     /// Returns the content type and the body of a request. Without choices it is the bare file, which older gateways take too.
     pub(crate) fn body(&self) -> Result<(&str, Bytes)> {
+        if let Some(members) = &self.members {
+            if self.choices != ListChoices::default() || self.columns.is_some() {
+                return Err(Error::InvalidRequest { reason: "only a file has columns, filters and other choices".to_owned() });
+            }
+            return Ok(("application/json", json_body(members)?.to_string().into()));
+        }
         if self.choices == ListChoices::default() && self.window.is_none() {
             return Ok((&self.content_type, self.contents.clone()));
         }
@@ -114,13 +128,14 @@ impl<T: Into<Bytes>> From<T> for VoterList {
 }
 
 impl Election {
-    /// Like [`Self::enrol`], from a file's contents. Voters who are on the roll already are updated from it.
-    pub async fn enrol_from_file(&self, list: impl Into<VoterList>) -> Result<VotersAdded> {
+    /// Like [`Self::enrol`], from a file's contents. Voters who are on the roll already are updated from it. The outcome
+    /// names the rows and columns that were ignored.
+    pub async fn enrol_from_file_full(&self, list: impl Into<VoterList>) -> Result<VotersAdded> {
         self.upload("/voters", list.into(), None).await
     }
 
-    /// Like [`Self::enrol_from_file`], and tells `progress` now and then how far a long import has come.
-    pub async fn enrol_with_progress(&self, list: VoterList, mut progress: impl FnMut(ImportProgress)) -> Result<VotersAdded> {
+    /// Like [`Self::enrol_from_file_full`], and tells `progress` now and then how far a long import has come.
+    pub async fn enrol_with_progress_full(&self, list: VoterList, mut progress: impl FnMut(ImportProgress)) -> Result<VotersAdded> {
         let look = self.client().request(Method::GET, self.path("/voters/progress")).auth(Auth::Required);
         let watching = async {
             loop {
@@ -129,7 +144,7 @@ impl Election {
                 progress(seen);
             }
         };
-        match select(pin!(self.enrol_from_file(list)), pin!(watching)).await {
+        match select(pin!(self.enrol_from_file_full(list)), pin!(watching)).await {
             Either::Left((added, _)) => added,
             Either::Right(((), importing)) => importing.await,
         }
@@ -141,7 +156,7 @@ impl Election {
     }
 
     /// Like [`Self::preview_list`], and also tells how the list was read: its sheets, its rows, and findings with their remedies.
-    pub async fn review_list(&self, list: impl Into<VoterList>) -> Result<ListReview> {
+    pub async fn review_list_full(&self, list: impl Into<VoterList>) -> Result<ListReview> {
         self.upload("/voters/preview", list.into(), None).await
     }
 

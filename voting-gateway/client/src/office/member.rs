@@ -21,7 +21,7 @@ impl Members {
     }
 
     /// Adds the member with this label, or replaces all that the list says about them. Repeating it changes nothing, so a program
-    /// can put each of its members whenever it likes. No roll changes.
+    /// can put each of its members whenever it likes. No roll changes. A [`Member`](super::Member) converts to its details.
     ///
     /// ```no_run
     /// use voting_client::api::MemberDetails;

@@ -1,12 +1,15 @@
 //! The organisation's standing list of members, and rolls that are filled from it.
 
 use http::Method;
-use voting_api::full::{MemberChanges, MemberReview};
+use voting_api::full::{self, MemberChanges, MemberReview};
 use voting_api::{MemberGroup, MemberItem, MemberPage, MemberSummary, RollFilled, RollSource, VoterLabels, VotersRemoved};
 
-use super::{Election, Office, VoterList};
+use super::{Election, Member, Office, VoterList};
 use crate::client::{Client, Request, with_query};
 use crate::error::Result;
+
+/// Attempts to synchronise the list while others change it too.
+const SYNC_ATTEMPTS: u32 = 3;
 
 /// A handle on the member list. Organisers may read it, and administrators may change it.
 #[derive(Debug, Clone)]
@@ -14,7 +17,7 @@ pub struct Members {
     pub(super) client: Client,
 }
 
-/// A file that is to become the member list.
+/// A file, or [members as data](VoterList::of), that is to become the member list.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct MemberImport {
@@ -24,7 +27,7 @@ pub struct MemberImport {
 }
 
 impl MemberImport {
-    /// An import that makes groups from the same columns as the current list.
+    /// An import that makes groups from the same columns as the current list. Members as data bring their own.
     pub fn new(list: impl Into<VoterList>) -> Self {
         Self { list: list.into(), group_by: None, replaces: None }
     }
@@ -95,6 +98,34 @@ impl Members {
         }
     }
 
+    /// Makes the list exactly these members, with their groups: whoever is missing leaves. No roll changes. Repeating it changes
+    /// nothing, so a program can call it whenever it likes.
+    ///
+    /// Nothing changes if a member is invalid, or if there are none: that fails with `invalid_voters`. If more than half of the
+    /// list would leave, and more than ten members, it fails with `too_many_leave`. If that is intended, confirm it:
+    ///
+    /// ```no_run
+    /// use voting_client::office::{Member, MemberImport, VoterList};
+    ///
+    /// # async fn shrink(members: voting_client::office::Members, few: Vec<Member>) -> voting_client::Result<()> {
+    /// let import = MemberImport::new(VoterList::of(few));
+    /// if let Some(changes) = members.review_full(&import).await?.changes {
+    ///     members.import_full(&import.as_reviewed_full(&changes)).await?;
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
+    pub async fn sync(&self, members: impl IntoIterator<Item = impl Into<Member>>) -> Result<MemberChanges> {
+        let import = MemberImport::new(VoterList::of(members));
+        for _ in 1..SYNC_ATTEMPTS {
+            match self.import_full(&import).await {
+                Err(error) if error.has_code("changed_meanwhile") => {}
+                done => return done,
+            }
+        }
+        self.import_full(&import).await
+    }
+
     /// Deletes the list. Elections keep their rolls.
     pub async fn delete(&self) -> Result<()> {
         self.client.delete("/members").await
@@ -122,7 +153,7 @@ impl Election {
     }
 
     /// Like [`Self::remove_voters`], for those in a file: any list that an import reads, or a text with a label on each line.
-    pub async fn remove_listed(&self, list: impl Into<VoterList>) -> Result<VotersRemoved> {
+    pub async fn remove_listed_full(&self, list: impl Into<VoterList>) -> Result<full::VotersRemoved> {
         self.upload("/roll/remove", list.into(), None).await
     }
 }

@@ -1,13 +1,13 @@
 //! Changes after publication. Each takes two organisers: one asks, with a reason that becomes public, and another agrees.
 
-use voting_api::{LateRequest, LateRequests, NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
+use voting_api::{LateRequest, LateRequests, NewWithdrawal, WithdrawalRequest, WithdrawalRequests, full};
 
 use super::{Election, VoterList};
 use crate::error::Result;
 
 impl Election {
-    /// Asks to add voters who were forgotten.
-    pub async fn request_late_voters(&self, list: impl Into<VoterList>, reason: &str) -> Result<LateRequest> {
+    /// Asks to add voters who were forgotten. The response names the rows and columns that were ignored.
+    pub async fn request_late_voters_full(&self, list: impl Into<VoterList>, reason: &str) -> Result<full::LateRequest> {
         self.upload("/late-voters", list.into(), Some(reason)).await
     }
 

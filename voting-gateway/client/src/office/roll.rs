@@ -4,52 +4,18 @@ use std::fmt;
 
 use http::Method;
 use voting_api::{
-    AudienceList, ContestAudience, CredentialsAdded, FrozenRoll, HandOutLink, NewCredential, NewCredentials, NewVoter, NewVoters,
-    VoterPage, VotersAdded, VotingLink, VotingLinkPage,
+    AudienceList, ContestAudience, CredentialsAdded, FrozenRoll, HandOutLink, NewCredential, NewCredentials, NewVoters, VoterPage,
+    VotersAdded, VotingLink, VotingLinkPage, full,
 };
 use voting_core::crypto::PublicKey;
 use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 
-use super::Election;
+use super::{Election, Member};
 use crate::client::with_query;
 use crate::error::Result;
 
 /// The most links that a gateway returns at a time.
 const PAGE_LEN: &str = "1000";
-
-/// Somebody who may vote. An e-mail address converts to one.
-#[derive(Debug, Clone)]
-#[must_use]
-pub struct Member(NewVoter);
-
-impl Member {
-    /// A member with one vote.
-    pub fn new(email: impl Into<String>) -> Self {
-        Self(NewVoter { email: email.into(), name: None, weight: None })
-    }
-
-    /// Sets the name that organisers see, and that mails use.
-    pub fn named(self, name: impl Into<String>) -> Self {
-        Self(NewVoter { name: Some(name.into()), ..self.0 })
-    }
-
-    /// Sets how many votes the member's ballot weighs.
-    pub fn weighing(self, weight: u64) -> Self {
-        Self(NewVoter { weight: Some(weight), ..self.0 })
-    }
-}
-
-impl From<&str> for Member {
-    fn from(email: &str) -> Self {
-        Self::new(email)
-    }
-}
-
-impl From<String> for Member {
-    fn from(email: String) -> Self {
-        Self::new(email)
-    }
-}
 
 /// A voter's link. Whoever has it can vote in their place, so `Debug` leaves it out.
 #[derive(Clone)]
@@ -97,8 +63,17 @@ impl Election {
     ///
     /// Later, it succeeds only if it would change nothing.
     pub async fn enrol(&self, members: impl IntoIterator<Item = impl Into<Member>>) -> Result<VotersAdded> {
-        let voters = members.into_iter().map(|member| member.into().0).collect();
-        self.client().request(Method::POST, self.path("/voters")).json(&NewVoters { voters }).patient().fetch().await
+        self.enrol_full(members).await.map(Into::into)
+    }
+
+    /// Like [`Self::enrol`], and names what was ignored: a roll keeps no groups.
+    pub async fn enrol_full(&self, members: impl IntoIterator<Item = impl Into<Member>>) -> Result<full::VotersAdded> {
+        let members: Vec<Member> = members.into_iter().map(Into::into).collect();
+        let body = match members.iter().map(Member::as_voter).collect::<Option<Vec<_>>>() {
+            Some(voters) => full::NewVoters::from(NewVoters { voters }),
+            None => full::NewVoters::members(members.into_iter().map(Into::into).collect()),
+        };
+        self.client().request(Method::POST, self.path("/voters")).json(&body).patient().fetch().await
     }
 
     /// Puts keys that were made beforehand on the roll, each under its label. `progress` is told how many have been sent.

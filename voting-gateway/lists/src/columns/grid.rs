@@ -48,7 +48,7 @@ pub(super) struct Part {
     /// Its index among all sheets.
     pub(super) sheet: usize,
     /// Its name, if several are read.
-    name: Option<Arc<str>>,
+    pub(super) name: Option<Arc<str>>,
     /// Its rows in the grid.
     pub(super) rows: Range<usize>,
     /// Where it has each of the grid's columns.

@@ -16,6 +16,7 @@ mod findings;
 mod grid;
 mod guess;
 mod headings;
+mod ignored;
 mod language;
 mod layout;
 mod leftovers;
@@ -39,7 +40,7 @@ pub use parsed::ParsedList;
 pub use read::read;
 pub(crate) use rows::Collector;
 pub use rows::one_line;
-pub use typed::check_member;
+pub use typed::{check_member, read_members};
 pub use weight::Weight;
 pub use words::folded;
 

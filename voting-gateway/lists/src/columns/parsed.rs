@@ -1,5 +1,7 @@
 //! The outcome of reading a list.
 
+use std::collections::BTreeSet;
+
 use voting_api::ListChoices;
 
 use super::Collector;
@@ -25,6 +27,19 @@ pub struct ParsedList {
     pub(super) statuses: Vec<Status>,
     /// The choices that fit the file.
     pub(super) choices: ListChoices,
+    /// The columns that a filter looks at.
+    pub(super) filtered: Vec<usize>,
+    /// The groups, if the list came as typed members and so has no grid.
+    pub(super) typed: Option<TypedGroups>,
+}
+
+/// The groups of typed members.
+#[derive(Debug, Clone, Default)]
+pub(super) struct TypedGroups {
+    /// Each column as it was first written.
+    pub(super) columns: Vec<String>,
+    /// For each voter, the places of their columns with their values.
+    pub(super) values: Vec<Vec<(usize, String)>>,
 }
 
 impl ParsedList {
@@ -47,6 +62,32 @@ impl ParsedList {
     pub fn cells(&self, voter: usize) -> impl Iterator<Item = (&str, &str)> {
         let row = self.voter_rows.get(voter).and_then(|at| self.grid.row(*at));
         row.into_iter().flat_map(|row| row.columns()).map(|(column, cell)| (column.name.as_str(), cell))
+    }
+
+    /// Whether it came as typed members.
+    pub const fn is_typed(&self) -> bool {
+        self.typed.is_some()
+    }
+
+    /// Returns the names of the columns that could make groups: all of a file's, or those that typed members name.
+    pub fn group_columns(&self) -> Vec<&str> {
+        match &self.typed {
+            Some(groups) => groups.columns.iter().map(String::as_str).collect(),
+            None => self.grid.columns.iter().map(|column| column.name.as_str()).collect(),
+        }
+    }
+
+    /// Returns a voter's cells at these places of [`Self::group_columns`]. Semicolons separate several values.
+    pub fn group_cells(&self, voter: usize, places: &BTreeSet<usize>) -> Vec<String> {
+        let Some(groups) = &self.typed else {
+            let cells = self.cells(voter).enumerate().filter(|(at, _)| places.contains(at));
+            return cells.map(|(_, (_, cell))| cell.to_owned()).collect();
+        };
+        let cell = |place: &usize| {
+            let own = groups.values.get(voter).into_iter().flatten().filter(|(at, _)| at == place);
+            own.map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(";")
+        };
+        places.iter().map(cell).collect()
     }
 
     /// Adds issues that showed later, such as in a comparison with a roll.

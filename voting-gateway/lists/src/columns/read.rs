@@ -65,7 +65,8 @@ pub fn read(sheets: Vec<Sheet>, options: &ParseOptions) -> Result<ParsedList, Ta
         now: options.now,
     };
     let findings = findings::gather(&facts);
-    Ok(ParsedList { list, issues, findings, grid, left_out, voter_rows, statuses, choices: chosen.fitting })
+    let filtered = (0..grid.columns.len()).filter(|at| chosen.filter_values(*at).next().is_some()).collect();
+    Ok(ParsedList { list, issues, findings, grid, left_out, voter_rows, statuses, choices: chosen.fitting, filtered, typed: None })
 }
 
 /// Voters copied from a mail program, which has all recipients on one line.

@@ -64,6 +64,20 @@ impl LeftOut {
         }
     }
 
+    pub(super) const fn message(self) -> &'static str {
+        match self {
+            Self::Skipped => "it was skipped on request",
+            Self::Filtered => "it does not pass a filter",
+            Self::Hidden => "it is hidden in the workbook",
+            Self::Struck => "it is struck through",
+            Self::Total => "it looks like a total",
+            Self::Subheading => "it looks like a subheading or a remark",
+            Self::Vacant => "it has only a number",
+            Self::Headings => "it repeats the headings",
+            Self::Repeat => "it repeats an earlier row",
+        }
+    }
+
     /// Whether the row is no person at all.
     pub(super) const fn is_stray(self) -> bool {
         matches!(self, Self::Total | Self::Subheading | Self::Vacant | Self::Headings)
@@ -111,7 +125,8 @@ impl Collector {
         };
     }
 
-    fn take(&mut self, voter: ListedVoter, skips_repeats: bool) -> Outcome {
+    /// Adds a valid voter, unless the list has their label already.
+    pub(super) fn take(&mut self, voter: ListedVoter, skips_repeats: bool) -> Outcome {
         if let Some(first) = self.seen.get(&voter.label).and_then(|at| self.list.voters.get(*at)) {
             let is_repeat = *first == ListedVoter { line: first.line, sheet: first.sheet.clone(), ..voter.clone() };
             if !(is_repeat && skips_repeats) {

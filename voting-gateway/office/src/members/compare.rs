@@ -7,10 +7,14 @@ use voting_api::{ChangedMember, ChangedMembers, FactCorrection};
 
 use super::groups::key_of;
 use super::list::{Member, MemberList};
+use crate::codes::Code;
+use crate::problem::Problem;
 use crate::roll::differences;
 
 /// People who are named for each kind of change. More would not be read.
 const MAX_NAMED: usize = 1_000;
+/// So many may always leave at once, because a very small list changes by half all the time.
+const MAX_UNCHECKED_LEAVERS: u64 = 10;
 
 /// Returns who joins, changes and leaves if `new` replaces `old`, whose version is `replaces`.
 pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> MemberChanges {
@@ -52,6 +56,27 @@ pub(super) fn compare(old: &MemberList, new: &MemberList, replaces: String) -> M
     changes.dropped_columns =
         old.groups.column_names().filter(|name| new.groups.column(name).is_none()).map(str::to_owned).collect();
     changes
+}
+
+/// Whether storing `new` in place of `old` would make no difference. `changes` are those between them.
+pub(super) fn is_same(old: &MemberList, new: &MemberList, changes: &MemberChanges) -> bool {
+    [&changes.joined, &changes.changed, &changes.left].iter().all(|kind| kind.count == 0)
+        && old.groups.is_like(&new.groups)
+        && old.members.iter().all(|member| member.edited_at.is_none())
+}
+
+/// Refuses a list that lacks most of the members. Nobody looks at what a program sends, and its query may have gone wrong.
+pub(super) fn check_leavers(changes: &MemberChanges) -> Result<(), Problem> {
+    let (left, stayed) = (changes.left.count, changes.total.saturating_sub(changes.joined.count));
+    if left <= stayed.max(MAX_UNCHECKED_LEAVERS) {
+        return Ok(());
+    }
+    let detail = format!(
+        "{left} of the {} members would leave, so the list stays as it is; if that is right, preview the import, and send the \
+         preview's `replaces` as If-Match",
+        left + stayed
+    );
+    Err(Problem::new(Code::TooManyLeave, detail))
 }
 
 fn changed_facts(before: &Member, after: &Member) -> Vec<FactCorrection> {

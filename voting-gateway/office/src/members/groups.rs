@@ -132,6 +132,19 @@ impl Groups {
         Self(columns)
     }
 
+    /// Whether both have the same columns and values, spelled alike, in whatever order.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        self.spellings() == other.spellings()
+    }
+
+    fn spellings(&self) -> BTreeMap<&str, BTreeSet<&str>> {
+        let mut columns = BTreeMap::new();
+        for Column { name, values } in &self.0 {
+            columns.insert(name.as_str(), values.iter().map(|(value, _)| value.as_str()).collect());
+        }
+        columns
+    }
+
     /// Describes all groups.
     pub(super) fn model(&self) -> Vec<GroupColumn> {
         let column = |Column { name, values }: &Column| {

@@ -1,6 +1,6 @@
 //! One version of the member list, in memory.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 use voting_api::{MemberGroup, MemberItem};
@@ -57,27 +57,43 @@ pub(super) struct Details {
 pub(super) enum GroupBy {
     /// The uploader has named them, so the file must have them.
     Chosen(Vec<String>),
-    /// They are those of the current list, as far as the file has them.
-    Remembered(Vec<String>),
+    /// They are those of the current list or of typed members, as far as the new list has them.
+    Implied(Vec<String>),
+}
+
+impl GroupBy {
+    /// Returns the headings that are `chosen`. Otherwise, a file keeps those of the `old` list, and typed members bring their own.
+    pub(super) fn of(chosen: Option<Vec<String>>, parsed: &ParsedList, old: &MemberList) -> Self {
+        match chosen {
+            Some(headings) => Self::Chosen(headings),
+            None if parsed.is_typed() => Self::Implied(parsed.group_columns().into_iter().map(str::to_owned).collect()),
+            None => Self::Implied(old.groups.column_names().map(str::to_owned).collect()),
+        }
+    }
+
+    pub(super) fn headings(&self) -> &[String] {
+        let (Self::Chosen(headings) | Self::Implied(headings)) = self;
+        headings
+    }
 }
 
 impl MemberList {
     /// Makes a list of the voters in a file, with groups from the columns that have these headings.
     pub(super) fn of(parsed: &ParsedList, group_by: &GroupBy) -> Result<Self, Problem> {
-        let names = || parsed.columns().iter().map(|column| column.name.as_str());
-        let (GroupBy::Chosen(wanted) | GroupBy::Remembered(wanted)) = group_by;
-        let mut places = BTreeSet::new();
-        for heading in wanted {
-            match (names().position(|name| key_of(name) == key_of(heading)), group_by) {
-                (None, GroupBy::Chosen(_)) => return Err(unknown("the file", "column", heading, names())),
+        let names = parsed.group_columns();
+        let known: HashMap<String, usize> = names.iter().enumerate().rev().map(|(at, name)| (key_of(name), at)).collect();
+        let mut places = BTreeSet::<usize>::new();
+        for heading in group_by.headings() {
+            match (known.get(&key_of(heading)), group_by) {
+                (None, GroupBy::Chosen(_)) => return Err(unknown("the file", "column", heading, names.iter().copied())),
                 (place, _) => places.extend(place),
             }
         }
-        let headings: Vec<_> = names().enumerate().filter(|(at, _)| places.contains(at)).map(|(_, name)| name.to_owned()).collect();
+        let headings: Vec<_> = places.iter().map(|at| names[*at].to_owned()).collect();
         let (mut builder, mut listed) = (GroupsBuilder::new(&headings)?, Vec::with_capacity(parsed.list.voters.len()));
         for (index, voter) in parsed.list.voters.iter().enumerate() {
-            let cells = parsed.cells(index).enumerate().filter(|(at, _)| places.contains(at)).map(|(_, (_, cell))| cell);
-            listed.push((voter, builder.add(Some(voter.line), cells)?));
+            let cells = parsed.group_cells(index, &places);
+            listed.push((voter, builder.add(Some(voter.line), cells.iter().map(String::as_str))?));
         }
         listed.sort_by_cached_key(|(voter, _)| sort_key(voter.name.as_deref().unwrap_or_default(), &voter.label));
         // Copying after sorting puts neighbours in the list side by side in memory, which every later pass gains from.
@@ -86,20 +102,53 @@ impl MemberList {
     }
 
     /// Lets the members keep the labels that they had in `old`. A row with a former label is that member, unless the file has their
-    /// present label too.
+    /// present label too. Whoever was known by their address, and now has a number, stays the same person as well.
     pub(super) fn inherit(&mut self, old: &Self) {
-        let renamed: Vec<_> = old.members.iter().filter(|member| !member.formerly.is_empty()).collect();
+        let numbered = self.newly_numbered(old);
+        let renamed: Vec<_> = old
+            .members
+            .iter()
+            .filter(|member| !member.formerly.is_empty() || numbered.contains_key(member.label.as_str()))
+            .collect();
         if renamed.is_empty() {
             return;
         }
         let places: HashMap<String, usize> = self.members.iter().map(|member| member.label.clone()).zip(0..).collect();
         for before in renamed {
             let place = std::iter::once(&before.label).chain(&before.formerly).find_map(|label| places.get(label));
-            if let Some(member) = place.and_then(|place| self.members.get_mut(*place)) {
+            if let Some(member) = place.or(numbered.get(before.label.as_str())).and_then(|place| self.members.get_mut(*place)) {
                 member.succeed(before);
                 member.formerly.retain(|former| !places.contains_key(former));
             }
         }
+    }
+
+    /// For each address that is a label in `old`, returns the place of the member who has it beside a number that `old` lacks. If
+    /// several do, as in a family, the name decides.
+    fn newly_numbered<'a>(&self, old: &'a Self) -> HashMap<&'a str, usize> {
+        let by_address = old.members.iter().filter(|member| member.label.contains('@'));
+        let mut heirs: HashMap<&str, (&Member, Vec<usize>)> =
+            by_address.map(|member| (member.label.as_str(), (member, Vec::new()))).collect();
+        if heirs.is_empty() {
+            return HashMap::new();
+        }
+        let known: HashSet<&String> =
+            old.members.iter().flat_map(|member| std::iter::once(&member.label).chain(&member.formerly)).collect();
+        for (at, member) in self.members.iter().enumerate().filter(|(_, member)| !known.contains(&member.label)) {
+            if let Some((_, places)) = heirs.get_mut(member.details.email.as_deref().unwrap_or_default()) {
+                places.push(at);
+            }
+        }
+        let mut numbered = HashMap::new();
+        for (before, mut places) in heirs.into_values() {
+            if places.len() > 1 {
+                places.retain(|at| self.members[*at].details.name == before.details.name);
+            }
+            if let [place] = places[..] {
+                numbered.insert(before.label.as_str(), place);
+            }
+        }
+        numbered
     }
 
     /// Returns the members in these groups.

@@ -10,7 +10,7 @@ use voting_api::full::{MemberChanges, MemberReview};
 use voting_api::{MemberGroup, MemberItem, MemberPage, MemberRecord, MemberSummary, RowWindow};
 use voting_core::seams::{Clock, Store, StoreError};
 
-use super::compare::compare;
+use super::compare::{check_leavers, compare, is_same};
 use super::edit::MemberEdit;
 use super::list::{GroupBy, MemberList};
 use super::one::Known;
@@ -110,13 +110,19 @@ impl Members {
             // It would name the group columns too.
             reading.findings.retain(|finding| finding.code != "columns_ignored");
             let is_acceptable = file.issues.is_empty() && !file.list.voters.is_empty();
-            let new = is_acceptable.then(|| successor(&old, &file, group_by)).transpose()?;
-            Ok(MemberReview::new(reading, new.map(|new| compare(&old, &new, version))))
+            let group_by = GroupBy::of(group_by, &file, &old);
+            let new = is_acceptable.then(|| successor(&old, &file, &group_by)).transpose()?;
+            let mut review = MemberReview::new(reading, new.map(|new| compare(&old, &new, version)));
+            review.ignored = file.ignored_beside(group_by.headings());
+            Ok(review)
         })
         .await?
     }
 
     /// Replaces the list, if it still has the `expected` version. On error, the list is the old one or the new one.
+    ///
+    /// Typed members come from a program, which may send them at any time. So they are not written again if nothing differs, and
+    /// most members can leave only if a version is expected.
     pub async fn import(
         &self,
         file: ParsedList,
@@ -126,14 +132,32 @@ impl Members {
         if !file.issues.is_empty() {
             return Err(refused_list(&file.issues));
         }
+        let is_typed = file.is_typed();
         if file.list.voters.is_empty() {
-            return Err(Problem::new(Code::InvalidVoters, "the file has no members; the list stays as it is"));
+            let source = if is_typed { "request" } else { "file" };
+            return Err(Problem::new(Code::InvalidVoters, format!("the {source} has no members; the list stays as it is")));
         }
         let (version, old) = self.current().await?;
-        let compared = blocking(move || successor(&old, &file, group_by).map(|new| (compare(&old, &new, version), new)));
-        let (changes, new) = compared.await??;
+        let compared = blocking(move || {
+            let group_by = GroupBy::of(group_by, &file, &old);
+            let new = successor(&old, &file, &group_by)?;
+            let mut changes = compare(&old, &new, version);
+            changes.ignored = file.ignored_beside(group_by.headings());
+            let is_repeated = is_typed && is_same(&old, &new, &changes);
+            Ok::<_, Problem>((changes, new, is_repeated))
+        });
+        let (changes, new, is_repeated) = compared.await??;
+        // Before the precondition, so that a request whose answer was lost can be repeated. It may have left old parts.
+        if is_repeated {
+            let _one_at_a_time = self.lock.lock().await;
+            storage::tidy(self.store.as_ref()).await?;
+            return Ok(changes);
+        }
         if expected.is_some_and(|expected| expected != changes.replaces) {
             return Err(Problem::with_second_status(Code::ChangedMeanwhile, CHANGED_MEANWHILE));
+        }
+        if is_typed && expected.is_none() {
+            check_leavers(&changes)?;
         }
         let _one_at_a_time = self.lock.lock().await;
         let writer = Writer::begin(self.store.as_ref()).await.map_err(write_problem)?;
@@ -302,9 +326,8 @@ impl MemberGroups for Members {
 }
 
 /// Makes the list that would replace `old`.
-fn successor(old: &MemberList, file: &ParsedList, group_by: Option<Vec<String>>) -> Result<MemberList, Problem> {
-    let remembered = || GroupBy::Remembered(old.groups.column_names().map(str::to_owned).collect());
-    let mut new = MemberList::of(file, &group_by.map_or_else(remembered, GroupBy::Chosen))?;
+fn successor(old: &MemberList, file: &ParsedList, group_by: &GroupBy) -> Result<MemberList, Problem> {
+    let mut new = MemberList::of(file, group_by)?;
     new.inherit(old);
     Ok(new)
 }

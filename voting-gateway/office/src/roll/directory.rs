@@ -73,6 +73,10 @@ impl Person {
         Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark }
     }
 
+    pub(super) fn is_called(&self, name: &str) -> bool {
+        *self.name == *plain_spelling(name)
+    }
+
     fn cursor(&self) -> String {
         BASE64URL_NOPAD.encode(format!("{}\n{}", self.name, self.label).as_bytes())
     }

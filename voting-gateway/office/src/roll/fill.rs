@@ -1,9 +1,12 @@
 //! Fills a roll with voters that the gateway already knows: members, or the voters of another election.
 
+use std::collections::HashMap;
+
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::columns::Weight;
+use super::directory::Person;
 use super::plan::{Edit, Unlisted};
 use super::progress::Progress;
 use super::service::Rolls;
@@ -38,6 +41,20 @@ impl Rolls {
         self.read_whole(id, &mut |voter: Voter| if voter.key.is_some() { skipped += 1 } else { voter.copy_into(&mut list) })
             .await?;
         Ok((list, skipped))
+    }
+
+    /// Returns the label by which a roll knows each voter of a list. That is their address if the roll was imported without the
+    /// list's numbers. The name must agree then, because a relative may have the same address.
+    pub async fn labels_on_roll(&self, id: ElectionId, list: List) -> Result<Vec<String>, Problem> {
+        let directory = self.directory(id).await?;
+        let people: HashMap<&str, &Person> = directory.people().iter().map(|person| (&*person.label, person)).collect();
+        let known_as = |ListedVoter { label, name, email, .. }: ListedVoter| {
+            let is_theirs = |address: &String| {
+                people.get(address.as_str()).is_some_and(|person| name.as_deref().is_none_or(|name| person.is_called(name)))
+            };
+            email.filter(|address| !people.contains_key(label.as_str()) && is_theirs(address)).unwrap_or(label)
+        };
+        Ok(list.voters.into_iter().map(known_as).collect())
     }
 
     /// Visits every voter of a roll that is to be copied.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{ChangedMembers, GroupColumn, ListReading};
+use crate::models::{ChangedMembers, GroupColumn, Ignored, ListReading};
 
 /// How a file was read, and what importing it as the member list would change.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -14,13 +14,16 @@ pub struct MemberReview {
     /// The changes. Omitted while the file has problems, or nobody in it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changes: Option<MemberChanges>,
+    /// The rows, columns and sheets of the list that would not be used. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
 }
 
 impl MemberReview {
     /// Creates a review.
     #[must_use]
     pub const fn new(reading: ListReading, changes: Option<MemberChanges>) -> Self {
-        Self { reading, changes }
+        Self { reading, changes, ignored: None }
     }
 }
 
@@ -33,7 +36,7 @@ pub struct MemberChanges {
     pub replaces: String,
     /// Those who are only on the new list.
     pub joined: ChangedMembers,
-    /// Those whose details or groups differ. The fact `number` says that the file has a number which they had before.
+    /// Those whose details or groups differ. The fact `number` says that they get a number, or one which they had before.
     pub changed: ChangedMembers,
     /// Those who are only on the earlier list.
     pub left: ChangedMembers,
@@ -47,4 +50,7 @@ pub struct MemberChanges {
     pub columns: Vec<GroupColumn>,
     /// The earlier list's group columns that the new one does not have.
     pub dropped_columns: Vec<String>,
+    /// The rows, columns and sheets of the list that were not used, if there are any. A preview has them beside its `changes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
 }

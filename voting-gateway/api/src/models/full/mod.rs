@@ -29,6 +29,7 @@ mod members;
 mod privacy;
 mod requests;
 mod results;
+mod roll;
 mod server;
 #[cfg(test)]
 mod tests;
@@ -45,4 +46,5 @@ pub use members::*;
 pub use privacy::*;
 pub use requests::*;
 pub use results::*;
+pub use roll::*;
 pub use server::*;

@@ -92,6 +92,31 @@ convert!(it: full::MemberReview => view::MemberReview {
     reading;
     changes: it.changes.map(Into::into),
 });
+convert!(it: full::VotersAdded => view::VotersAdded {
+    added already corrected total;
+});
+convert!(it: full::ListReview => view::ListReview {
+    preview reading;
+});
+convert!(it: full::VotersRemoved => view::VotersRemoved {
+    removed absent absent_labels total findings;
+});
+convert!(it: view::VotersRemoved => full::VotersRemoved {
+    removed absent absent_labels total findings;
+    ignored: None,
+});
+convert!(it: full::LateRequest => view::LateRequest {
+    number state reason voters asked_by asked_at answered_by answered_at may_agree;
+});
+convert!(it: full::LateRequests => view::LateRequests {
+    ;
+    requests: all(it.requests),
+});
+convert!(it: view::NewVoters => full::NewVoters {
+    ;
+    voters: Some(it.voters),
+    members: None,
+});
 convert!(it: full::MemberExport => view::MemberExport {
     exported_at member_list rolls;
 });

@@ -1,3 +1,4 @@
+mod ignored;
 mod kinds;
 
 use voting_api::ListChoices;
@@ -151,6 +152,24 @@ fn a_column_headed_number_has_member_numbers_unless_the_list_says_otherwise() {
     assert_eq!(fields(&list("Number,Contact ID", ["1,17", "2,42"])), ["-", "number", "name", "email"]);
     assert_eq!(fields(&list("Street,Number", ["Elm Road,4", "Oak Lane,7"])), ["street", "-", "name", "email"]);
     assert!(!fields(&reading("Section,Number\nYouth,12\nSeniors,40\n")).contains(&"number"));
+}
+
+#[test]
+fn a_column_headed_no_has_member_numbers_unless_it_counts_the_rows() {
+    let first_field = |heading: &str, numbers: &[&str]| {
+        let rows = numbers.iter().enumerate().map(|(at, number)| format!("{number},Ann,ann{at}@example.org"));
+        fields(&reading(format!("{heading},Name,Email\n{}", rows.collect::<Vec<_>>().join("\n"))))[0]
+    };
+    for heading in ["no", "No.", "Nr", "Nr.", "#", "N°", "Nº", "Núm.", "numéro", "Número"] {
+        assert_eq!(first_field(heading, &["1001", "1002", "1003"]), "number", "{heading}");
+    }
+    assert_eq!([first_field("No", &["1", "4", "17"]), first_field("No", &["M-1", "M-2"])], ["number"; 2]);
+    let with_a_gap = ["1", "2", "3", "4", "5", "7", "8", "9", "10", "11"];
+    for numbers in [&["3", "1", "2"][..], &["1.", "2."], &["2", "3"], &with_a_gap, &["17", "42", "17", "58"]] {
+        assert_eq!(first_field("No", numbers), "-", "{numbers:?}");
+    }
+    assert_eq!(fields(&reading("No,Number,Name\n17,1,Ann\n42,2,Ben\n")), ["-", "number", "name"]);
+    assert_eq!(fields(&reading("Email,No,Street\na@b.de,17,Elm Road\nc@b.de,42,Oak Lane\n")), ["email", "-", "street"]);
 }
 
 #[test]

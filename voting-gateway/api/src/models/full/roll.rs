@@ -1,0 +1,138 @@
+//! Lists of people that change a roll, and the responses to them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::models::{Ignored, ListFinding, ListPreview, ListReading, MemberDetails, NewVoter, VoterItem};
+
+/// People as data, for a roll or for the member list. Give either `members` or `voters`.
+#[derive(Debug, Clone, Default, Serialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[non_exhaustive]
+pub struct NewVoters {
+    /// People who are known by their e-mail address, and have at most a name and a whole weight.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voters: Option<Vec<NewVoter>>,
+    /// People with all their details. Each needs a `number` or an `email`. In an error, `line` is the place in this array, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members: Option<Vec<MemberDetails>>,
+}
+
+impl NewVoters {
+    /// Returns the request with these members.
+    #[must_use]
+    pub const fn members(members: Vec<MemberDetails>) -> Self {
+        Self { voters: None, members: Some(members) }
+    }
+}
+
+/// The outcome of adding voters to the roll.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct VotersAdded {
+    /// Number of new voters.
+    pub added: u64,
+    /// Number of voters who were already on the roll with the same details.
+    pub already: u64,
+    /// Number of voters whose details were corrected. Omitted if 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub corrected: Option<u64>,
+    /// Number of voters now on the roll.
+    pub total: u64,
+    /// The rows, columns and sheets of the list that were not used. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
+}
+
+/// The changes that a voter list would make to the roll, and how the list was read.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+// Generated clients know the response by this name.
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(rename = "ListPreview", skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct ListReview {
+    /// The changes.
+    #[serde(flatten)]
+    #[cfg_attr(feature = "openapi", oai(flatten))]
+    pub preview: ListPreview,
+    /// How the list was read.
+    #[serde(default)]
+    pub reading: ListReading,
+    /// The rows, columns and sheets of the list that would not be used. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
+}
+
+impl ListReview {
+    /// Creates a review.
+    #[must_use]
+    pub const fn new(preview: ListPreview, reading: ListReading, ignored: Option<Ignored>) -> Self {
+        Self { preview, reading, ignored }
+    }
+}
+
+/// The outcome of removing several voters.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct VotersRemoved {
+    /// Number of voters who were removed.
+    pub removed: u64,
+    /// Number of labels that were not on the roll.
+    pub absent: u64,
+    /// The first 1,000 of those labels.
+    pub absent_labels: Vec<String>,
+    /// Number of voters now on the roll.
+    pub total: u64,
+    /// The parts of a file that were not read, such as hidden rows.
+    pub findings: Vec<ListFinding>,
+    /// The rows, columns and sheets of the list that were not used. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
+}
+
+/// A request to add voters after the election was published.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct LateRequest {
+    /// Its number, from 1.
+    pub number: u32,
+    /// asked, agreed (but not on the roll yet), added or declined.
+    pub state: String,
+    /// The reason why they were not on the roll. It is public.
+    pub reason: String,
+    /// The voters.
+    pub voters: Vec<VoterItem>,
+    /// The person who made the request.
+    pub asked_by: String,
+    /// When the request was made.
+    pub asked_at: String,
+    /// The person who agreed or declined.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answered_by: Option<String>,
+    /// When they agreed or declined.
+    #[serde(skip_serializing)]
+    pub answered_at: Option<String>,
+    /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
+    pub may_agree: bool,
+    /// The rows, columns and sheets of the list that were not used, if there are any. Only the response to the list has them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored: Option<Ignored>,
+}
+
+/// All requests to add late voters to an election.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct LateRequests {
+    /// The requests, oldest first.
+    pub requests: Vec<LateRequest>,
+}
+
+impl LateRequests {
+    /// Creates the list.
+    #[must_use]
+    pub const fn new(requests: Vec<LateRequest>) -> Self {
+        Self { requests }
+    }
+}
