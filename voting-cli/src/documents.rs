@@ -1,21 +1,15 @@
-//! The wordings, PDFs, photos and statements of questions and topics: reads them on this machine, and saves them there.
+//! The wordings, PDFs, photos and statements of questions and topics: the options that give a text, and saving the files.
 
-use std::fs::File;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_ballot_files::table::text_of;
+use voting_client::draft_file::read_text;
 use voting_core::Digest;
-use voting_count::text::tidied;
-use voting_gateway::api::{AttachmentModel, FileKind, StoredFile};
 
 use crate::client::Client;
-use crate::exit::{CliError, Result};
+use crate::exit::Result;
 use crate::{files, state};
 
-/// How much of a text file is read: a text at its limit in any encoding, with room for indentation.
-const MAX_TEXT_FILE_BYTES: usize = 200_000;
 /// The most characters of a name that go into a file's name. Even in UTF-8, every file system takes that many.
 const MAX_NAME_CHARS: usize = 50;
 
@@ -34,7 +28,7 @@ pub(crate) struct TextArgs {
 impl TextArgs {
     /// Returns the text, if one is given.
     pub(crate) fn read(&self) -> Result<Option<String>> {
-        self.text_file.as_deref().map_or_else(|| Ok(self.text.clone()), |path| read_text(path).map(Some))
+        Ok(self.text_file.as_deref().map(read_text).transpose()?.or_else(|| self.text.clone()))
     }
 }
 
@@ -62,41 +56,6 @@ impl Saved {
     pub(crate) fn describe(&self) -> String {
         format!("{}\n", self.file.display())
     }
-}
-
-/// Uploads a PDF, and names it after its file.
-pub(crate) async fn attach(client: &Client, path: &Path) -> Result<AttachmentModel> {
-    let StoredFile { sha256, bytes, .. } = upload(client, FileKind::Pdf, path).await?;
-    let name = tidied(&path.file_name().unwrap_or_default().to_string_lossy()).into_owned();
-    Ok(AttachmentModel { name, sha256, bytes })
-}
-
-/// Stores a file at the gateway.
-pub(crate) async fn upload(client: &Client, kind: FileKind, path: &Path) -> Result<StoredFile> {
-    let contents = if kind == FileKind::Statement { read_text(path)?.into_bytes() } else { read(path, kind.max_bytes())? };
-    client.upload_file(kind, contents).await.map_err(|error| {
-        let error = CliError::from(error);
-        CliError { what: format!("{}: {}", path.display(), error.what), ..error }
-    })
-}
-
-/// Reads a text in any common encoding, and tidies it as an election requires.
-pub(crate) fn read_text(path: &Path) -> Result<String> {
-    let bytes = read(path, MAX_TEXT_FILE_BYTES)?;
-    let (text, _) =
-        text_of(&bytes).map_err(|_| CliError::usage(format!("{} is not plain text", path.display()), "save it as a .txt file"))?;
-    let lines: Vec<_> = text.replace("\r\n", "\n").split(['\n', '\r']).map(|line| tidied(line).into_owned()).collect();
-    Ok(lines.join("\n").trim().to_owned())
-}
-
-fn read(path: &Path, max_bytes: usize) -> Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(max_bytes as u64 + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| state::io_error("read", path, &error))? > max_bytes {
-        let what = format!("{} is larger than the limit of {} kB", path.display(), max_bytes / 1_000);
-        return Err(CliError::usage(what, "use a smaller file"));
-    }
-    Ok(bytes)
 }
 
 /// Keeps only what cannot mean anything to a file system: the name comes from the server.

@@ -1,8 +1,7 @@
 //! Reads times from the command line, and formats them in the user's time zone.
 
-use std::time::Duration;
-
 use chrono::{DateTime, Local, TimeDelta, TimeZone, Timelike as _};
+use voting_client::draft_file::{self, TimeError};
 use voting_core::Timestamp;
 
 use crate::session::now;
@@ -28,7 +27,7 @@ pub(crate) fn format_field(moment: Option<&str>) -> String {
     moment.and_then(|moment| moment.parse().ok()).map_or_else(|| "–".to_owned(), format_compact)
 }
 
-/// Replaces every timestamp in a text with its local time.
+/// Replaces every timestamp in a text with its local time, except in a line that is quoted from a file.
 pub(crate) fn localize_times(text: &str) -> String {
     let phrase = |word: &str| {
         let time = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
@@ -37,31 +36,16 @@ pub(crate) fn localize_times(text: &str) -> String {
             Err(_) => word.to_owned(),
         }
     };
-    text.split_inclusive(char::is_whitespace).map(phrase).collect()
+    let is_quoted = |line: &str| line.split_once(" | ").is_some_and(|(number, _)| number.trim().parse::<u32>().is_ok());
+    let localize = |line: &str| -> String {
+        if is_quoted(line) { line.to_owned() } else { line.split_inclusive(char::is_whitespace).map(phrase).collect() }
+    };
+    text.split_inclusive('\n').map(localize).collect()
 }
 
 /// Parses an RFC 3339 time, a local date and time, `now`, or an offset such as `+2h`.
 pub(crate) fn parse_time(text: &str) -> Result<Timestamp, String> {
-    if text == "now" {
-        return Ok(now());
-    }
-    if let Some(time) = parse_local(text)? {
-        return Ok(time);
-    }
-    let Some(span) = text.strip_prefix('+') else {
-        let wrong = || format!("`{text}` is not a time: write it like \"2040-05-01 18:00\", 2040-05-01T18:00:00Z or +7d");
-        return text.parse().ok().ok_or_else(wrong);
-    };
-    let wrong = || format!("`{text}` is not a time from now: write it like +90m, +2h or +7d");
-    let unit = span.chars().last().ok_or_else(wrong)?;
-    let seconds = match unit {
-        'm' => 60,
-        'h' => 3_600,
-        'd' => 86_400,
-        _ => return Err(wrong()),
-    };
-    let number: u32 = span.strip_suffix(unit).and_then(|number| number.parse().ok()).ok_or_else(wrong)?;
-    Ok(now().saturating_add(Duration::from_secs(u64::from(number) * seconds)))
+    draft_file::parse_time(text).map_err(|error| error.to_string())
 }
 
 /// Parses a time that has passed: in RFC 3339, as a local date and time, or as an offset such as `2h ago`.
@@ -71,22 +55,14 @@ pub(crate) fn parse_past_time(text: &str) -> Result<Timestamp, String> {
         Some(span) => {
             parse_time(&format!("+{}", span.replace(' ', ""))).ok().map(|later| present.saturating_sub(later.since(present)))
         }
-        None => parse_local(text)?.or_else(|| text.parse().ok()),
+        None => match draft_file::parse_time(text) {
+            Err(error @ TimeError::ClocksChange(_)) => return Err(error.to_string()),
+            time => time.ok().filter(|_| text.starts_with(|first: char| first.is_ascii_digit())),
+        },
     };
     let time = time
         .ok_or_else(|| format!("`{text}` is not a time: write it like \"2h ago\", \"YYYY-MM-DD 18:00\" or YYYY-MM-DDT18:00:00Z"))?;
     if time <= present { Ok(time) } else { Err(format!("`{text}` is in the future")) }
-}
-
-/// Parses a date and a time in this machine's zone. Returns `None` if the text has another form.
-fn parse_local(text: &str) -> Result<Option<Timestamp>, String> {
-    let formats = ["%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%dT%H:%M:%S", "%Y-%m-%dT%H:%M"];
-    let Some(local) = formats.iter().find_map(|format| chrono::NaiveDateTime::parse_from_str(text, format).ok()) else {
-        return Ok(None);
-    };
-    let moment = Local.from_local_datetime(&local).single();
-    let moment = moment.ok_or_else(|| format!("the clocks change around `{text}`; give the time in UTC, ending in Z"))?;
-    Ok(u64::try_from(moment.timestamp_millis()).ok().and_then(Timestamp::from_millis))
 }
 
 fn in_zone<Z: TimeZone>(moment: Timestamp, zone: &Z) -> Option<DateTime<Z>> {
@@ -112,6 +88,8 @@ where
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use chrono::{FixedOffset, Utc};
 
     use super::*;
@@ -155,5 +133,6 @@ mod tests {
         assert!(!text.contains("T12") && text.starts_with("`Board` opens at ") && text.ends_with("line 2: 2026"), "{text}");
         assert_eq!(text.matches("on Friday 1 May 2026").count(), 2, "{text}");
         assert!(text.contains("2026, not before ("), "{text}");
+        assert!(localize_times("it has passed\n  3 | end_date = 2026-05-01T12:00:00Z").ends_with("12:00:00Z"));
     }
 }

@@ -23,6 +23,7 @@ mod copy;
 mod decision;
 mod disclosure;
 mod documents;
+mod draft_files;
 mod election;
 mod erasure;
 mod exit;

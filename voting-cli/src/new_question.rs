@@ -1,28 +1,27 @@
 //! The options that define what is asked, shared by `elections create` and `meetings ask`.
 
-mod local_files;
 mod statutes;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use serde_json::Value;
+use voting_client::draft_file::{DraftFile, LocalFiles};
 use voting_core::count::{QuorumOf, Thresholds, Ties};
 use voting_core::election::{Contest, CountMethodId, Majority, Order};
 use voting_gateway::api::full::{NewContest, NewElection};
 
-use self::local_files::LocalFiles;
 use self::statutes::StatuteArgs;
 use crate::client::Client;
-use crate::exit::{CliError, Result};
+use crate::draft_files;
+use crate::exit::Result;
 use crate::majority::MajorityArgs;
+use crate::output::Output;
 use crate::rules::{OrderChoice, QuorumOfChoice, SettingArgs, TiesChoice, methods};
-use crate::state;
 
 /// One question, or a file with several.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct QuestionArgs {
-    /// Take everything from a JSON file
+    /// Take everything from a file in TOML or JSON, as `voting elections draft` writes it
     #[arg(long, value_name = "FILE", conflicts_with_all = ["title", "candidate", "nominated", "description", "question", "method", "rules", "unranked", "earlier_stages", "tie_order", "seats", "max", "max_score", "majority", "majority_of", "quorum", "quorum_of", "ties", "order", "no_blank"], conflicts_with_all = statutes::IDS)]
     file: Option<PathBuf>,
     /// Title
@@ -76,40 +75,22 @@ pub(crate) struct QuestionArgs {
 }
 
 impl QuestionArgs {
-    /// Whether a file defines the whole request.
-    pub(crate) const fn is_from_file(&self) -> bool {
-        self.file.is_some()
+    /// Reads the file that takes the place of the other options, if there is one.
+    pub(crate) fn read_file(&self, out: &Output) -> Result<Option<DraftFile>> {
+        self.file.as_deref().map(|path| draft_files::read(path, out)).transpose()
     }
 
-    /// Uploads the files that the questions name, and returns the request. Without --file, it has only texts, questions and paper.
+    /// Uploads the files that the options name, and returns the request. It has only texts, the question and paper.
     pub(crate) async fn into_request(self, client: &Client) -> Result<NewElection> {
-        let (mut new, files) = match &self.file {
-            Some(path) => from_file(path)?,
-            None => from_options(self)?,
-        };
-        for (files, contest) in files.into_iter().zip(new.contests.iter_mut().flatten()) {
-            files.add_to(contest, client).await?;
-        }
+        let (mut new, mut contest, files) = from_options(self)?;
+        files.add_to(&mut contest, client).await?;
+        new.contests = Some(vec![contest]);
         Ok(new)
     }
 }
 
-/// Returns the request in a file, and the files of each of its contests.
-fn from_file(path: &Path) -> Result<(NewElection, Vec<LocalFiles>)> {
-    let wrong = |reason: String| {
-        let what = format!("{} is no election: {reason}", path.display());
-        CliError::usage(what, "`voting elections create --help` shows the form of the file")
-    };
-    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
-    let mut request: Value = serde_json::from_slice(&bytes).map_err(|error| wrong(error.to_string()))?;
-    let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
-    let files =
-        contests.map(|contest| LocalFiles::take_from(contest, state::parent(path))).collect::<Result<_, _>>().map_err(wrong)?;
-    Ok((serde_json::from_value(request).map_err(|error| wrong(error.to_string()))?, files))
-}
-
-/// Like [`from_file`], for the one question that the options define.
-fn from_options(args: QuestionArgs) -> Result<(NewElection, Vec<LocalFiles>)> {
+/// Returns the election without its question, the question, and the files that are still to be uploaded.
+fn from_options(args: QuestionArgs) -> Result<(NewElection, NewContest, LocalFiles)> {
     let names = args.statutes.options(args.candidate);
     let title = args.title.unwrap_or_default();
     let method = args.settings.method(args.method).unwrap_or(CountMethodId::Plurality);
@@ -141,7 +122,6 @@ fn from_options(args: QuestionArgs) -> Result<(NewElection, Vec<LocalFiles>)> {
     let mut election = NewElection::default();
     election.title = title;
     election.description = args.description.unwrap_or_default();
-    election.contests = Some(vec![contest]);
     election.paper = paper;
-    Ok((election, vec![files]))
+    Ok((election, contest, files))
 }

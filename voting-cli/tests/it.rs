@@ -18,6 +18,7 @@ mod count;
 mod credentials;
 mod docs;
 mod doctor;
+mod draft_files;
 mod e2e;
 mod erasure;
 mod faults;

@@ -3,4 +3,4 @@
 
 use voting_gateway::testing::fuzz::{TARGETS, seeds};
 
-voting_core::corpus_tests!("gateway_", TARGETS, seeds(); gateway_json gateway_live gateway_backup gateway_roll gateway_bounce gateway_sign_in gateway_upload gateway_address);
+voting_core::corpus_tests!("gateway_", TARGETS, seeds(); gateway_json gateway_live gateway_backup gateway_roll gateway_bounce gateway_sign_in gateway_upload gateway_address gateway_draft_file);

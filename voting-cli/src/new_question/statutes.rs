@@ -2,11 +2,11 @@
 
 use std::path::PathBuf;
 
+use voting_client::draft_file::LocalFiles;
 use voting_core::election::{Contest, Precedence};
 use voting_gateway::api::full::NewContest;
 use voting_gateway::api::{MemberGroup, NewAudience, PaperRule};
 
-use super::local_files::LocalFiles;
 use crate::exit::Result;
 use crate::naming::find_listed_option;
 use crate::rules::PrecedenceChoice;
@@ -85,8 +85,10 @@ impl StatuteArgs {
         new.reopen = self.reopen.map(|name| find_listed_option(contest, &name)).transpose()?;
         new.by_head = self.by_head.then_some(true);
         new.audience = Some(audience).filter(|audience| *audience != NewAudience::default());
-        let (photos, statements) = (by_option(self.photo)?, by_option(self.statement)?);
-        Ok(LocalFiles { text: self.text_file, attachments: self.attach, photos, statements })
+        let mut files = LocalFiles::default();
+        (files.text, files.attachments) = (self.text_file, self.attach);
+        (files.photos, files.statements) = (by_option(self.photo)?, by_option(self.statement)?);
+        Ok(files)
     }
 }
 

@@ -22,6 +22,7 @@
 //! |---|---|
 //! | vote | [`Client::with_link`], [`Client::voter`], or [`Client::with_key`] |
 //! | create and run elections | [`Client::office`] |
+//! | keep an election in a file | `draft_file::DraftFile`, with the feature `draft-files` |
 //! | run a meeting | [`Office::convene`] |
 //! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
@@ -45,6 +46,8 @@ pub mod audit;
 pub mod board;
 mod calendar;
 mod client;
+#[cfg(feature = "draft-files")]
+pub mod draft_file;
 mod election;
 pub mod error;
 pub mod files;

@@ -29,6 +29,8 @@ pub enum Notice<'a> {
         /// The total number of steps, or 0 while it is unknown.
         of: u64,
     },
+    /// The gateway refuses a request because of this field, such as `contests[0].seats`. The call then fails.
+    InvalidField(&'a str),
     /// The gateway does not answer, and the client keeps trying.
     Outage,
     /// A genesis was trusted on first use. Compare its digest with the published one.

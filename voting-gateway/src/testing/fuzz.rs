@@ -19,7 +19,7 @@ use crate::secrets::typed_code;
 use crate::{backup, files, live, roll};
 
 /// Every target of this crate.
-pub const TARGETS: [Target; 8] = [
+pub const TARGETS: [Target; 9] = [
     Target { name: "gateway_json", run: json, variants: 2_000 },
     Target { name: "gateway_live", run: live_frame, variants: 2_000 },
     Target { name: "gateway_backup", run: backup_file, variants: 1_000 },
@@ -28,6 +28,7 @@ pub const TARGETS: [Target; 8] = [
     Target { name: "gateway_sign_in", run: sign_in, variants: 1_000 },
     Target { name: "gateway_upload", run: upload, variants: 1_000 },
     Target { name: "gateway_address", run: postal_address, variants: 300 },
+    Target { name: "gateway_draft_file", run: draft_file, variants: 300 },
 ];
 
 /// Checks that strict JSON parses, and is still strict after a round trip.
@@ -93,6 +94,11 @@ pub fn postal_address(data: &[u8]) {
         assert_eq!(digits(&envelope), digits(&postal), "{envelope}");
         assert!(!envelope.lines().any(str::is_empty), "{envelope}");
     }
+}
+
+/// Checks that every mistake in a draft file has its place, and that what is written is read again.
+pub fn draft_file(data: &[u8]) {
+    voting_client::draft_file::fuzz(data);
 }
 
 /// Checks that only a failure names mails, and that its reason is one short line.
@@ -205,6 +211,15 @@ pub fn seeds() -> Vec<Seed> {
         "Main St 120\n19341-2207 Exton PA\nUSA",
         "rue Victor Hugo 3b\n\nH2X 1Y4 Montr\u{e9}al\nCA",
     ];
+    let drafts = [
+        "title = \"Board\"\nend_date = 2040-05-01T18:00:00Z\nproxies = 2\n\
+         language = \"en\"\nsealing.trustees = [\"Ann\"]\n[[contests]]\nreopen = \"Bob\"\n\
+         options = [{ name = \"Ada\", translations.fr.name = \"Adèle\" }, \"Bob\"]\n",
+        "title = 'Shed'\r\n[[contests]]\r\nmotion = true\r\nmajority = \"75%\"\r\n\
+         audience.groups = [\"Section=Youth\"]\r\ntext = \"\"\"\r\nOne\r\nTwo\r\n\"\"\"\r\n",
+        "{\"title\": \"Board\", \"timing\": null, \"contests\": [{\"title\": \"A\", \
+         \"method\": \"score\", \"max\": 1, \"options\": [{\"name\": \"\\u00e9\"}, 7]}]}",
+    ];
     let numbered = |target: &'static str, texts: Vec<String>| {
         texts.into_iter().enumerate().map(move |(at, text)| Seed::new(target, format!("{at:02}"), text)).collect::<Vec<_>>()
     };
@@ -217,6 +232,7 @@ pub fn seeds() -> Vec<Seed> {
         numbered("gateway_sign_in", sign_in),
         numbered("gateway_upload", uploads.map(str::to_owned).into()),
         numbered("gateway_address", addresses.map(str::to_owned).into()),
+        numbered("gateway_draft_file", drafts.map(str::to_owned).into()),
         backups(),
     ]
     .concat()

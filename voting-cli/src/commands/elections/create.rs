@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use voting_core::Timestamp;
 use voting_core::election::{ResultVisibility, RevoteRule, Timing};
-use voting_gateway::api::{NO_END, NO_START, NewTerms, Scale, SecrecyRule};
+use voting_gateway::api::full::NewElection;
+use voting_gateway::api::{NO_END, NO_START, NewTerms, ParsedElection, Scale, SecrecyRule};
 
 use super::show::{describe, note_single_votes};
 use crate::client::Client;
@@ -13,6 +14,7 @@ use crate::exit::Result;
 use crate::local_time::parse_time;
 use crate::naming::resolve;
 use crate::new_question::QuestionArgs;
+use crate::output::Output;
 use crate::rules::{ProxyArgs, ResultsChoice, RevoteChoice, SealingArgs, TimingChoice};
 use crate::session::now;
 
@@ -22,11 +24,26 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 /// The options that an election file replaces, beside those of the question.
 const IN_FILE: [&str; 9] = ["opens", "closes", "timing", "revote", "results", "open", "secret", "trustees", "proxies"];
 
+/// The options that `-h` shows. Most elections need no others.
+const COMMON: [&str; 12] =
+    ["file", "title", "description", "candidate", "motion", "method", "seats", "max", "opens", "closes", "timing", "members_only"];
+
+/// The headings of the other options in `--help`.
+const HEADINGS: [(&str, &[&str]); 7] = [
+    ("The ballot", &["question", "nominated", "reopen", "order", "no_blank", "max_score"]),
+    ("Counting", &["majority", "majority_of", "quorum", "quorum_of", "ties", "tie_order", "rules", "unranked", "earlier_stages"]),
+    ("Texts and files", &["text", "text_file", "attach", "photo", "statement"]),
+    ("Who may answer", &["groups", "except", "group_name", "by_head"]),
+    ("Voting and results", &["revote", "results", "paper"]),
+    ("Secrecy", &["open", "secret", "trustees", "threshold", "min_ballots", "short_ceremony", "key_of"]),
+    ("Proxies", &["proxies", "proxy_percent", "proxy_either"]),
+];
+
 /// Create a draft election (organisers).
 ///
-/// Define one question with the options below, or several with --file: a JSON file in the format of POST /elections. Times are
-/// absolute (2040-05-01T08:00:00Z) or relative (now, +90m, +2h, +7d). By default you open and close voting yourself, and need no
-/// times. With --timing fixed the election opens and closes by itself, and voters are told when.
+/// Define one question with the options below. For several, write a file with `voting elections draft`, and give it with --file.
+/// Times are local ("2040-05-01 18:00"), in UTC (2040-05-01T16:00:00Z) or relative (now, +90m, +2h, +7d). By default you open and
+/// close voting yourself, and need no times. With --timing fixed the election opens and closes by itself, and voters are told when.
 ///
 /// Ballots are secret. The server holds the key, so whoever operates it could decrypt them. To have trustees guard the key
 /// instead, name them with --trustee, or reuse those of an earlier election with --key-of. If the office has trustees of its own,
@@ -50,22 +67,21 @@ Examples:
   voting elections create --title \"Youth seat\" --candidate Ada --candidate Bob --group Section=Youth --reopen --photo Ada=ada.jpg
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --paper paper-wins
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --proxies 2
-  voting elections create --file election.json
+  voting elections create --file board.toml
 
-election.json with two questions:
-  {\"title\": \"Assembly\", \"start_date\": \"2040-05-01T08:00:00Z\", \"end_date\": \"2040-05-08T18:00:00Z\",
-   \"contests\": [
-     {\"title\": \"Chair\",  \"method\": \"plurality\", \"options\": [{\"name\": \"Ada\"}, {\"name\": \"Bob\"}]},
-     {\"title\": \"Budget\", \"method\": \"plurality\", \"allow_blank\": true, \"options\": [{\"name\": \"Yes\"}, {\"name\": \"No\"}]}]}
+board.toml with two questions:
+  title = \"Assembly\"
 
-Beyond the fields of POST /elections, the file can name other files, by paths from its own folder. They are uploaded for you:
-  {\"title\": \"Assembly\", \"paper\": \"paper-wins\",
-   \"contests\": [
-     {\"title\": \"Youth seat\", \"method\": \"plurality\", \"audience\": {\"groups\": [{\"column\": \"Section\", \"value\": \"Youth\"}]},
-      \"options\": [{\"name\": \"Ada\", \"photo_file\": \"ada.jpg\", \"statement_file\": \"ada.txt\"}, {\"name\": \"Nobody\"}], \"reopen\": 1},
-     {\"title\": \"Amend section 5\", \"motion\": true, \"text_file\": \"wording.txt\", \"attachment_files\": [\"draft.pdf\"],
-      \"required_majority\": {\"numerator\": 3, \"denominator\": 4, \"comparison\": \"at-least\", \"base\": \"cast\"}}]}")]
-#[command(mut_arg("file", |file| file.conflicts_with_all(IN_FILE)))]
+  [[contests]]
+  title = \"Chair\"
+  options = [\"Ada\", \"Bob\"]
+
+  [[contests]]
+  title = \"Amend section 5\"
+  motion = true
+  majority = \"3/4\"")]
+#[command(after_help = "--help has the options for majorities, quorums, groups, photos, trustees, paper and proxies.")]
+#[command(mut_arg("file", |file| file.conflicts_with_all(IN_FILE)), mut_args(arranged))]
 pub(super) struct Args {
     #[command(flatten)]
     question: QuestionArgs,
@@ -105,47 +121,69 @@ pub(super) struct Args {
     proxies: ProxyArgs,
 }
 
+/// Puts an option under its heading. Several commands share these options, and each needs them in another order.
+fn arranged(option: clap::Arg) -> clap::Arg {
+    let id = option.get_id().to_string();
+    if COMMON.contains(&id.as_str()) {
+        return option.help_heading(None::<&str>);
+    }
+    let heading = HEADINGS.iter().find(|(_, ids)| ids.contains(&id.as_str())).map_or("Other options", |(heading, _)| *heading);
+    option.help_heading(heading).hide_short_help(true)
+}
+
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
+    let file = args.question.read_file(&context.out)?;
     client.signed_in().await?;
     let terms = match &args.key_of {
         Some(earlier) => Some(NewTerms { key_of: Some(resolve(client, earlier).await?.to_string()), ..NewTerms::default() }),
         None => args.short_ceremony.then(|| NewTerms { short_ceremony: Some(true), ..NewTerms::default() }),
     };
-    let is_from_file = args.question.is_from_file();
+    let is_members_only = args.members_only;
+    let created = match file {
+        Some(file) => file.create(client, terms.as_ref()).await?,
+        None => client.office().create_full(&request(args, client).await?, terms.as_ref()).await?,
+    };
+    let election = created.election;
+    if is_members_only {
+        client.office().election(election.id).set_members_only(true).await?;
+    }
+    let text = describe_new(&election, &context.out)?;
+    context.out.result(&election.full, || text)
+}
+
+/// Returns the request that the options define.
+async fn request(args: Args, client: &Client) -> Result<NewElection> {
     let (opens, closes) = match (Timing::from(args.timing), args.opens, args.closes) {
         (Timing::Officer, None, None) => (NO_START, NO_END),
         (_, opens, closes) => (opens.unwrap_or_else(now), closes.unwrap_or_else(|| now().saturating_add(DEFAULT_PERIOD))),
     };
     let mut new = args.question.into_request(client).await?;
-    if !is_from_file {
-        new.start_date = opens.to_string();
-        new.end_date = closes.to_string();
-        new.timing = Some(Timing::from(args.timing).into());
-        new.revote = Some(RevoteRule::from(args.revote).into());
-        new.results = Some(ResultVisibility::from(args.results).into());
-        new.secrecy = args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret));
-        new.sealing = args.sealing.to_model();
-        new.proxies = args.proxies.to_model();
-    }
-    let election = client.office().create_full(&new, terms.as_ref()).await?.election;
-    if args.members_only {
-        client.office().election(election.id).set_members_only(true).await?;
-    }
-    let text = describe(&election, Scale::WHOLE, &context.out)?;
+    new.start_date = opens.to_string();
+    new.end_date = closes.to_string();
+    new.timing = Some(Timing::from(args.timing).into());
+    new.revote = Some(RevoteRule::from(args.revote).into());
+    new.results = Some(ResultVisibility::from(args.results).into());
+    new.secrecy = args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret));
+    new.sealing = args.sealing.to_model();
+    new.proxies = args.proxies.to_model();
+    Ok(new)
+}
+
+/// Formats a new draft with its next steps, and points out the defaults that may surprise.
+pub(super) fn describe_new(election: &ParsedElection, out: &Output) -> Result<String> {
+    let text = describe(election, Scale::WHOLE, out)?;
     if election.closes_at != NO_END && election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Officer) {
-        context.out.note(
-            "you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding",
-        );
+        out.note("you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding");
     }
-    note_single_votes(&election, &context.out);
-    context.out.result(&election.full, || {
-        let id = election.id;
-        let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
-        let nominate = if is_nominated {
-            format!("  voting nominations call {id} --deadline TIME\n  voting nominations mail {id}\n  voting nominations close {id}\n")
-        } else {
-            String::new()
-        };
-        format!("{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections announce {id}\n  voting elections open {id}\n")
-    })
+    note_single_votes(election, out);
+    let id = election.id;
+    let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
+    let nominate = if is_nominated {
+        format!("  voting nominations call {id} --deadline TIME\n  voting nominations mail {id}\n  voting nominations close {id}\n")
+    } else {
+        String::new()
+    };
+    Ok(format!(
+        "{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections announce {id}\n  voting elections open {id}\n"
+    ))
 }

@@ -1,7 +1,9 @@
 //! `voting elections`: lists, shows, creates and runs elections.
 
+mod apply;
 mod correct;
 mod create;
+mod draft;
 mod erase;
 mod files;
 mod practise;
@@ -46,6 +48,8 @@ enum Command {
     Show(ElectionArg),
     Files(files::Args),
     Create(Box<create::Args>),
+    Draft(draft::Args),
+    Apply(apply::Args),
     #[command(alias = "practice")]
     Practise(practise::Args),
     /// Announce an election: its text and its roll are fixed from then on (organisers)
@@ -178,6 +182,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Visibility(args) => visibility::run(&client, context, &args).await,
         Command::Files(args) => files::run(&client, context, &args).await,
         Command::Create(args) => create::run(&client, context, *args).await,
+        Command::Draft(args) => draft::run(&client, context, &args).await,
+        Command::Apply(args) => apply::run(&client, context, &args).await,
         Command::Practise(args) => practise::run(&client, context, &args).await,
         Command::Announce(AnnounceArgs { step, patience }) => steps::take(&client, context, &step, Step::Announce(patience)).await,
         Command::LeaveOut(args) => steps::leave_out(&client, context, &args).await,

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use voting_client::api::full::Meeting;
 use voting_client::api::{AgendaKind, ForAgainst, NewTopic};
+use voting_client::draft_file::attach;
 use voting_core::election::Phase;
 
 use super::{ItemArg, MeetingArg, outline};
@@ -12,7 +13,7 @@ use crate::agenda::{find_item, numbered_items, own_vote};
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
-use crate::documents::{TextArgs, attach};
+use crate::documents::TextArgs;
 use crate::exit::{CliError, Result};
 use crate::meeting::resolve_meeting;
 use crate::proceedings::{describe_amendment, quote};

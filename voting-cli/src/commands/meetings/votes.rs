@@ -166,13 +166,17 @@ struct VoteArg {
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
-    let election = args.question.into_request(&client).await?;
+    let file = args.question.read_file(&context.out)?;
+    let election = match &file {
+        Some(file) => file.request(&client).await?,
+        None => args.question.into_request(&client).await?,
+    };
     if !election.description.is_empty() || election.sealing.is_some() || election.proxies.is_some() {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
         return Err(CliError::usage("a vote has no description, trustees or proxies of its own", next));
     }
     if election.languages.is_some() {
-        let next = "take `languages` out of the file, and put the wording in each language into the question's `text`";
+        let next = "take the translations out of the file, and put the wording in each language into the question's `text`";
         return Err(CliError::usage("a meeting's vote cannot have translations", next));
     }
     for field in ignored_fields(&election) {
@@ -192,9 +196,17 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
         new.put_for_against(&ForAgainst::default());
     }
     let sole_candidate = new.sole_candidate().map(str::to_owned);
+    let watched = file.as_ref().map_or_else(|| meeting.clone(), |file| file.watching(&client).office().meeting(meeting.id()));
+    let explain = |error: voting_client::Error| match &file {
+        Some(file) => CliError::from(file.explain(error)),
+        None => CliError::from(error),
+    };
     let vote = match &args.replace {
-        Some(typed) => meeting.vote(find_vote_or_warn(&meeting.show_full().await?, typed, &context.out)?).replace_full(new).await?,
-        None => meeting.ask(new).await?.show_full().await?,
+        Some(typed) => {
+            let replaced = watched.vote(find_vote_or_warn(&meeting.show_full().await?, typed, &context.out)?);
+            replaced.replace_full(new).await.map_err(explain)?
+        }
+        None => watched.ask(new).await.map_err(explain)?.show_full().await?,
     };
     if let Some(name) = sole_candidate {
         context.out.warn(describe_sole_candidate(&name, &meeting, &vote));

@@ -1,9 +1,14 @@
 //! Who may answer each question.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::fields::null_as_default;
 use super::members::MemberGroup;
+
+/// Longest name that is made from groups. It leaves room for what is appended, within the ledger's limit.
+const MAX_DEFAULT_NAME_BYTES: usize = 250;
 
 /// Who may answer a question: the voters on the roll who are in some groups of the member list, except some people.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +27,23 @@ pub struct NewAudience {
     #[cfg_attr(feature = "openapi", oai(default))]
     #[serde(deserialize_with = "null_as_default")]
     pub except: Vec<String>,
+}
+
+impl NewAudience {
+    /// Returns the name that it gets if it has none, such as `Section: Rowing, Tennis; Status: active`.
+    #[must_use]
+    pub fn default_name(&self) -> String {
+        let mut columns: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for MemberGroup { column, value } in &self.groups {
+            columns.entry(column.as_str()).or_default().push(if value.is_empty() { "none" } else { value.as_str() });
+        }
+        let columns: Vec<_> = columns.iter().map(|(column, values)| format!("{column}: {}", values.join(", "))).collect();
+        let mut name = if columns.is_empty() { "All voters".to_owned() } else { columns.join("; ") };
+        while name.len() > MAX_DEFAULT_NAME_BYTES {
+            name.pop();
+        }
+        if self.except.is_empty() { name.trim_end().to_owned() } else { format!("{}, with exceptions", name.trim_end()) }
+    }
 }
 
 /// The voters who may answer a question.

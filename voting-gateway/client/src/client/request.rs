@@ -196,7 +196,7 @@ impl<'a> Request<'a> {
         let (client, request) = (self.client, self.build(token)?);
         client.notify(Notice::Request { method: &self.method, path: &self.path });
         let response = client.transport.send(request).await.map_err(|error| transport_error(client.address(), error))?;
-        Download::accept(client.address(), response).await
+        Download::accept(client, response).await
     }
 
     fn build(&self, token: Option<&str>) -> Result<http::Request<Bytes>> {

@@ -10,7 +10,9 @@ use serde::de::DeserializeOwned;
 use voting_api::{JobResponse, ProblemBody};
 use voting_core::Timestamp;
 
+use super::Client;
 use crate::error::{Error, Result};
+use crate::notice::Notice;
 use crate::problem::Problem;
 use crate::system::timestamp;
 use crate::transport::{BodyStream, TransportError};
@@ -82,14 +84,23 @@ impl Download {
     }
 
     /// Accepts a response if its status is a success.
-    pub(super) async fn accept(server: &str, response: http::Response<BodyStream>) -> Result<Self> {
-        let (status, server) = (response.status(), server.to_owned());
+    pub(super) async fn accept(client: &Client, response: http::Response<BodyStream>) -> Result<Self> {
+        let (status, server) = (response.status(), client.address().to_owned());
         if let Some(target) = text(response.headers(), &LOCATION).filter(|_| status.is_redirection()) {
             let reason = format!("it redirects to {target:.200}, and redirections are not followed");
             return Err(Error::Malformed { server, reason });
         }
         let download = Self { response, received: 0, server };
-        if status.is_success() { Ok(download) } else { Err(refusal(download.read_all().await?)) }
+        if status.is_success() {
+            return Ok(download);
+        }
+        let response = download.read_all().await?;
+        // A problem has no room for its field, and cannot grow.
+        let body: serde_json::Value = serde_json::from_slice(&response.bytes).unwrap_or_default();
+        if let Some(field) = body.get("field").and_then(serde_json::Value::as_str) {
+            client.notify(Notice::InvalidField(field));
+        }
+        Err(refusal(response))
     }
 
     pub(super) async fn read_all(self) -> Result<Response> {

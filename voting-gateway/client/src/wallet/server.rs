@@ -114,6 +114,17 @@ impl ServerWallet {
         Ok(HEXLOWER.encode(&self.0.read_or_create("device", || Ok(random_seed()?.to_vec()))?))
     }
 
+    /// What was stored when a draft file was last applied.
+    #[cfg(feature = "draft-files")]
+    pub(crate) fn applied_draft<T: serde::de::DeserializeOwned>(&self, name: &str) -> Result<Option<T>> {
+        self.0.read_json(&format!("drafts/{name}.json"))
+    }
+
+    #[cfg(feature = "draft-files")]
+    pub(crate) fn store_applied_draft(&self, name: &str, record: &impl serde::Serialize) -> Result<()> {
+        self.0.write_json(&format!("drafts/{name}.json"), record)
+    }
+
     /// A trustee's record of decrypted sums. It is not kept by gateway, because a restored server may have another address.
     pub(crate) fn decrypted(&self, chain: ChainId, election: ElectionId) -> Section {
         self.0.at_root(&format!("decrypted/{chain}-{election}"))

@@ -2,7 +2,7 @@
 //!
 //! The ledger has only their names. Groups and people stay here, because they are private.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -27,8 +27,6 @@ pub const PATH_PREFIX: &str = "election:";
 const MAX_EXCEPTED: usize = 1_000;
 /// The size of an election's audiences. A record holds up to three versions of them.
 const MAX_BYTES: usize = MAX_VALUE_BYTES / 4;
-/// Longest name that is made from groups. It leaves room for what is appended, within the ledger's limit.
-const MAX_DERIVED_NAME_BYTES: usize = 250;
 
 /// The groups of the organisation's members.
 #[async_trait]
@@ -116,17 +114,8 @@ impl Audience {
 
     /// Returns a name such as `Section: Rowing, Tennis; Status: active`.
     fn derived_name(&self) -> String {
-        let mut columns: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for MemberGroup { column, value } in &self.groups {
-            let value = Some(one_line(value)).filter(|value| !value.is_empty());
-            columns.entry(one_line(column)).or_default().push(value.unwrap_or_else(|| "none".to_owned()));
-        }
-        let columns: Vec<_> = columns.iter().map(|(column, values)| format!("{column}: {}", values.join(", "))).collect();
-        let mut name = if columns.is_empty() { "All voters".to_owned() } else { columns.join("; ") };
-        while name.len() > MAX_DERIVED_NAME_BYTES {
-            name.pop();
-        }
-        if self.except.is_empty() { name.trim_end().to_owned() } else { format!("{}, with exceptions", name.trim_end()) }
+        let groups = self.groups.iter().map(|group| MemberGroup::new(one_line(&group.column), one_line(&group.value)));
+        NewAudience { name: None, groups: groups.collect(), except: self.except.clone() }.default_name()
     }
 }
 

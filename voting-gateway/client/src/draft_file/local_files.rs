@@ -1,0 +1,92 @@
+//! The files on this machine that belong to a new question. A request names them by hash, so they are uploaded first.
+
+use std::fs::File;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+
+use voting_api::full::NewContest;
+use voting_api::{AttachmentModel, FileKind, PresentationModel, StoredFile};
+use voting_ballot_files::table::text_of;
+use voting_core::text::tidied;
+
+use super::error::{DraftError, Fault};
+use crate::client::Client;
+use crate::error::{Error, StorageError};
+
+/// How much of a text file is read: a text at its limit in any encoding, with room for indentation.
+const MAX_TEXT_FILE_BYTES: usize = 200_000;
+
+/// The files of one question.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct LocalFiles {
+    /// Its full wording.
+    pub text: Option<PathBuf>,
+    /// Its PDFs.
+    pub attachments: Vec<PathBuf>,
+    /// The candidates' photos, each with the index of its option.
+    pub photos: Vec<(u16, PathBuf)>,
+    /// The candidates' statements, each with the index of its option.
+    pub statements: Vec<(u16, PathBuf)>,
+}
+
+impl LocalFiles {
+    /// Uploads the files, and names them in the question.
+    pub async fn add_to(&self, question: &mut NewContest, client: &Client) -> Result<(), DraftError> {
+        if let Some(path) = &self.text {
+            question.text = Some(read_text(path)?);
+        }
+        for path in &self.attachments {
+            let attachment = attach(client, path).await?;
+            question.attachments.get_or_insert_default().push(attachment);
+        }
+        for (kind, files) in [(FileKind::Photo, &self.photos), (FileKind::Statement, &self.statements)] {
+            for (option, path) in files {
+                let hash = upload(client, kind, path).await?.sha256;
+                let shown = presentation_of(question.presentations.get_or_insert_default(), *option);
+                let slot = if kind == FileKind::Photo { &mut shown.photo } else { &mut shown.statement };
+                if slot.replace(hash).is_some() {
+                    return Err(Fault::SecondFile { path: path.clone(), kind }.into());
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Uploads a PDF, and names it after its file.
+pub async fn attach(client: &Client, path: &Path) -> Result<AttachmentModel, DraftError> {
+    let StoredFile { sha256, bytes, .. } = upload(client, FileKind::Pdf, path).await?;
+    let name = tidied(&path.file_name().unwrap_or_default().to_string_lossy()).into_owned();
+    Ok(AttachmentModel { name, sha256, bytes })
+}
+
+/// Reads a text in any common encoding, and tidies it as an election requires.
+pub fn read_text(path: &Path) -> Result<String, DraftError> {
+    let bytes = read_bytes(path, MAX_TEXT_FILE_BYTES)?;
+    let (text, _) = text_of(&bytes).map_err(|_| Fault::NotText { path: path.to_owned() })?;
+    let lines: Vec<_> = text.replace("\r\n", "\n").split(['\n', '\r']).map(|line| tidied(line).into_owned()).collect();
+    Ok(lines.join("\n").trim().to_owned())
+}
+
+pub(super) fn read_bytes(path: &Path, limit: usize) -> Result<Vec<u8>, DraftError> {
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(limit as u64 + 1).read_to_end(&mut bytes));
+    if read.map_err(|error| Error::from(StorageError::io("read", path, error)))? > limit {
+        return Err(Fault::TooLarge { path: path.to_owned(), limit }.into());
+    }
+    Ok(bytes)
+}
+
+async fn upload(client: &Client, kind: FileKind, path: &Path) -> Result<StoredFile, DraftError> {
+    let contents = if kind == FileKind::Statement { read_text(path)?.into_bytes() } else { read_bytes(path, kind.max_bytes())? };
+    client.upload_file(kind, contents).await.map_err(|error| Fault::Upload { path: path.to_owned(), error }.into())
+}
+
+fn presentation_of(all: &mut Vec<PresentationModel>, option: u16) -> &mut PresentationModel {
+    let at = all.iter().position(|shown| shown.option == option).unwrap_or_else(|| {
+        all.push(PresentationModel { option, photo: None, statement: None });
+        all.len() - 1
+    });
+    &mut all[at]
+}

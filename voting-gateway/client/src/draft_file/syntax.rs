@@ -1,0 +1,80 @@
+//! Parses TOML and JSON into the same values, and notes where each of them stands.
+
+pub(super) mod json;
+pub(super) mod toml;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+const TOO_DEEP: &str = "too many lists and tables are inside each other";
+const BACKSLASH: &str = "a backslash must be written twice; in the name of a file, use / instead";
+
+/// Where a value and its parts stand, in bytes.
+#[derive(Debug, Default)]
+pub(super) struct Spot {
+    /// Its key. An item of a list is its own key.
+    pub(super) key: Range<usize>,
+    pub(super) value: Range<usize>,
+    /// By key, or by index.
+    parts: BTreeMap<String, Self>,
+}
+
+impl Spot {
+    /// Follows a path as far as it leads. Returns the number of steps, and their end.
+    pub(super) fn find(&self, path: &[String]) -> (usize, &Self) {
+        let mut found = (0, self);
+        for step in path {
+            let Some(part) = found.1.parts.get(step) else { break };
+            found = (found.0 + 1, part);
+        }
+        found
+    }
+}
+
+/// An error of syntax.
+#[derive(Debug)]
+pub(super) struct Flaw {
+    pub(super) span: Range<usize>,
+    pub(super) message: String,
+}
+
+impl Flaw {
+    /// Takes a parser's error. The parsers do not know what a word processor does to a file, so that is looked for first.
+    fn new(text: &str, span: Range<usize>, message: &str) -> Self {
+        if message.contains("recurs") {
+            return Self { span, message: TOO_DEEP.to_owned() };
+        }
+        if message.contains("escape") || message.contains("unicode value") {
+            return Self { span, message: BACKSLASH.to_owned() };
+        }
+        let (before, _) = text.split_at(text.floor_char_boundary(span.start));
+        let start = before.rfind('\n').map_or(0, |at| at + 1);
+        let Some((at, letter)) = typographic(text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default()) else {
+            return Self { span, message: message.to_owned() };
+        };
+        let cause = if letter == '\u{a0}' {
+            "this is a non-breaking space: type an ordinary one".to_owned()
+        } else {
+            format!("{letter} is a curly quotation mark: use the straight one, \"")
+        };
+        let message = format!("{cause}. Word processors put these in, so edit the file in a plain text editor");
+        Self { span: start + at..start + at + letter.len_utf8(), message }
+    }
+}
+
+/// Finds a typographic character that stands in for a plain one: outside a text, or in a text that never ends.
+fn typographic(line: &str) -> Option<(usize, char)> {
+    let (mut is_quoted, mut is_escaped, mut inside) = (false, false, None);
+    for (at, letter) in line.char_indices() {
+        match letter {
+            _ if is_escaped => is_escaped = false,
+            '\\' => is_escaped = is_quoted,
+            '"' => (is_quoted, inside) = (!is_quoted, None),
+            '#' if !is_quoted => break,
+            '“' | '”' | '„' | '«' | '»' | '‘' | '’' | '\u{a0}' if !is_quoted => return Some((at, letter)),
+            '“' | '”' | '»' => inside = Some((at, letter)),
+            _ => {}
+        }
+    }
+    inside
+}

@@ -1,0 +1,288 @@
+//! Reading, writing and comparing, without a gateway. `voting-cli/tests/draft_files.rs` applies files.
+
+use std::path::Path;
+
+use proptest::prelude::*;
+use serde_json::{Value, json};
+use voting_api::full::{self, NewContest, NewElection};
+use voting_api::{LanguagesModel, NewAudience, NewSealing, NewTerms, NewTrustee, OptionModel, PresentationModel};
+use voting_api::{ProxyRulesModel, TranslatedContest, TranslationModel};
+
+use super::changes::changes;
+use super::describe::describe;
+use super::read::keys_of;
+use super::setup::{Fields, Setup};
+use super::{DraftFile, DraftText, Fault, MAX_BYTES, snapshot, write};
+use crate::json_body;
+
+fn parse(text: &str) -> DraftFile {
+    DraftFile::parse(Path::new("board"), text.as_bytes()).unwrap_or_else(|error| panic!("{error}"))
+}
+
+fn described(text: &str) -> Fields {
+    describe(&parse(text).reading.setup)
+}
+
+fn setup_of(request: Value) -> Setup {
+    Setup { request: serde_json::from_value(request).unwrap(), terms: NewTerms::default() }
+}
+
+/// A request in which no field has its default. No gateway would accept them all together.
+fn everything() -> Value {
+    let (hash, empty) = ("ab".repeat(32), json!({"name": "", "description": ""}));
+    let contest = json!({
+        "title": "Chair", "method": "schulze", "seats": 2, "min": 2, "max": 3, "allow_blank": false, "max_score": 7,
+        "majority": "simple", "quorum_percent": 30, "quorum_of": "weight", "ties": "lot", "order": "drawn",
+        "unranked": "no-opinion", "earlier_stages": "ignore", "tie_order": ["Ada", "Bob"], "withdrawn": [0],
+        "options": [{"name": "Ada", "description": "Rowing"}, {"name": "Bob", "description": ""}],
+        "motion": true, "text": "One \"line\"\n\nAnother", "attachments": [{"name": "a.pdf", "sha256": hash, "bytes": 7}],
+        "reopen": 1, "presentations": [{"option": 1, "photo": hash, "statement": hash}], "by_head": true, "nominated": true,
+        "audience": {"name": "Youth", "groups": [{"column": "Section", "value": ""}, {"column": "a=b", "value": "c"}], "except": ["7"]},
+    });
+    let motion = json!({
+        "title": "Fee", "method": "plurality", "motion": true, "options": [],
+        "required_majority": {"numerator": 3, "denominator": 4, "comparison": "more-than", "base": "entitled"},
+    });
+    let texts = json!({"title": "Présidence", "text": "Texte", "options": [empty, {"name": "Robert", "description": "Aviron"}]});
+    let french = json!({"language": "fr", "title": "Conseil", "description": "Votez.", "contests": [texts]});
+    json!({
+        "title": "Board", "description": "Vote.", "start_date": "2040-05-01T08:00:00Z", "end_date": "2040-05-08T08:00:00.5Z",
+        "contests": [contest, motion], "timing": "officer", "revote": "last-counts", "results": "public", "secrecy": "open",
+        "sealing": {"threshold": 1, "min_ballots": 9, "trustees": [{"name": "Ann", "key": hash}, {"name": "Ben"}]},
+        "paper": "first-wins", "proxies": {"most_held": 3, "most_percent": 10, "either": true}, "members_only": true,
+        "languages": {"original": "en", "translations": [french]},
+    })
+}
+
+/// If this fails after you have added a field to a request, add it to [`everything`].
+#[test]
+fn the_example_has_every_field_of_the_requests() {
+    let all = everything();
+    let (contest, translation) = (&all["contests"][0], &all["languages"]["translations"][0]);
+    let models = [
+        (keys_of::<NewElection>(), &all, "candidates"),
+        (keys_of::<NewContest>(), contest, "required_majority"),
+        (keys_of::<OptionModel>(), &contest["options"][0], ""),
+        (keys_of::<PresentationModel>(), &contest["presentations"][0], ""),
+        (keys_of::<NewAudience>(), &contest["audience"], ""),
+        (keys_of::<NewSealing>(), &all["sealing"], ""),
+        (keys_of::<NewTrustee>(), &all["sealing"]["trustees"][0], ""),
+        (keys_of::<ProxyRulesModel>(), &all["proxies"], ""),
+        (keys_of::<LanguagesModel>(), &all["languages"], ""),
+        (keys_of::<TranslationModel>(), translation, ""),
+        (keys_of::<TranslatedContest>(), &translation["contests"][0], ""),
+    ];
+    for (keys, example, alternative) in models {
+        assert!(!keys.is_empty());
+        let missing: Vec<&str> = keys.into_iter().filter(|key| *key != alternative && example.get(*key).is_none()).collect();
+        assert!(missing.is_empty(), "{missing:?}");
+    }
+    assert_eq!(keys_of::<NewTerms>(), ["short_ceremony", "key_of"]);
+}
+
+#[test]
+fn every_field_is_written_and_read_back() {
+    let fields = describe(&setup_of(everything()));
+    for text in [write::toml(&fields), Value::Object(fields).to_string(), everything().to_string()] {
+        assert_eq!(json_body(&parse(&text).reading.setup.request).unwrap(), everything(), "{text}");
+    }
+}
+
+/// If this fails, an election does not show a field under the name that it is requested by. `Snapshot::of` must then fetch it.
+#[test]
+fn every_field_is_taken_from_the_election() {
+    let (mut shown, mut wanted) = (json!(full::Election::default()), everything());
+    for fetched_apart in ["contests", "sealing", "members_only"] {
+        wanted.as_object_mut().unwrap().remove(fetched_apart);
+    }
+    shown.as_object_mut().unwrap().extend(wanted.as_object().unwrap().clone());
+    let request = snapshot::request_of(&serde_json::from_value(shown).unwrap()).unwrap();
+    assert_eq!(json_body(&request).unwrap(), wanted);
+}
+
+#[test]
+fn a_file_has_no_defaults() {
+    let usual = json!({
+        "title": "Chair", "method": "plurality", "seats": 1, "min": 1, "max": 1, "allow_blank": true, "max_score": 0,
+        "majority": "most-votes", "quorum_percent": 0, "quorum_of": "voters", "ties": "lot", "order": "listed", "withdrawn": [],
+        "options": [{"name": "Ada"}, {"name": "Bob"}], "attachments": [], "presentations": [],
+        "audience": {"name": "Section: Youth", "groups": [{"column": "Section", "value": "Youth"}]},
+    });
+    let motion = json!({"title": "Fee", "motion": true, "ties": "fail", "options": [{"name": "For"}, {"name": "Against"}]});
+    let request = json!({
+        "title": "Board", "start_date": "1970-01-01T00:00:00Z", "end_date": "9999-12-31T23:59:59.999Z", "timing": "officer",
+        "revote": "first-counts", "results": "after-close", "secrecy": "sealed", "members_only": false, "contests": [usual, motion],
+        "sealing": {"threshold": 1, "min_ballots": 1, "trustees": [{"name": "The voting server"}]},
+    });
+    let expected = "title = \"Board\"\nsecrecy = \"secret\"\n\n\
+        [[contests]]\ntitle = \"Chair\"\noptions = [\"Ada\", \"Bob\"]\naudience.groups = [\"Section=Youth\"]\n\n\
+        [[contests]]\ntitle = \"Fee\"\nmotion = true\n";
+    assert_eq!(write::toml(&describe(&setup_of(request))), expected);
+}
+
+#[test]
+fn short_forms_mean_the_same_as_long_ones() {
+    let short = "title = 'Fee'\nproxies = 2\nend_date = 2040-05-01T18:00:00+02:00\nstart_date = '2040-04-01T08:00:00Z'\n\
+        [[contests]]\nmotion = true\nmajority = '75%'\naudience.except = [1017]\ntext = '''\nOne\nTwo\n'''\n";
+    let share = json!({"numerator": 3, "denominator": 4, "comparison": "at-least", "base": "cast"});
+    let motion =
+        json!({"title": "Fee", "motion": true, "required_majority": share, "audience": {"except": ["1017"]}, "text": "One\nTwo"});
+    let long = json!({
+        "title": "Fee", "proxies": {"most_held": 2}, "start_date": "2040-04-01T08:00:00Z", "end_date": "2040-05-01T16:00:00Z",
+        "contests": [motion],
+    });
+    assert_eq!(described(short), describe(&setup_of(long)));
+    assert_eq!(described("title = 'A'\ncandidates = ['B', 2]"), described("title = 'A'\n[[contests]]\noptions = ['B', '2']"));
+    let fixed = parse("title = 'A'\ntiming = 'fixed'\ncandidates = ['B']").reading;
+    assert_eq!(fixed.relative, [("start_date", "now".to_owned()), ("end_date", "+7d".to_owned())]);
+}
+
+#[test]
+fn the_starter_is_valid_with_and_without_its_comments() {
+    let starter = DraftText::starter();
+    assert_eq!(described(starter.toml()), described(&starter.json().to_string()));
+    let uncommented = ["description", "start_date", "end_date", "members_only"]
+        .iter()
+        .fold(starter.toml().to_owned(), |text, key| text.replace(&format!("# {key} ="), &format!("{key} =")));
+    assert_eq!(parse(&uncommented).reading.relative.len(), 2);
+}
+
+#[test]
+fn a_mistake_is_named_with_its_line_and_column() {
+    let top = |rest: &str| format!("title = \"Board\"\n{rest}\ncandidates = [\"Ada\"]\n");
+    let asked = |rest: &str| format!("title = \"Board\"\n[[contests]]\noptions = [\"Ada\", \"Bob\"]\n{rest}\n");
+    let in_json = |rest: &str| format!("{{\"title\": \"é\",\n \"contests\": [{{\"motion\": true,\n {rest}}}]}}");
+    let mistakes = [
+        (asked("sets = 2"), "4:1", "did you mean `seats`?"),
+        (asked("text_fil = \"a\""), "4:1", "did you mean `text_file`?"),
+        (asked("candidates = []"), "4:1", "did you mean `options`?"),
+        (asked("secrecy = \"open\""), "4:1", "move it to the top"),
+        (asked("zzz = 1"), "4:1", "choose one of: allow_blank, "),
+        (asked("seats = \"two\""), "4:9", "`seats` must be a whole number, not the text \"two\""),
+        (asked("seats = \"2\""), "4:9", "leave out the quotation marks"),
+        (asked("seats = 70000"), "4:9", "a smaller number"),
+        (asked("method = \"aproval\""), "4:10", "did you mean \"approval\"?"),
+        (asked("method = plurality"), "4:10", "needs quotation marks"),
+        (asked("majority = \"most\""), "4:12", "like \"3/4\""),
+        (asked("reopen = \"Bobb\""), "4:10", "did you mean \"Bob\"?"),
+        (asked("audience.groups = [\"Youth\"]"), "4:20", "COLUMN=VALUE"),
+        (asked("translations.fr.title = \"Conseil\""), "4:14", "language = \"en\""),
+        (asked("text = “Vote”"), "4:8", "curly quotation mark"),
+        (asked("text = \"Vote”"), "4:13", "curly quotation mark"),
+        (top("end_date = \"tomorrow\""), "2:12", "is not a time"),
+        (top("proxies = 0"), "2:11", "1 to 1000"),
+        (top("proxies = { most_held = 2, most_precent = 5 }"), "2:28", "did you mean `most_percent`?"),
+        (top("sealing.trustees = [{ key = \"x\", name = \"Ann\" }]"), "2:29", ""),
+        (top("title = \"Again\""), "2:1", "appears twice"),
+        ("candidates = [\"Ada\", true]\ntitle = \"A\"".to_owned(), "1:22", "each item of `candidates` must be a text"),
+        ("title = \"A\"\n[contests]\n".to_owned(), "2:1", "[[contests]]"),
+        ("candidates = [\"Ada\"]".to_owned(), "1:1", "`title` is missing"),
+        (in_json("\"é\": 1, \"ab\": 2"), "3:10", "there is no key `ab`"),
+        (in_json("\"options\": [\"For\", 1.5]"), "3:21", "each item of `options`"),
+        (in_json("\"seats\": 1,"), "3:13", "no comma before"),
+        (in_json("“seats”: 1"), "3:2", "curly quotation mark"),
+    ];
+    for (text, place, words) in mistakes {
+        let said = DraftFile::parse(Path::new("board"), text.as_bytes()).unwrap_err().to_string();
+        assert!(said.starts_with(&format!("board:{place}: ")) && said.contains(words), "{said}");
+        assert!(!["struct", "u16", "Model", "variant", "sequence"].iter().any(|word| said.contains(*word)), "{said}");
+    }
+    let said = DraftFile::parse(Path::new("board"), asked("seats = [2]").as_bytes()).unwrap_err().to_string();
+    assert_eq!(said, "board:4:9: `seats` must be a whole number, not a list\n  4 | seats = [2]\n    |         ^^^");
+}
+
+#[test]
+fn a_refused_field_is_found_where_the_file_has_it() {
+    let photo = format!("{{ name = 'Bob', photo = '{}', translations.fr.name = 'Robert' }}", "ab".repeat(32));
+    let file = parse(&format!("title = 'A'\nlanguage = 'en'\n[[contests]]\nmajority = '3/4'\noptions = [\n'Ada',\n{photo},\n]\n"));
+    let short = parse("title = 'A'\ncandidates = [\n'Ada',\n'Bob']");
+    let line = |file: &DraftFile, field: &str| file.source.place_of_field(field, &file.reading.setup.request).map(|at| at.line());
+    for (field, expected) in [
+        ("title", Some(1)),
+        ("contests[0].seats", Some(3)),
+        ("contests[0].required_majority", Some(4)),
+        ("contests[0].options[0].name", Some(6)),
+        ("contests[0].presentations[0].photo", Some(7)),
+        ("translations.fr.contests[0].options[1].name", Some(7)),
+        ("paper", None),
+    ] {
+        assert_eq!(line(&file, field), expected, "{field}");
+    }
+    assert_eq!((line(&short, "contests[0].options[1].name"), line(&short, "contests[0].options")), (Some(4), Some(2)));
+}
+
+#[test]
+fn files_are_read_as_editors_save_them() {
+    let text = "title = \"Vorstandswahl für Jürgen Müller\"\ncandidates = [\"Ada\", \"Bob\"]\n";
+    let windows = text.replace('\n', "\r\n");
+    let marked = format!("\u{feff}{windows}");
+    let latin: Vec<u8> = windows.chars().map(|letter| u8::try_from(letter).unwrap()).collect();
+    let little: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let big: Vec<u8> = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
+    for (bytes, warnings) in [(marked.into_bytes(), 0), (little, 0), (big, 0), (latin, 1)] {
+        let file = DraftFile::parse(Path::new("board.toml"), &bytes).unwrap();
+        assert_eq!((describe(&file.reading.setup), file.warnings().len()), (described(text), warnings));
+    }
+}
+
+#[test]
+fn a_key_that_released_programs_passed_over_is_only_warned_of() {
+    let file = parse(r#"{"title": "A", "candidates": ["B"], "timing": null, "proxies": {"most_held": 2, "note": "x"}}"#);
+    assert!(file.warnings()[0].contains("there is no key `note`"));
+}
+
+#[test]
+fn size_and_depth_are_limited() {
+    let refused = |bytes: &[u8]| DraftFile::parse(Path::new("board"), bytes).unwrap_err();
+    assert!(matches!(refused(&b" ".repeat(MAX_BYTES + 1)).fault(), Fault::TooLarge { .. }));
+    assert!(matches!(refused(b"%PDF-1.4").fault(), Fault::NotText { .. }));
+    let nested = |depth: usize| "[".repeat(depth) + &"]".repeat(depth);
+    for text in [format!("a = {}", nested(40)), format!("a = {}", nested(1_000)), format!("{{\"a\": {}}}", nested(1_000))] {
+        assert!(refused(text.as_bytes()).to_string().contains("inside each other"));
+    }
+}
+
+#[test]
+fn changes_name_questions_and_options() {
+    let before =
+        "title = 'A'\n[[contests]]\ntitle = 'Chair'\noptions = ['Ada', 'Bob', 'Cyd']\n[[contests]]\ntitle = 'Fe'\nmotion = true";
+    let after = "title = 'A'\nmembers_only = true\n[[contests]]\ntitle = 'Chair'\nseats = 2\n\
+        options = ['Cyd', { name = 'Ada', description = 'Rowing' }, 'Dan']\n[[contests]]\ntitle = 'Fee'\nmotion = true";
+    let lines: Vec<String> = changes(&described(before), &described(after)).iter().map(ToString::to_string).collect();
+    let expected = [
+        "Chair › options › Ada › description: (default) → \"Rowing\"",
+        "Chair › options: removed \"Bob\"",
+        "Chair › options: added \"Dan\"",
+        "Chair › options: [\"Ada\",\"Bob\",\"Cyd\"] → [\"Cyd\",\"Ada\",\"Dan\"]",
+        "Chair › seats: (default) → 2",
+        "Fe › title: \"Fe\" → \"Fee\"",
+        "members_only: (default) → true",
+    ];
+    assert_eq!(lines, expected);
+}
+
+fn words() -> impl Strategy<Value = String> {
+    let awkward = prop::sample::select(vec!['"', '\'', '\\', '\n', '\r', ' ', '#', '=', ',', '}', '“', '\u{7f}', '\u{202e}']);
+    prop::collection::vec(prop_oneof![awkward, any::<char>()], 1..12).prop_map(|letters| letters.into_iter().collect::<String>())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    #[test]
+    fn any_text_survives_a_file_and_is_found_in_it(title in words(), text in words(), names in prop::collection::vec(words(), 1..9)) {
+        let options: Vec<Value> = names.iter().map(|name| json!({"name": name, "description": text})).collect();
+        let contest = json!({"title": title, "method": "approval", "text": text, "options": options});
+        let request = json!({"title": title, "description": text, "contests": [contest]});
+        let written = write::toml(&describe(&setup_of(request.clone())));
+        prop_assert_eq!(&json_body(&parse(&written).reading.setup.request).unwrap(), &request);
+
+        let pretty = format!("{request:#}");
+        let (_, root) = super::syntax::json::parse(&pretty).unwrap();
+        for (at, name) in names.iter().enumerate() {
+            let path = ["contests", "0", "options", at.to_string().as_str(), "name"].map(str::to_owned);
+            let found: String = serde_json::from_str(&pretty[root.find(&path).1.value.clone()]).unwrap();
+            prop_assert_eq!(&found, name);
+        }
+    }
+}
