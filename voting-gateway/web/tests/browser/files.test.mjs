@@ -8,7 +8,8 @@ import { openWindow, PEOPLE, startSession, WEB } from './harness.mjs';
 import { officeAt } from './office.mjs';
 
 const PDF = Buffer.from('%PDF-1.4\n% minutes\n%%EOF\n');
-const HEIC = Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic');
+/** Blue with a red top left corner. AVIF has HEIC's container, and the gateway reads neither. Chromium reads only AVIF. */
+const [HEIC, AVIF] = ['heic', 'avif'].map((kind) => join(WEB, `../tests/photos/red-corner.${kind}`));
 
 let app, office, page;
 test.beforeAll(async ({ browser, demo }) => {
@@ -67,12 +68,23 @@ test('the gateway’s limit is stated, and its field is found from another step'
   await focused('contests[0].title');
 });
 
+test('the browser converts a picture that only it can read, and says what to do with one that it cannot', async () => {
+  const id = await draft('Pictures');
+  await page.goto(`/app/admin/${id}/edit?step=questions`);
+  await button('Details of candidate 1').click();
+  await pick('Add a photo: Ada', HEIC);
+  await page.getByRole('alert').getByText('Export the picture as a JPEG').waitFor();
+  await pick('Add a photo: Ada', AVIF);
+  await button('Replace the photo: Ada').waitFor();
+  const photo = page.getByRole('img', { name: 'Photo of Ada' }).and(page.locator('[data-drawn]')).first();
+  const [red, , blue] = await photo.evaluate((canvas) => [...canvas.getContext('2d').getImageData(10, 10, 1, 1).data]);
+  assert.ok(red > 200 && blue < 50, 'the stored photo has the red corner');
+});
+
 test('voters get the uploaded files, and nothing that does not have their hash', async ({ browser }) => {
   const id = await draft('Board');
   await page.goto(`/app/admin/${id}/edit?step=questions`);
   await button('Details of candidate 1').click();
-  await pick('Add a photo: Ada', { name: 'ada.heic', mimeType: 'image/heic', buffer: HEIC });
-  await page.getByRole('alert').getByText('Export the picture as a JPEG').waitFor();
   await pick('Add a photo: Ada', join(WEB, '../tests/photos/sideways-gps.jpg'));
   await button('Replace the photo: Ada').waitFor();
   await button('Add a statement: Ada').click();
