@@ -20,7 +20,7 @@ interface AppRoute {
   isSetting?: boolean;
 }
 
-/** The files and texts of officers' pages are listed apart, so that voters do not load the list. */
+/** The files and texts of officers' and trustees' pages are listed apart, so that voters do not load the list. */
 const officePage = (name: OfficePage): AppRoute['page'] => lazy(() => import('./pages/office').then(({ PAGES }) => PAGES[name]()));
 
 export const routes: readonly AppRoute[] = [
@@ -63,8 +63,8 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/members/:label?', access: 'organiser', page: officePage('members') },
   { path: '/app/people', access: 'admin', page: officePage('people'), isSetting: true },
   { path: '/app/log', access: 'auditor', page: officePage('log'), isSetting: true },
-  { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('trusteeKeys', () => import('./pages/trustee/NewKey')))) },
-  { path: '/app/trustee/:id', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('sealed', () => withTexts('verify', () => withTexts('trusteeKeys', () => import('./pages/trustee/Trustee')))))) },
+  { path: '/app/trustee', access: 'public', page: officePage('trusteeKey') },
+  { path: '/app/trustee/:id', access: 'public', page: officePage('trustee') },
   { path: '/app/network', access: 'public', page: officePage('network'), isSetting: true },
   { path: '/app/practice', access: 'public', page: lazy(() => import('./pages/practice')) },
   { path: '/app/keyboard', access: 'public', page: lazy(() => withTexts('keyboard', () => import('./pages/Keyboard'))) },

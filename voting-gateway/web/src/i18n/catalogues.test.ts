@@ -1,5 +1,6 @@
 import { createTranslator } from 'use-intl/core';
 import { describe, expect, it } from 'vitest';
+import { METHODS } from 'voting-sdk/api/counting';
 import { LOCALES } from '../preferences';
 
 const files = import.meta.glob<object>('../locales/*/*.json', { eager: true, import: 'default' });
@@ -35,6 +36,10 @@ const ANSWERS = /^admin\.(questions\.(yes|no)|statutes\.(motion\.(for|against)|r
 describe('catalogues', () => {
   it('have every text in German', () => {
     expect(flat(allTexts('de')).map(([key]) => key)).toEqual([...english.keys()]);
+  });
+
+  it('name every count method', () => {
+    expect(METHODS.filter((method) => !english.has(`methods.${method}`))).toEqual([]);
   });
 
   it.each(['fr', 'es'])('have every text for voters in %s, marked as model-translated', (locale) => {

@@ -1,4 +1,4 @@
-/** The code and texts of the officers' pages outside `/app/admin`. `routes.tsx` has their paths. */
+/** The code and texts of the trustees' pages, and of the officers' outside `/app/admin`. `routes.tsx` has their paths. */
 import type { ComponentType } from 'react';
 import type { SectionName } from '../i18n/messages';
 import { withTexts } from '../i18n/sections';
@@ -23,6 +23,8 @@ export const PAGES = {
   retention: page(() => import('./settings/RetentionPage'), 'admin', 'desk', 'erasure'),
   settings: page(() => import('./settings/Settings'), 'desk'),
   start: page(() => import('./start/Start'), 'admin', 'members', 'mailServer', 'organisation', 'start'),
+  trustee: page(() => import('./trustee/Trustee'), 'trustee', 'sealed', 'verify', 'trusteeKeys'),
+  trusteeKey: page(() => import('./trustee/NewKey'), 'trustee', 'trusteeKeys'),
   welcome: page(() => import('./start/Welcome'), 'people', 'start'),
 };
 

@@ -50,20 +50,25 @@ function withImports(name: string, found = new Set<string>()): Set<string> {
   return found;
 }
 
-/** Matches a route's dynamic import and the indices of its preloaded dependencies. */
-const PAGE = /path:`([^`]+)`,access:[^}]*?import\(`\.\/([\w.-]+\.js)`\)(?:\.then\(\w+=>\w+\.\w+\))?(?:,__vite__mapDeps\(\[([\d,]+)\]\))?/g;
+/** Matches the name of a page, its dynamic import and the indices of its preloaded dependencies. */
+const pagePattern = (name: RegExp): RegExp =>
+  new RegExp(name.source + /import\(`\.\/([\w.-]+\.js)`\)(?:\.then\(\w+=>\w+\.\w+\))?(?:,__vite__mapDeps\(\[([\d,]+)\]\))?/.source, 'g');
 
-/** Returns the files that each route loads beyond the common ones. */
-function pages(): Map<string, string[]> {
-  const text = textOf(application);
-  const files = [...(/m\.f=\[([^\]]*)\]/.exec(text)?.[1] ?? '').matchAll(/"\.\/([^"]+)"/g)].map(([, name]) => name ?? '');
-  return new Map(
-    [...text.matchAll(PAGE)].map(([, path = '', script = '', numbers = '']) => {
-      const beside = numbers.split(',').flatMap((number) => files[Number(number)] ?? []);
-      return [path, [...new Set([...withImports(script), ...beside])].filter((name) => !always.includes(name))];
-    }),
-  );
+function pagesIn(table: string, name: RegExp): [string, string[]][] {
+  const text = textOf(table);
+  const files = [...(/m\.f=\[([^\]]*)\]/.exec(text)?.[1] ?? '').matchAll(/"\.\/([^"]+)"/g)].map(([, file]) => file ?? '');
+  return [...text.matchAll(pagePattern(name))].map(([, path = '', script = '', numbers = '']) => {
+    const beside = numbers.split(',').flatMap((number) => (number && files[Number(number)]) || []);
+    return [path, [...new Set([...withImports(script), ...beside])].filter((file) => !always.includes(file))];
+  });
 }
+
+/** Returns the files that each route, and each page of `pages/office.ts`, loads beyond the common ones. */
+const pages = (): Map<string, string[]> =>
+  new Map([
+    ...pagesIn(application, /path:`([^`]+)`,access:[^}]*?/),
+    ...pagesIn(assets.find((name) => name.startsWith('office-')) ?? '', /(\w+):\w+\(\(\)=>\w+\(\(\)=>/),
+  ]);
 const always = [...new Set([...inHtml, ...withImports(entry), ...withImports(application)])];
 const kb = (bytes: number): string => `${(bytes / KB).toFixed(1)} kB`;
 
@@ -95,7 +100,7 @@ describe('dist', () => {
       ].join('\n'),
     );
 
-    expect(loads.size).toBeGreaterThan(10);
+    expect([...loads.keys()]).toEqual(expect.arrayContaining(['/app/keyboard', 'count', 'trustee']));
     expect(list.length * ballot.length * curve.length).toBeGreaterThan(0);
     expect(firstJs).toBeLessThanOrEqual(FIRST_LOAD_JS);
     expect(allCss).toBeLessThanOrEqual(ALL_CSS);

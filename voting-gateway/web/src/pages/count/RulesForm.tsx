@@ -1,7 +1,7 @@
 /** The form for the count rules: method, seats, withdrawals and advanced settings. */
 import { useTranslations } from 'use-intl';
 import type { Method } from 'voting-sdk/api/types';
-import { METHODS } from 'voting-sdk/api/counting';
+import { METHODS, TITLES } from 'voting-sdk/api/counting';
 import { factsOf, formOf, hasThresholds } from 'voting-sdk/ballot/form';
 import type { MessageKey } from '../../i18n/messages';
 import { useMethodTitle } from '../../i18n/methods';
@@ -25,7 +25,7 @@ interface MethodFieldProps {
 /** Selects a method. Those that fit the ballots come first. */
 export function MethodField({ value, fits, onChange }: MethodFieldProps) {
   const t = useTranslations();
-  const titleOf = useMethodTitle();
+  const titleOf = useMethodTitle(TITLES);
   const hintOf = useMethodHint();
   const isFit = (method: Method): boolean => fits === undefined || formOf(method) === formOf(fits);
   const option = (method: Method) => ({ value: method, label: titleOf(method) });

@@ -1,7 +1,7 @@
 /** The fields of the unfolded question. */
 import { lazy, type ReactNode, Suspense, useId } from 'react';
 import { useTranslations } from 'use-intl';
-import { METHODS } from 'voting-sdk/api/counting';
+import { METHODS, TITLES } from 'voting-sdk/api/counting';
 import type { Method } from 'voting-sdk/api/types';
 import { useMethodTitle } from '../../../i18n/methods';
 import { withTexts } from '../../../i18n/sections';
@@ -126,7 +126,7 @@ export function QuestionCard({
 /** Selects a preset or a count method. */
 function KindField({ question, place, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
-  const titleOf = useMethodTitle();
+  const titleOf = useMethodTitle(TITLES);
   const hintOf = useMethodHint();
   const asKind = useAsKind();
   const { kind, method } = question;

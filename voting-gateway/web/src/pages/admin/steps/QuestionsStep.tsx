@@ -1,6 +1,7 @@
 /** The questions: one of them unfolded, the others a line each, beside the preview of a phone. */
 import { useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { TITLES } from 'voting-sdk/api/counting';
 import { useMethodTitle } from '../../../i18n/methods';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
@@ -126,7 +127,7 @@ interface QuestionLineProps {
 /** A folded question. */
 function QuestionLine({ question, number, isWrong, onOpen }: QuestionLineProps) {
   const t = useTranslations('admin.questions');
-  const titleOf = useMethodTitle();
+  const titleOf = useMethodTitle(TITLES);
   const { kind, method } = question;
   const contest = contestOf(question);
   const noun = nounOf(contest, kind);
