@@ -22,7 +22,11 @@ test.describe('mail', () => {
     const { context, page, faults } = await openWindow(browser, app.url);
     page.setDefaultTimeout(15_000);
     await startSession(page, PEOPLE.admin, `/app/admin/${id}/mail`);
+    const german = page.getByText('Wording in German');
+    await german.waitFor({ state: 'attached' });
+    assert.equal(await german.isVisible(), false, 'few voters get another language than the election’s');
     await page.getByText('Wording in English').click();
+    await german.waitFor();
     await page.getByLabel('Subject').first().fill('{title}: come {nmae}');
     await button(page, 'Preview the email').click();
     await page.getByRole('alert').getByText('{nmae}').waitFor();

@@ -1,6 +1,6 @@
 /** The form for a new mailing, with editable default texts. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { MAIL_LANGUAGES } from 'voting-sdk/api/enums';
@@ -17,7 +17,7 @@ import { ProblemNotice } from '../../ui/problems';
 import { SelectField, TextArea } from '../admin/fields';
 import { reachQuery } from '../admin/service';
 import { LanguageField } from './LanguageField';
-import { type DefaultTexts, defaultTextsQuery, type Kind, type Mailings, preview, send, sendTest } from './service';
+import { type DefaultTexts, defaultTextsQuery, type Kind, languageQuery, type Mailings, preview, send, sendTest } from './service';
 
 /** When a reminder can be sent, in hours before the end; 0 means now. */
 const HOURS = ['0', '24', '48', '72', '168'] as const;
@@ -71,6 +71,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
   const [changed, setChanged] = useState<Partial<Record<`${Kind}.${MailLanguage}`, MailText>>>({});
   const [asks, setAsks] = useState(false);
   const queries = useQueryClient();
+  const language = useQuery(languageQuery(id)).data?.language;
   const count = useQuery(reachQuery(id)).data?.by_mail;
   // Who gets a reminder is decided only when it goes out, so its button names no number.
   const sendLabel =
@@ -102,6 +103,38 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
     testing.reset();
   };
 
+  const wordingIn = (of: MailLanguage, others?: ReactNode): ReactNode => {
+    const key = `${kind}.${of}` as const;
+    const words = changed[key] ?? usualIn(of);
+    const change = (part: Partial<MailText>): void => (setChanged({ ...changed, [key]: { ...words, ...part } }), forget());
+    return (
+      <details key={key} className="more">
+        <summary>{t('write.in', { language: t(`write.languages.${of}`) })}</summary>
+        <div className="stack" lang={of}>
+          <Field
+            label={t('write.subject')}
+            value={words.subject}
+            onChange={(event) => change({ subject: event.target.value })}
+          />
+          <TextArea
+            label={t('write.text')}
+            rows={14}
+            value={words.text}
+            hint={t('write.placeholders', { names: known?.placeholders.map((name) => `{${name}}`).join(', ') ?? '' })}
+            onChange={(text) => change({ text })}
+          />
+          {changed[key] && (
+            <Button onClick={() => (setChanged({ ...changed, [key]: undefined }), forget())}>{t('write.usual')}</Button>
+          )}
+        </div>
+        {others}
+      </details>
+    );
+  };
+  // Only voters with a language of their own get another wording, so those wait below the one that everybody else gets.
+  const main = MAIL_LANGUAGES.find((of) => of === language);
+  const rest = MAIL_LANGUAGES.filter((of) => of !== main).map((of) => wordingIn(of));
+
   return (
     <div className="stack form-wide">
       <SelectField
@@ -119,33 +152,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
         />
       )}
       <LanguageField id={id} onChange={forget} />
-      {MAIL_LANGUAGES.map((of) => {
-        const key = `${kind}.${of}` as const;
-        const words = changed[key] ?? usualIn(of);
-        const change = (part: Partial<MailText>): void => (setChanged({ ...changed, [key]: { ...words, ...part } }), forget());
-        return (
-          <details key={key} className="more">
-            <summary>{t('write.in', { language: t(`write.languages.${of}`) })}</summary>
-            <div className="stack" lang={of}>
-              <Field
-                label={t('write.subject')}
-                value={words.subject}
-                onChange={(event) => change({ subject: event.target.value })}
-              />
-              <TextArea
-                label={t('write.text')}
-                rows={14}
-                value={words.text}
-                hint={t('write.placeholders', { names: known?.placeholders.map((name) => `{${name}}`).join(', ') ?? '' })}
-                onChange={(text) => change({ text })}
-              />
-              {changed[key] && (
-                <Button onClick={() => (setChanged({ ...changed, [key]: undefined }), forget())}>{t('write.usual')}</Button>
-              )}
-            </div>
-          </details>
-        );
-      })}
+      {main ? wordingIn(main, rest) : language && rest}
       <div className="row">
         <Button busy={looking.isPending} onClick={() => looking.mutate()}>
           {t('write.look')}

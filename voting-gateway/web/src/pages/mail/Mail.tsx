@@ -10,8 +10,9 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
+import { useNominations } from '../admin/nominations/summary';
 import { MailingList } from './MailingList';
-import { mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
+import { callMailingQuery, mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
 import { Compose, kindsIn } from './Compose';
 import { StatusNotices } from './StatusNotices';
 
@@ -31,6 +32,7 @@ function Messages({ election, mails }: { election: Election; mails: Mailings }) 
   const t = useTranslations('mail');
   const isAdmin = useAccount()?.roles.includes('admin') === true;
   const { id } = election;
+  const call = useQuery(callMailingQuery(id, useNominations(election).data?.mailing)).data?.mailing;
   return (
     <>
       {!mails.can_send && (
@@ -53,7 +55,7 @@ function Messages({ election, mails }: { election: Election; mails: Mailings }) 
               <Link href="/app/outbox">{t('outbox.title')}</Link>
             </Notice>
           )}
-          {mails.mailings.length > 0 && <MailingList id={id} mailings={mails.mailings} />}
+          {(call || mails.mailings.length > 0) && <MailingList id={id} mailings={mails.mailings} call={call} />}
           {mails.unreached > 0 && <UnreachedNotice id={id} mails={mails} />}
         </div>
       </div>

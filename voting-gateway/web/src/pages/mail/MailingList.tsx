@@ -3,7 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Messages } from '../../i18n/messages';
-import { Button } from '../../ui/Button';
+import { Button, ButtonLink } from '../../ui/Button';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
@@ -11,9 +11,17 @@ import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { Table } from '../../ui/Table';
 import { TimeText } from '../../ui/TimeText';
+import { officePath } from '../admin/nominations/summary';
 import { resend, statusQuery, stop, unsentQuery, type MailedVoter, type Mailing } from './service';
 
-export function MailingList({ id, mailings }: { id: string; mailings: readonly Mailing[] }) {
+interface MailingListProps {
+  id: string;
+  mailings: readonly Mailing[];
+  /** The mailing of a call for nominations. */
+  call: Mailing | undefined;
+}
+
+export function MailingList({ id, mailings, call }: MailingListProps) {
   const t = useTranslations('mail.sent');
   return (
     <section className="stack" aria-labelledby="sent">
@@ -23,18 +31,19 @@ export function MailingList({ id, mailings }: { id: string; mailings: readonly M
       {mailings.map((mailing) => (
         <MailingCard key={mailing.number} id={id} mailing={mailing} />
       ))}
+      {call && <MailingCard id={id} mailing={call} isCall />}
     </section>
   );
 }
 
 type State = keyof Messages['mail']['sent']['states'];
 
-function MailingCard({ id, mailing }: { id: string; mailing: Mailing }) {
+function MailingCard({ id, mailing, isCall = false }: { id: string; mailing: Mailing; isCall?: boolean }) {
   const t = useTranslations('mail.sent');
   const region = useRegion();
   const queries = useQueryClient();
   const { counts, number } = mailing;
-  const kind = mailing.tells === 'cancelled' ? mailing.tells : (mailing.news ?? mailing.kind);
+  const kind = isCall ? 'call' : mailing.tells === 'cancelled' ? mailing.tells : (mailing.news ?? mailing.kind);
   const state = mailing.state as State;
   const options = { onSettled: () => queries.invalidateQueries({ queryKey: ['mailings', id] }) };
   const stopping = useMutation({ mutationFn: () => stop(id, number), ...options });
@@ -80,7 +89,9 @@ function MailingCard({ id, mailing }: { id: string; mailing: Mailing }) {
       )}
       {(isGoing ? counts.refused > 0 || mailing.trouble !== undefined : missed > 0) && <MissedVoters id={id} number={number} />}
       <div className="row">
-        {isGoing ? (
+        {isCall ? (
+          <ButtonLink to={officePath(id)}>{t('toCall')}</ButtonLink>
+        ) : isGoing ? (
           <Button busy={stopping.isPending} onClick={() => stopping.mutate()}>
             {t('stop')}
           </Button>
@@ -90,7 +101,7 @@ function MailingCard({ id, mailing }: { id: string; mailing: Mailing }) {
           </Button>
         )}
       </div>
-      {!isGoing && <p className="small muted">{t('againHint')}</p>}
+      {!isGoing && !isCall && <p className="small muted">{t('againHint')}</p>}
       {(stopping.error ?? sending.error) && <ProblemNotice error={stopping.error ?? sending.error} urgent />}
     </article>
   );

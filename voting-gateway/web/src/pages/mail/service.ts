@@ -64,6 +64,14 @@ export const unsentQuery = (id: string, number: number, after?: string) =>
       ),
   });
 
+/** A call for nominations is not among the election's other mailings. `number` is unknown until it has been sent. */
+export const callMailingQuery = (id: string, number: number | undefined) =>
+  queryOptions({
+    ...unsentQuery(id, number ?? 0),
+    enabled: number !== undefined,
+    refetchInterval: ({ state }) => state.data?.mailing.state === 'going' && POLL_MS,
+  });
+
 export const outboxQuery = queryOptions({
   queryKey: ['outbox'],
   queryFn: () => responseBody(api.GET('/outbox')),

@@ -6,14 +6,14 @@ import { inFull } from '../meeting/notice/parts';
 import { RuleSentences } from './RuleSentences';
 import type { NominationList } from './service';
 
-/** Returns a sentence or two on how far nominations have come. */
-export function useStageText({ stage, call }: NominationList): string {
+/** Returns a sentence or two on how far nominations have come. `format` writes a deadline. */
+export function useStageText({ stage, call }: NominationList, format = inFull): string {
   const t = useTranslations('nominate.stage');
   const region = useRegion();
   const last = call.support_deadline ?? call.deadline;
-  const text = t(stage, { at: inFull(stage === 'supporting' ? last : call.deadline, region) });
+  const text = t(stage, { at: format(stage === 'supporting' ? last : call.deadline, region) });
   const hasMoreTime = stage === 'proposing' && Date.parse(last) > Date.parse(call.deadline);
-  return hasMoreTime ? `${text} ${t('moreTime', { at: inFull(last, region) })}` : text;
+  return hasMoreTime ? `${text} ${t('moreTime', { at: format(last, region) })}` : text;
 }
 
 export function CallRules({

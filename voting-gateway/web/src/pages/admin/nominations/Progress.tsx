@@ -10,7 +10,7 @@ import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
 import { saveFile } from '../../../ui/saveFile';
 import { toast } from '../../../ui/toasts';
-import { mailingsQuery, unsentQuery } from '../../mail/service';
+import { callMailingQuery, mailingsQuery } from '../../mail/service';
 import { CallRules, useStageText } from '../../nominations/CallWords';
 import { isOpen, kindOf, type Part, partsOf } from '../../nominations/facts';
 import { type Access, type NominationList, useChange } from '../../nominations/service';
@@ -22,8 +22,6 @@ import { PaperNomination } from './PaperDialogs';
 import { Row } from './Row';
 import { callOff, getRecord, mailCall } from './service';
 
-const POLL_MS = 3_000;
-
 interface ProgressProps {
   list: NominationList;
   /** Leads to the call's form. */
@@ -32,7 +30,7 @@ interface ProgressProps {
 
 export function Progress({ list, onChange }: ProgressProps): ReactNode {
   const t = useTranslations('nominations');
-  const stage = useStageText(list);
+  const stage = useStageText(list, formatDateTime);
   const isClosed = list.stage === 'closed';
   return (
     <div className="two-columns">
@@ -108,14 +106,11 @@ function Steps({ list, onChange }: ProgressProps): ReactNode {
   );
 }
 
-/** The call is not among the election's other mailings, so this is the place that tells how it went. */
+/** How the call went, in a line. The tab Messages has the details. */
 function Delivery({ id, mailing, at }: { id: string; mailing: number; at: string }): ReactNode {
   const t = useTranslations('nominations.mail');
   const region = useRegion();
-  const { data } = useQuery({
-    ...unsentQuery(id, mailing),
-    refetchInterval: ({ state }) => state.data?.mailing.state === 'going' && POLL_MS,
-  });
+  const { data } = useQuery(callMailingQuery(id, mailing));
   const { sent = 0, waiting = 0, refused = 0 } = data?.mailing.counts ?? {};
   // Those who wait include members without an address, who get no mail, so their number would mislead.
   const counts = data
