@@ -1,6 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link, useLocation } from 'wouter';
 import { routes } from '../routes';
+import { electionQuery } from '../services/elections';
 import { useAccount } from '../session';
 import { isOwnAccount, realAddress } from '../session/person';
 import { Button, ButtonLink } from '../ui/Button';
@@ -18,7 +20,9 @@ import { useSignOut } from './useSignOut';
 function Nav({ className, label, entries }: { className: string; label: string; entries: readonly Entry[] }) {
   const t = useTranslations();
   const [location] = useLocation();
-  const section = entryOf(location, routes.some(({ path, isSetting }) => isSetting && path === location));
+  // A meeting shares some pages with elections. This only watches what such a page loads.
+  const { data } = useQuery({ ...electionQuery(/^\/app\/admin\/(\w+)/.exec(location)?.[1] ?? ''), enabled: false });
+  const section = entryOf(location, routes.some(({ path, isSetting }) => isSetting && path === location), data?.meeting !== undefined);
   if (entries.length === 0) return null;
   return (
     <nav className={`nav ${className}`} aria-label={label}>

@@ -32,8 +32,8 @@ export const ownEntries = (account: Account | null): readonly Entry[] =>
   isOrganiser(account) ? [[START_PAGE, 'nav.ballots'], RESULTS, CHECK] : [];
 
 /** Returns the entry that a page belongs to. */
-export function entryOf(location: string, isSetting: boolean): string {
+export function entryOf(location: string, isSetting: boolean, isMeeting: boolean): string {
   if (isSetting) return '/app/settings';
   const [, part = location] = /^(\/app\/(?:members|admin\/meetings))/.exec(location) ?? [];
-  return /^\/app\/admin\/(?!meetings)/.test(location) ? '/app/admin/elections' : part;
+  return /^\/app\/admin\/(?!meetings)/.test(location) ? `/app/admin/${isMeeting ? 'meetings' : 'elections'}` : part;
 }

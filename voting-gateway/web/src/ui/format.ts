@@ -22,16 +22,10 @@ export const formatDigits = (digits: string): string => digits.match(/.{1,4}/g)?
 /** Joins names, as in "A, B and C". Safari 14.0 has only commas. */
 export const formatList = (names: string[], locale: string): string => (Intl.ListFormat ? new Intl.ListFormat(locale).format(names) : names.join(', '));
 
+const DATE_TIME = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: '2-digit', minute: '2-digit' } as const;
+
 export function formatDateTime(iso: string, locale: string, timeZone?: string): string {
-  return new Intl.DateTimeFormat(locale, {
-    weekday: 'short',
-    day: 'numeric',
-    month: 'short',
-    year: 'numeric',
-    hour: '2-digit',
-    minute: '2-digit',
-    timeZone,
-  }).format(new Date(iso));
+  return new Intl.DateTimeFormat(locale, { ...DATE_TIME, timeZone }).format(new Date(iso));
 }
 
 /** Formats the time of day, with seconds. */
@@ -39,9 +33,9 @@ export function formatClock(at: number, locale: string): string {
   return new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit', second: '2-digit' }).format(at);
 }
 
-/** Formats a short date and time with seconds, for logs. */
+/** Formats a date and time with seconds, for logs. */
 export const formatMoment = (iso: string, locale: string): string =>
-  new Date(iso).toLocaleString(locale);
+  new Intl.DateTimeFormat(locale, { ...DATE_TIME, second: '2-digit' }).format(new Date(iso));
 
 /** Whether a date falls on the same day in both zones, so that the second one needs its time only. */
 export function sameDay(iso: string, timeZone: string, other: string): boolean {

@@ -57,6 +57,9 @@ test('prints one page for each voter, in their language', async ({ browser }) =>
   for (const [, language, postal] of VOTERS)
     await api('PUT', `/elections/${id}/voters/${language}@example.org`, { language, postal });
   await api('POST', `/elections/${id}/publish`);
+  // Corrections take room too.
+  await api('POST', `/elections/${id}/corrections`, { place: 'title', corrected: 'Board of 2040' });
+  await api('POST', `/elections/${id}/corrections`, { place: 'option', question: 0, option: 1, corrected: 'Rob' });
 
   const { context, page, faults } = await openWindow(browser, app.url);
   await startSession(page, PEOPLE.admin, `/app/admin/${id}/letters`);
@@ -70,6 +73,8 @@ test('prints one page for each voter, in their language', async ({ browser }) =>
     for (const part of [
       ORGANISATION.name,
       'The Boathouse',
+      'Board of 2040',
+      'Rob',
       'Jo Baker, Secretary (jo@example.org)',
       String(new Date().getFullYear()),
     ]) {

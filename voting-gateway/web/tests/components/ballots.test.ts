@@ -13,6 +13,7 @@ import {
   press,
   review,
   sees,
+  switchLanguage,
   tick,
   user,
   VOTERS,
@@ -76,4 +77,19 @@ it.each(['dhondt', 'sainte-lague'])('votes for lists are counted, and give seats
   await visit(`/app/elections/${id}/result`);
   await find('row', /Greens 2 .* 2 seats/);
   await find('row', /Blues 1 .* 1 seat/);
+});
+
+it('a motion has its usual answers in the language of the page, and its own as they are', async () => {
+  const contests = [
+    { title: 'Neues Dach', motion: true },
+    { title: 'Neues Boot', motion: true, options: options('Buy', 'Wait') },
+  ];
+  await openBallot('alice', await openElection('Anträge', { contests }));
+  await switchLanguage('de');
+  await find('radio', 'Dagegen');
+  await user.click(await find('radio', 'Dafür'));
+  await press('Weiter');
+  await user.click(await find('radio', 'Buy'));
+  await press('Weiter');
+  await sees('Dafür', '.review-line');
 });

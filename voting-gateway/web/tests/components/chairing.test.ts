@@ -102,7 +102,7 @@ it('goes through the agenda by shows of hands, and takes a mistake back', async 
   await press('Decide without a ballot');
   await answer('Those ticked are elected');
   await sees('Tick who is elected', '.notice');
-  await sees('Untick who is not elected: at least 1');
+  await sees('Untick those who are not elected: at least 1');
   await untick('Bob');
   await answer('Those ticked are elected');
   await sees('Ada and Cem are elected by a show of hands.');

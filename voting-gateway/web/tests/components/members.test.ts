@@ -77,8 +77,10 @@ it('sends one link again, shows the code, prints the letter, and says who did', 
   await gone(() => allByText(code));
   await press('Print one letter', await part());
   await sees(code, await find('article', 'Letter to Ann Lee'));
+  await sees(/^If you have any questions, contact \w/);
   await follow('Back to the card');
   await sees('printed the letter');
+  expect(shownText(), 'dates are written as on other pages').not.toMatch(/\d+\/\d+\/\d{4}/);
   await sees('showed the code');
   await sees('in the audit log, look for “voter ');
 });

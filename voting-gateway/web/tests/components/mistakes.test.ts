@@ -90,7 +90,9 @@ describe('a correction', () => {
     expect(await find('radio', /^Ada Lovelace/)).toHaveProperty('checked', true);
     // The ballot has just reappeared, and would take a press for half of a double tap.
     await user.click(await find('radio', 'Bob'));
+    await user.click(await find('radio', /^Ada Lovelace/));
     expect(await review()).toMatch(MENDED);
+    await sees('Ada Lovelace', '.review-line');
     await cast();
     await sees(MENDED);
     await closeElection(id);
@@ -161,7 +163,7 @@ describe('a replacement', () => {
     await arrivesAt(`/app/elections/${next}/vote`);
     await sees(/that ballot does not count\. Please vote again\./);
     await sees(`Reason for the cancellation: ${REASON}`);
-    await sees('Somebody may have seen how that voting stood before it was stopped.');
+    await sees('Somebody may have seen the interim result before voting was stopped.');
     await user.click(await find('radio', 'Bob'));
     await review();
     await cast();

@@ -322,10 +322,26 @@ it('a motion goes from a member onto the agenda of an announced meeting', async 
   await visit(`/app/admin/meetings/${id}`);
   await sees('1 nomination is waiting for your decision.');
   await follow('See the nominations');
+  await sees('Meetings', 'header [aria-current]');
   await press('Admit: Buy a boat');
   await gone(() => allByRole('button', /^Admit/));
   await openTab('Agenda');
   await find('heading', 'Buy a boat');
+});
+
+it('the tab Messages, where Today sends for a stuck email, has the call and its trouble', async () => {
+  const id = await called('Stuck call');
+  await api('POST', route(id, '/mail'), {});
+  alter<Schemas['MailingPage']>(`/elections/${id}/mailings/${(await listOf(id)).mailing}`, (page) => ({
+    ...page,
+    mailing: { ...page.mailing, state: 'going', trouble: 'The mail server is away.' },
+  }));
+  await signIn('admin');
+  await visit(`/app/admin/${id}/mail`);
+  await find('heading', /^Call for nominations/);
+  await sees('The mail server is away.');
+  await follow('Go to the nominations');
+  await arrivesAt(`/app/admin/${id}/nominations`);
 });
 
 it('a motion that was reworded after it was read is not seconded', async () => {

@@ -57,6 +57,9 @@ const cellsOf = ({ number, at, who, what, about, outcome, times }: LogLine, regi
   who ?? '',
 ];
 
+/** A long path must not push the outcome and the officer out of sight. */
+const WRAPPED = { display: 'inline-block', minWidth: '16ch', whiteSpace: 'normal', overflowWrap: 'anywhere' } as const;
+
 /** A log term: translated if possible, and verbatim otherwise. */
 function LogTerm({ group, word, more }: { group: 'events' | 'outcomes'; word: string; more?: string }) {
   const t = useTranslations();
@@ -64,7 +67,7 @@ function LogTerm({ group, word, more }: { group: 'events' | 'outcomes'; word: st
   const isKnown = /^[a-z]+$/.test(word) && t.has(key);
   return (
     <>
-      {isKnown ? t(key) : <code>{word}</code>}
+      {isKnown ? t(key) : <code style={WRAPPED}>{word}</code>}
       {more !== undefined && ` ${more}`}
     </>
   );

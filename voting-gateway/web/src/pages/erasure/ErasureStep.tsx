@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { useAccount } from '../../session';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
-import { formatMoment } from '../../ui/format';
+import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
@@ -42,7 +42,7 @@ function Report({ at, report, former_copies: copies, buckets }: ErasureStatus & 
   if (report === undefined) return <p role="status">{t('going')}</p>;
   return (
     <div className="stack-tight" role="status">
-      <p>{t('summary', { at: formatMoment(at, region), count: report.voters })}</p>
+      <p>{t('summary', { at: formatDateTime(at, region), count: report.voters })}</p>
       <Remains remains={report.remains} copies={copies} buckets={buckets} />
     </div>
   );
@@ -58,13 +58,13 @@ function Choices({ id, status: { hold, due_at: due } }: { id: string; status: Er
       {hold ? (
         <Notice tone="warning" title={t('held.title')}>
           <p>{hold.reason}</p>
-          <p>{t('held.by', { name: hold.by, at: formatMoment(hold.since, region) })}</p>
+          <p>{t('held.by', { name: hold.by, at: formatDateTime(hold.since, region) })}</p>
           {isAdmin && <Button onClick={() => setQuestion('lift')}>{t('lift.action')}</Button>}
         </Notice>
       ) : (
         <>
           <p>{t('lead')}</p>
-          {due && <p>{t('due', { at: formatMoment(due, region) })}</p>}
+          {due && <p>{t('due', { at: formatDateTime(due, region) })}</p>}
           <div className="row">
             <Button onClick={() => setQuestion('erase')}>{t('title')}</Button>
             <Button variant="quiet" onClick={() => setQuestion('hold')}>

@@ -5,10 +5,11 @@ import { hasFixedDates } from 'voting-sdk/api/dates';
 import { translated } from 'voting-sdk/api/languages';
 import type { Election } from 'voting-sdk/api/types';
 import { useOrganisation } from '../../app/organisation';
-import { BASE, HOME } from '../../basePath';
+import { BASE } from '../../basePath';
 import { QrCode } from '../check/QrCode';
 import { inFull } from '../meeting/notice/parts';
 import { excerptsOf } from '../mistakes/words';
+import { codePageOf, urlOf } from './addresses';
 import type { Addressee } from './service';
 
 /** A letter has room for about one line of corrections. */
@@ -44,9 +45,8 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
   const office = name || election.created_by;
   const region = regionOf(to.locale, country);
   const ways = [email, phone].filter(Boolean).join(', ');
-  const whom = contact && ways ? `${contact} (${ways})` : contact || ways;
-  const url = to.url ?? `${HOME}/vote/${election.id}#${to.code}`;
-  const { host, pathname } = new URL(url);
+  const whom = contact && ways ? `${contact} (${ways})` : contact || ways || office;
+  const url = urlOf(election.id, to);
   // A meeting's corrections go with its notice.
   const corrected = election.meeting ? undefined : election.corrections?.filter(({ place }) => place === 'title').at(-1);
   const onBallot = election.meeting ? [] : (election.corrections?.filter(({ place }) => place !== 'title') ?? []);
@@ -81,7 +81,7 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
       <div style={{ display: 'flex', flexWrap: 'wrap', justifyContent: 'space-between', alignItems: 'center', gap: '4mm' }}>
         <div className="stack-tight" style={{ flex: '1 1 60mm' }}>
           <ol style={{ listStyle: 'decimal', paddingInlineStart: '1.5em' }}>
-            <li>{t('open', { address: host + pathname.slice(0, pathname.lastIndexOf('/')) })}</li>
+            <li>{t('open', { address: codePageOf(url) })}</li>
             <li>
               {t('type')}
               <strong className="mono" style={{ display: 'block', fontSize: '14pt' }}>
@@ -101,7 +101,7 @@ export function Sheet({ election, to, hasBallot = false, children }: SheetProps)
       ) : (
         <p>{t(election.meeting ? 'keepMeeting' : 'keep')}</p>
       )}
-      {whom && <p>{t('ask', { contact: whom })}</p>}
+      <p>{t('ask', { contact: whom })}</p>
       <p style={LINES}>{`${t('closing')}\n${office}`}</p>
     </article>
   );

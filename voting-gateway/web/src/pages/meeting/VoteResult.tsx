@@ -11,8 +11,8 @@ import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Skeleton } from '../../ui/Skeleton';
 import { useVotes } from '../../ui/votes';
+import { answerIn } from '../elections/useTranslated';
 import { type Account, decidingOf, hasTotals, scaleOf } from '../result/account';
-import { answerIn } from '../result/answer';
 import { DecisionNotice, reasonIn } from '../result/Decision';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
@@ -97,6 +97,7 @@ function Tie({ account }: { account: Account }) {
 
 function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'>) {
   const t = useTranslations('result');
+  const answers = useTranslations('vote');
   const locale = useRegion();
   const { votes: write } = useVotes(scaleOf(account));
   const { title, kind, options, blank, weight } = account;
@@ -104,7 +105,7 @@ function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'
   if (kind === 'motion') {
     const bars = [...options, { option: 'blank', name: t('abstentions'), votes: blank }].map(({ option, name, votes }) => ({
       id: String(option),
-      label: answerIn(t, name),
+      label: answerIn(answers, name),
       value: write(votes),
       part: votes / Math.max(1, weight),
     }));

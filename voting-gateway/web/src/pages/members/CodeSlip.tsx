@@ -1,13 +1,11 @@
 import { type ReactElement, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import type { VotingLink } from 'voting-sdk/api/types';
-import { HOME } from '../../basePath';
 import { QrCode } from '../check/QrCode';
+import { codePageOf, urlOf } from '../letters/addresses';
 
 /** Long enough to type the code. The next person must not find it on the screen. */
 const SHOWN_MS = 180_000;
-
-export const urlOf = (election: string, { url, code }: VotingLink): string => url ?? `${HOME}/vote/${election}#${code}`;
 
 interface CodeSlipProps {
   election: string;
@@ -20,7 +18,6 @@ interface CodeSlipProps {
 export function CodeSlip({ election, link, onExpired }: CodeSlipProps): ReactElement {
   const t = useTranslations('admin.slip');
   const url = urlOf(election, link);
-  const { host, pathname } = new URL(url);
   // The page around it renders often, which must not restart the timer.
   const expire = useRef(onExpired);
   expire.current = onExpired;
@@ -31,7 +28,7 @@ export function CodeSlip({ election, link, onExpired }: CodeSlipProps): ReactEle
   return (
     <div className="stack-tight">
       <QrCode text={url} label={t('qr')} style={{ width: 'min(100%, 240px)', height: 'auto' }} />
-      <p>{t('how', { address: host + pathname.slice(0, pathname.lastIndexOf('/')) })}</p>
+      <p>{t('how', { address: codePageOf(url) })}</p>
       <strong className="mono" style={{ fontSize: 'min(var(--t28), 5.5vw)' }}>
         {link.code}
       </strong>

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import type { Correction } from 'voting-sdk/api/elections';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { changeOf, excerptsOf } from './words';
+import { changeOf, correctedName } from './words';
 
 /** The notes stand inside the name, which is bold. */
 const PLAIN = { fontWeight: 400 };
@@ -11,10 +11,7 @@ const PLAIN = { fontWeight: 400 };
 export default function OptionCorrections({ name = '', corrections }: { name: string | undefined; corrections: Correction[] }) {
   const t = useTranslations('mistakes.correction');
   const region = useRegion();
-  const ofName = corrections.filter(({ place }) => place === 'option');
-  // A translated name is not the one that was corrected, so it stays.
-  const isOriginal = ofName.some((correction) => name.includes(excerptsOf(correction).before));
-  const right = isOriginal ? ofName.at(-1)?.corrected : undefined;
+  const right = correctedName(name, corrections);
   const others = right === undefined ? corrections : corrections.filter(({ place }) => place !== 'option');
   return (
     <>

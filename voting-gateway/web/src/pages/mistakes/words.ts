@@ -16,6 +16,12 @@ export function excerptsOf({ changes }: Pick<Correction, 'changes'>): { before: 
   return { before: without('added'), after: without('removed') };
 }
 
+/** Returns what an option's name should read, given that option's corrections. A translated name is not the one that was corrected. */
+export function correctedName(name: string, corrections: Correction[]): string | undefined {
+  const ofName = corrections.filter(({ place }) => place === 'option');
+  return ofName.some((correction) => name.includes(excerptsOf(correction).before)) ? ofName.at(-1)?.corrected : undefined;
+}
+
 export function changeOf(t: Translate, correction: Correction): string {
   const { before, after } = excerptsOf(correction);
   return before === '' ? t('adds', { after }) : t('replaces', { before, after });

@@ -57,7 +57,7 @@ export function Card({ list, nomination }: CardProps): ReactNode {
         )
       )}
       {part && !hasEnded(nomination) && (
-        <p className="small">
+        <p className="small" style={{ display: 'flex', alignItems: 'center', gap: 'var(--s8)' }}>
           <Icon name="check" /> {t(`card.own.${part}`, { kind })}
         </p>
       )}

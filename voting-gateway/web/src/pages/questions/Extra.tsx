@@ -14,6 +14,7 @@ const PARTS = {
   linked: LinkedText,
   missing: lazy(() => withTexts('restore', () => import('../restore/MissingNotice'))),
   oldReceipt: lazy(() => withTexts('mistakes', () => import('../mistakes/OldReceipt'))),
+  paper: lazy(() => import('../mistakes/CorrectedPaper')),
   precedence: Precedence,
   // As large as all the rest, and rarely needed.
   proxies: lazy(() => withTexts('phone', () => import('../meeting/phone/ElectionProxies'))),

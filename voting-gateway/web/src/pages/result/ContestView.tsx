@@ -8,7 +8,7 @@ import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { ScaleContext, useVotes } from '../../ui/votes';
 import { type Account, decidingOf, hasTotals, nameIn, type OptionAccount, scaleOf } from './account';
-import { answerIn } from './answer';
+import { answerIn } from '../elections/useTranslated';
 import { DecisionFigures, DecisionNotice } from './Decision';
 import { lengthsOf } from './lengths';
 import { Wide } from './More';
@@ -70,6 +70,7 @@ const SUMS = { marks: 'votes', scores: 'points', ranking: 'firstPreferences' } a
 /** The table, with a bar below each name. `id` is that of the heading. */
 function Figures({ account, id }: { account: Account; id: string }) {
   const t = useTranslations('result');
+  const answers = useTranslations('vote');
   const locale = useRegion();
   const { votes } = useVotes();
   const { title, kind, verdict, method, options, ballots, weight, blank, invalid } = account;
@@ -116,7 +117,7 @@ function Figures({ account, id }: { account: Account; id: string }) {
               {options.map((option, place) => (
                 <tr key={option.option} className={option.seats > 0 ? 'is-elected' : undefined}>
                   <th scope="row">
-                    {isMotion ? answerIn(t, option.name) : option.name}
+                    {isMotion ? answerIn(answers, option.name) : option.name}
                     <span className="bar-track" aria-hidden="true">
                       <span style={{ width: `${(lengths[place] ?? 0) * 100}%` }} />
                     </span>

@@ -15,14 +15,15 @@ interface Props extends ReviewProps {
 }
 
 /** The review page: the choices and the cast button. */
-export function Review({ election, asked, draftOf, cast, run, onChange, problemNotice, children }: Props) {
+export function Review({ cast, run, problemNotice, children, ...paper }: Props) {
   const t = useTranslations();
+  const { election } = paper;
   useRetryPrepare(cast, run);
   const retry = (): void => run.dispatch({ type: 'review' });
   const once = election.revote !== 'last-counts';
   return (
     <div className="stack-wide">
-      <Paper election={election} asked={asked} draftOf={draftOf} onChange={onChange} />
+      {election.corrections ? <Extra part="paper" {...paper} /> : <Paper {...paper} />}
       <Remarks of={election} isLater />
       {cast.at === 'unprepared' ? (
         (problemNotice?.(cast.problem, retry) ?? <ProblemNotice error={cast.problem} onRetry={retry} urgent />)

@@ -6,12 +6,11 @@ import { hasFixedDates } from 'voting-sdk/api/dates';
 import type { Election } from 'voting-sdk/api/types';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { FieldError } from '../../../ui/Field';
-import { localZone } from '../../../ui/format';
+import { formatDateTime, localZone } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { meetingQuery } from '../../meeting/api';
-import { inFull } from '../../meeting/notice/parts';
 import { RuleSentences } from '../../nominations/RuleSentences';
 import { type NominationCall, useAccess, useRefresh } from '../../nominations/service';
 import { focusError } from '../../nominations/Words';
@@ -98,7 +97,7 @@ function Form({ election, stored, ballots, opens, onLeave }: FormProps): ReactNo
         </div>
         {opens && last && Date.parse(last) > Date.parse(opens) && (
           <Notice tone="warning">
-            {t('nominations.call.late', { meeting: String(!!election.meeting), at: inFull(opens, region) })}
+            {t('nominations.call.late', { meeting: String(!!election.meeting), at: formatDateTime(opens, region) })}
           </Notice>
         )}
         <div>

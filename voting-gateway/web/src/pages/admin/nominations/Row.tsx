@@ -8,7 +8,7 @@ import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { toast } from '../../../ui/toasts';
 import { listPath } from '../../nominations/addresses';
-import { hasEnded, isMotion, kindOf, lackOf, needsOf } from '../../nominations/facts';
+import { hasEnded, isMotion, kindOf, lackOf, needsOf, partsOf } from '../../nominations/facts';
 import { NomineePhoto } from '../../nominations/NomineePhoto';
 import { consent, type Nomination, type NominationList, support, useChange, withdraw } from '../../nominations/service';
 import { focusError, Prose } from '../../nominations/Words';
@@ -41,7 +41,8 @@ export function Row({ list, nomination }: RowProps): ReactNode {
     focusOn(id);
   });
   const isRunning = list.stage !== 'closed';
-  const isNext = nomination === list.nominations.find((one) => one.status === 'ready');
+  const inOrder = partsOf(list).flatMap((part) => part.nominations);
+  const isNext = nomination === inOrder.find((one) => one.status === 'ready');
   const canAdmit = status === 'ready' || (status === 'refused' && lacksOf(list, nomination).length === 0);
   return (
     <li>

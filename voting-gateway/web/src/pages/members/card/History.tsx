@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import type { MessageKey } from '../../../i18n/messages';
 import { Details } from '../../../ui/Details';
-import { formatMoment } from '../../../ui/format';
+import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import type { CardEvent, CardVoter } from '../service';
 
@@ -42,7 +42,7 @@ function Events({ events }: { events: CardEvent[] }): ReactElement {
       {events.map(({ kind, at, by = '', email = '', state, reason }, place) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two events may be alike.
         <li key={place}>
-          <span className="muted">{formatMoment(at, region)}</span> ·{' '}
+          <span className="muted">{formatDateTime(at, region)}</span> ·{' '}
           {worded(`members.card.events.${kind}`, 'members.card.events.other', { by })}
           {state && `: ${worded(`members.card.states.${state}`, 'members.card.states.skipped', { email })}`}
           {reason && (

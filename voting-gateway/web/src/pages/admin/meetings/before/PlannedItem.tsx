@@ -49,7 +49,7 @@ export function PlannedVote({ vote, ...props }: ItemProps & { vote: MeetingVote 
     vote.audience && t('groups.only', { name: vote.audience }),
     vote.ahead && t('agenda.isAhead', { count: vote.voted }),
   ];
-  const early = phase === 'scheduled' && !vote.ahead && (
+  const early = phase === 'scheduled' && !vote.ahead && !isNominating && (
     <AskFirst
       id={id}
       item={item}
