@@ -24,7 +24,7 @@ use crate::proposals::Proposals;
 /// Who may vote in each election.
 pub struct Rolls {
     pub(super) store: Arc<dyn Store>,
-    clock: Arc<dyn Clock>,
+    pub(super) clock: Arc<dyn Clock>,
     /// Pseudonyms and access codes are derived from its secrets.
     pub(super) keyring: Arc<Keyring>,
     /// Voting links begin with it.
