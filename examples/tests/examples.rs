@@ -1,11 +1,19 @@
 //! Runs every example and checks its output.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
-use std::net::Ipv4Addr;
-use std::process::{Command, Stdio};
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::{Ipv4Addr, TcpStream};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
 
-use voting_client::{Draft, Question};
+use axum::http::Method;
+use voting_client::api::{NewToken, TokenScope, WebhookDeliveryState};
+use voting_client::sign_in::SignIn;
+use voting_client::webhook::Secret;
+use voting_client::{Auth, Choice, Client, Draft, Link, Outcome, Question};
+use voting_cluster::local::free_ports;
 use voting_cluster::projection::read_models;
 use voting_cluster::redis::RedisBackends;
 use voting_cluster::testing::RedisServers;
@@ -16,20 +24,23 @@ use voting_core::testing::{TestChain, definition};
 use voting_gateway::Server;
 
 const TUTORIAL: &str = include_str!("../../docs/start/rust-election.md");
+const CLUB_PAGE: &str = include_str!("../../docs/start/membership-app.md");
+/// Less than the minute after which the club looks without a webhook.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+fn path_of(example: &str) -> PathBuf {
+    let mut binary = std::env::current_exe().expect("the test knows where it is");
+    binary.pop(); // deps
+    binary.pop();
+    binary.join("examples").join(example)
+}
 
 fn run(example: &str, args: &[&str]) -> String {
     run_with_input(example, args, Stdio::null())
 }
 
 fn run_with_input(example: &str, args: &[&str], input: Stdio) -> String {
-    let mut binary = std::env::current_exe().expect("the test knows where it is");
-    binary.pop(); // deps
-    binary.pop();
-    let output = Command::new(binary.join("examples").join(example))
-        .args(args)
-        .stdin(input)
-        .output()
-        .expect("`make test-examples` builds the examples");
+    let output = Command::new(path_of(example)).args(args).stdin(input).output().expect("`make test-examples` builds the examples");
     let shown = String::from_utf8_lossy(&output.stdout).into_owned();
     assert!(output.status.success(), "{example}: {shown}{}", String::from_utf8_lossy(&output.stderr));
     shown
@@ -151,4 +162,151 @@ fn an_election_runs_on_the_callers_store_transport_and_clock() {
 fn the_manual_shows_the_example_as_it_is() {
     let example = include_str!("../examples/hold_election.rs");
     assert!(TUTORIAL.contains(&example[example.find("\nuse ").unwrap()..]));
+}
+
+#[test]
+fn the_page_on_the_membership_application_has_all_of_its_voting_part() {
+    let example = include_str!("../examples/membership_app.rs");
+    let part = example.split_once("// Voting\n").unwrap().1.split_once("// The rest of the application\n").unwrap().0;
+    let quoted: String = CLUB_PAGE.split("```rust\n").skip(1).map(|rest| rest.split_once("```").unwrap().0).collect();
+    let lines = |code: &str| code.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect::<Vec<_>>();
+    assert_eq!(lines(&quoted), lines(part));
+    assert!(CLUB_PAGE.contains(&format!("takes {} lines", lines(part).len())));
+}
+
+/// The running example `membership_app`. Dropping it kills it.
+struct Club {
+    process: Child,
+    port: u16,
+}
+
+impl Club {
+    fn start(server: &Server, token: &str, members: &Path, port: u16) -> Self {
+        let mut command = Command::new(path_of("membership_app"));
+        command.arg(members).arg(port.to_string()).stdout(Stdio::piped());
+        command.env("VOTING_URL", server.public_url().expect("it listens")).env("VOTING_TOKEN", token);
+        command.env("VOTING_GENESIS", server.genesis().digest().to_string());
+        let mut club = Self { process: command.spawn().expect("`make test-examples` builds the examples"), port };
+        let mut line = String::new();
+        BufReader::new(club.process.stdout.as_mut().expect("it is piped")).read_line(&mut line).expect("it prints text");
+        assert_eq!(line, format!("The club is at http://127.0.0.1:{port}\n"));
+        club
+    }
+
+    /// Returns the whole response. Each of `headers` ends with a line break.
+    fn request(&self, method_and_path: &str, headers: &str, body: &str) -> String {
+        let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).expect("the club listens");
+        stream.set_read_timeout(Some(PATIENCE)).expect("the time is not zero");
+        let request = format!("{method_and_path} HTTP/1.0\r\n{headers}content-length: {}\r\n\r\n{body}", body.len());
+        stream.write_all(request.as_bytes()).expect("the club reads");
+        std::io::read_to_string(stream).expect("the club answers")
+    }
+
+    /// Signs in, and then fetches `path` with the cookie.
+    fn visit_as(&self, number: &str, path: &str) -> String {
+        let signed_in = self.request(&format!("GET /pretend-to-be/{number}"), "", "");
+        let cookie = header(&signed_in, "set-cookie").split(';').next().unwrap_or_default();
+        self.request(&format!("GET {path}"), &format!("cookie: {cookie}\r\n"), "")
+    }
+
+    async fn page_with(&self, text: &str) -> String {
+        until(text, async || Some(self.visit_as("1", "/")).filter(|page| page.contains(text))).await
+    }
+}
+
+impl Drop for Club {
+    fn drop(&mut self) {
+        drop(self.process.kill());
+        drop(self.process.wait());
+    }
+}
+
+fn header<'a>(response: &'a str, name: &str) -> &'a str {
+    let value = response.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": "));
+    value.unwrap_or_else(|| panic!("no {name} in {response}"))
+}
+
+async fn until<T>(what: &str, look: impl AsyncFn() -> Option<T>) -> T {
+    let start = Instant::now();
+    loop {
+        if let Some(found) = look().await {
+            return found;
+        }
+        assert!(start.elapsed() < PATIENCE, "waited in vain for: {what}");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_membership_application_holds_an_election_across_a_restart() {
+    let port = free_ports(1);
+    let site = format!("http://127.0.0.1:{port}");
+    let builder = Server::builder().demo().configure_network(|network| network.authorities = Some(1));
+    let server = builder.listen((Ipv4Addr::LOCALHOST, 0)).private_webhooks(true).return_urls([&site]).start().await.unwrap();
+    let client = || Client::new(server.public_url().unwrap()).unwrap().pin(server.genesis().digest());
+
+    let admin = client();
+    assert!(matches!(admin.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
+    let documented: Vec<_> = CLUB_PAGE.split_once("--scope ").unwrap().1.split_once(')').unwrap().0.split(',').collect();
+    let scopes = TokenScope::ALL.iter().copied().filter(|scope| documented.contains(&scope.as_str())).collect();
+    let token = admin.create_token(&NewToken { name: "Club".to_owned(), scopes, days: 1 }).await.unwrap().token.unwrap();
+
+    let vote = async |club: &Club, number: &str, name: &str| {
+        let link = header(&club.visit_as(number, "/vote"), "location").to_owned();
+        let code = BTreeMap::from([("code", link.split_once('#').unwrap().1)]);
+        let back: BTreeMap<String, String> =
+            client().request(Method::POST, "/auth/link/return").auth(Auth::None).json(&code).fetch().await.unwrap();
+        assert_eq!(back["return_to"], format!("{site}/"));
+        let outcome = client().with_link(&link).await.unwrap().vote([Choice::one(name)]).await.unwrap();
+        assert!(matches!(outcome, Outcome::Recorded(_)));
+        link.parse::<Link>().unwrap().election
+    };
+
+    let folder = tempfile::tempdir().unwrap();
+    let members = folder.path().join("members");
+    std::fs::write(&members, "1, Rowing, Ann <b>Lee</b>\n2, Rowing, Ben\n3, Sailing, Cem\n4, Sailing, Dee\n").unwrap();
+    let club = Club::start(&server, &token, &members, port);
+    let page = club.page_with("Vote for the board").await;
+    assert!(page.contains("Hello, Ann &lt;b&gt;Lee&lt;/b&gt;.") && !page.contains("<b>"), "{page}");
+    assert_eq!(header(&club.request("GET /vote", "", ""), "location"), "/");
+    let id = vote(&club, "1", "Ada").await;
+
+    // Dee leaves and Eve joins while the application is down.
+    drop(club);
+    std::fs::write(&members, "1, Rowing, Ann Lee\n2, Rowing, Ben\n3, Sailing, Cem\n5, Sailing, Eve\n").unwrap();
+    let club = Club::start(&server, &token, &members, port);
+    assert!(club.visit_as("5", "/vote").contains("not on this election's list"));
+    assert_eq!([vote(&club, "2", "Bob").await, vote(&club, "3", "Ada").await], [id, id]);
+
+    let now = voting_client::system::now();
+    let body = format!(r#"{{"type":"election.result_published","timestamp":"{now}","data":{{"election":"{id}"}}}}"#);
+    let seconds = now.as_millis() / 1_000;
+    let signature = Secret::generate().unwrap().sign("msg_1", seconds, body.as_bytes());
+    let forged = format!("webhook-id: msg_1\r\nwebhook-timestamp: {seconds}\r\nwebhook-signature: {signature}\r\n");
+    assert!(club.request("POST /webhook", &forged, &body).contains("401 Unauthorized"));
+
+    let (office, webhooks) = (server.office(), server.office().webhooks());
+    let listed = webhooks.list().await.unwrap();
+    assert_eq!(listed.len(), 1, "a restart adds no second webhook");
+    let other = office.create(Draft::new("Other").question(Question::motion("Buy a boat")).open_ballots()).await.unwrap();
+    other.enrol(["ann@example.org"]).await.unwrap();
+    other.open().await.unwrap();
+    other.cancel("A mistake").await.unwrap();
+    let cancelled = until("the other election's cancellation is delivered", async || {
+        let mut deliveries = webhooks.deliveries(&listed[0].id).await.unwrap().into_iter();
+        deliveries.find(|one| one.payload.kind == "election.cancelled" && one.state == WebhookDeliveryState::Delivered)
+    })
+    .await;
+    let repeated = webhooks.retry(&listed[0].id, cancelled.number).await.unwrap();
+    assert_eq!(repeated.last_attempt.unwrap().status, Some(204));
+    club.page_with("Vote for the board").await;
+
+    // With so few voters, the result is held back.
+    office.election(id).close().await.unwrap();
+    assert!(!club.page_with("waiting for an organiser").await.contains("Ada"));
+    office.election(id).publish_result().await.unwrap();
+    club.page_with("We have verified this result.<br>Chair: Ada is elected. Votes: Ada 2, Bob 1.").await;
+
+    drop(club);
+    server.shutdown().await.unwrap();
 }
