@@ -397,9 +397,30 @@ export interface paths {
          * Sign in with a voting link
          * @description Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
          *     replaced. Voters whose keys were generated offline send a key proof instead. An election that replaces another also takes
-         *     that one's codes.
+         *     that one's codes. A short link works until it expires, and its access token for twelve hours.
          */
         post: operations["enterByLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/auth/link/return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the return address of a short link
+         * @description For the voter's pages, which offer it as the way back. It works after the link has expired, for as long as the server's
+         *     `return_urls` allow the address.
+         */
+        post: operations["getReturnAddress"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1278,7 +1299,8 @@ export interface paths {
         /**
          * Request to add late voters
          * @description For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
-         *     of added voters, the time and the reason then become public.
+         *     of added voters, the time and the reason then become public. Whoever is on the roll already stays as they are, and is
+         *     named in `ignored`.
          */
         post: operations["askToAddVoters"];
         delete?: never;
@@ -2432,7 +2454,8 @@ export interface paths {
         /**
          * Fill a roll
          * @description For those who run the election, until it is published. Copies the voters from the member list or from another election's
-         *     roll, as atomically as an import. Later changes to the source do not change this roll.
+         *     roll, as atomically as an import. Later changes to the source do not change this roll. A request that changes nothing is
+         *     also accepted after publication, so that a program can be run again.
          */
         post: operations["fillRoll"];
         delete?: never;
@@ -2707,10 +2730,12 @@ export interface paths {
         /**
          * Import voters
          * @description For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-         *     each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or
-         *     as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a `charset`. To choose sheets,
-         *     columns and rows, send `application/vnd.voting.list+json`. Ask for a preview first: only it has the notes, such as on rows
-         *     that are left out. The import is atomic, even if someone publishes the election at the same time.
+         *     each such line. Voters who are already on the roll are updated from the list. A program sends `members` as JSON. Send a file
+         *     with its own content type or as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a
+         *     `charset`. To choose sheets, columns and rows, send `application/vnd.voting.list+json`. `ignored` names the rows and columns
+         *     that were not used. Only a preview has the warnings, such as on members who seem to have left. The import is atomic, even if
+         *     someone publishes the election at the same time. A list that changes nothing is also accepted later, so that a program can
+         *     be run again.
          */
         post: operations["addVoters"];
         delete?: never;
@@ -2819,6 +2844,30 @@ export interface paths {
          *     their address has failed before. Their card shows what becomes of it. One voter gets at most five such mails an hour.
          */
         post: operations["mailLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/voters/{label}/short-link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a short link for one voter
+         * @description For those who run the election or meeting, usually with a program token. Redirect the signed-in member's browser to the
+         *     link. It can be opened for ten minutes, and then keeps them signed in for twelve hours. Their lasting link stays valid, and
+         *     replacing that one revokes this one. It works from the announcement on, and in a draft that calls for nominations. It is
+         *     refused with `own_key` if the voter's key was made offline. The audit log and the voter's card record it, at most once an
+         *     hour for each voter and caller.
+         */
+        post: operations["createShortLink"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3278,6 +3327,26 @@ export interface paths {
          *     ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
          */
         post: operations["announceMeeting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/meetings/{id}/attendance.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the attendance sheet
+         * @description For those who run the meeting. Lists all members and representatives, as `members?format=csv` does.
+         */
+        get: operations["getAttendanceSheet"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4031,7 +4100,12 @@ export interface paths {
         /**
          * Import the member list
          * @description For administrators. The file replaces the whole list, atomically, including members who were added or changed on their own.
-         *     If any line is invalid, nothing changes. No roll changes.
+         *     If any line is invalid, or the list is empty, nothing changes. No roll changes. `ignored` names the rows and columns that
+         *     were not used.
+         *
+         *     A program sends all its `members` as JSON, as often as it likes: if nothing differs, nothing is written. Their groups become
+         *     those of the list. If more than half of the list would leave, and more than ten members, the request fails with
+         *     `too_many_leave` unless it has `If-Match`.
          */
         post: operations["importMembers"];
         /**
@@ -4139,7 +4213,8 @@ export interface paths {
         get: operations["getMember"];
         /**
          * Add or replace one member
-         * @description For administrators. The details are checked like a line of an import, and replace all that the list says about the member.
+         * @description For administrators. The label is the member number, or the e-mail address of a member who has none.
+         *     The details are checked like a line of an import, and replace all that the list says about the member.
          *     A request that changes nothing writes nothing, so it is safe to repeat. Changes to different members never undo each other.
          *     Another `number` renumbers the member, and rolls go on knowing them by the old one. No roll changes. The next import
          *     replaces the whole list, this member included.
@@ -4148,7 +4223,9 @@ export interface paths {
         post?: never;
         /**
          * Remove one member
-         * @description For administrators. Rolls keep their copies. To clear the server's files of the member too, erase them instead.
+         * @description For administrators. The label is the member number, or the e-mail address of a member who has none. If the list lacks it,
+         *     the response is 404 `unknown_member`. Rolls keep their copies. To clear the server's files of the member too, erase them
+         *     instead.
          */
         delete: operations["removeMember"];
         options?: never;
@@ -4767,6 +4844,134 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/webhooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the webhooks
+         * @description For administrators. Neither their secrets nor their whole URLs are shown.
+         */
+        get: operations["listWebhooks"];
+        put?: never;
+        /**
+         * Add a webhook
+         * @description For administrators. From now on, the URL gets a `WebhookPayload` for every step of every election and meeting, signed by the
+         *     Standard Webhooks specification. The same URL again is the same webhook: it keeps its deliveries, is switched on, and gets
+         *     the new secret.
+         */
+        post: operations["addWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/webhooks/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove a webhook
+         * @description For administrators. Its deliveries are deleted too, even those that still wait.
+         */
+        delete: operations["removeWebhook"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/webhooks/{id}/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List a webhook's deliveries
+         * @description For administrators. The newest come first. `after` is the `next` of the page before.
+         */
+        get: operations["listWebhookDeliveries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/webhooks/{id}/deliveries/{number}/retry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a delivery again
+         * @description For administrators. It is sent at once, whatever its state, and the response has the outcome. A success has the same effects
+         *     as that of a test.
+         */
+        post: operations["retryWebhookDelivery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/webhooks/{id}/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace a webhook's secret
+         * @description For administrators. For 24 hours, events are signed with the former secret too.
+         */
+        post: operations["replaceWebhookSecret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/webhooks/{id}/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test event
+         * @description For administrators. It is sent once, and the response has the outcome. A success switches the webhook on, and has its
+         *     waiting deliveries tried at once.
+         */
+        post: operations["testWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -4778,7 +4983,8 @@ export interface components {
         AccessCodeModel: {
             /**
              * @description The code from a letter, or the part of a voting link after the `#`. A voter with a pre-registered key sends
-             *     `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key.
+             *     `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key. The access token of a short link works
+             *     here too, and is not prolonged.
              */
             code: string;
             /** @description The election's id. If omitted, the gateway finds the election from the code. */
@@ -4835,23 +5041,44 @@ export interface components {
             view: number;
         };
         /**
+         * AddedWebhook
+         * @description An endpoint with its secret, which is shown only this once.
+         */
+        AddedWebhook: {
+            /** @description False if the endpoint existed. A secret that this one replaces goes on signing for 24 hours. */
+            is_new: boolean;
+            /** @description The secret with which the receiver verifies events. It begins with `whsec_`. */
+            secret: string;
+            /** @description The endpoint. */
+            webhook: components["schemas"]["Webhook"];
+        };
+        /**
          * Adjournment
          * @description The end of a sitting.
          */
         Adjournment: {
-            /** @description When the meeting was adjourned. */
+            /**
+             * Format: date-time
+             * @description When the meeting was adjourned.
+             */
             at: string;
             /** @description Where, if that is another place. */
             place?: string;
             /** @description The members who were present until then. */
-            present: components["schemas"]["Headcount"] & unknown;
+            present: components["schemas"]["Headcount"];
             /** @description The quorum at that time. */
-            quorum: components["schemas"]["QuorumStatus"] & unknown;
+            quorum: components["schemas"]["QuorumStatus"];
             /** @description The members who were represented until then. */
-            represented: components["schemas"]["Headcount"] & unknown;
-            /** @description When the meeting went on. */
+            represented: components["schemas"]["Headcount"];
+            /**
+             * Format: date-time
+             * @description When the meeting went on.
+             */
             resumed_at?: string;
-            /** @description When it is to go on. If that was changed, this is the last time given. */
+            /**
+             * Format: date-time
+             * @description When it is to go on. If that was changed, this is the last time given.
+             */
             until: string;
         };
         /**
@@ -4875,15 +5102,18 @@ export interface components {
             /** @description Id. If the item was set up as a vote, this is that vote's id. */
             id: string;
             /** @description What it is. */
-            kind: components["schemas"]["AgendaKind"] & unknown;
+            kind: components["schemas"]["AgendaKind"];
             /**
              * Format: uint64
              * @description The number of early ballots that were not counted, because it was amended or decided without a ballot.
              */
             set_aside: number;
             /** @description How far it has come. */
-            status: components["schemas"]["AgendaStatus"] & unknown;
-            /** @description When the meeting first turned to it. */
+            status: components["schemas"]["AgendaStatus"];
+            /**
+             * Format: date-time
+             * @description When the meeting first turned to it.
+             */
             taken_up_at?: string;
             /** @description The ties that the chair's casting vote may still decide, also those on an amendment. A vote whose figures are held has none. */
             ties: components["schemas"]["OpenTie"][];
@@ -4918,7 +5148,7 @@ export interface components {
          */
         AmendmentBallot: {
             /** @description Allows paper ballots. Default: as for the motion. */
-            paper?: components["schemas"]["PaperRule"] & unknown;
+            paper?: components["schemas"]["PaperRule"];
             /** @description Whether its ballots are sealed. Default: as for the motion. */
             secret?: boolean;
         };
@@ -4933,10 +5163,13 @@ export interface components {
             decisions: components["schemas"]["DecisionModel"][];
             /** @description Id. If the amendment is put to a ballot, that vote has the same. */
             id: string;
-            /** @description When it was moved. */
+            /**
+             * Format: date-time
+             * @description When it was moved.
+             */
             moved_at: string;
             /** @description What has become of it. */
-            status: components["schemas"]["AmendmentStatus"] & unknown;
+            status: components["schemas"]["AmendmentStatus"];
             /** @description The ids of the vote on it, and of any repeats. */
             votes: string[];
             /** @description The whole motion as it reads if the amendment is carried. */
@@ -4960,7 +5193,7 @@ export interface components {
             /** @description Present if the paper decided a ranked count, and online ballots that stay sealed might have changed it. */
             inconclusive?: boolean;
             /** @description What was decided. */
-            outcome: components["schemas"]["AnnouncedOutcome"] & unknown;
+            outcome: components["schemas"]["AnnouncedOutcome"];
             /** @description The question. */
             title: string;
             /** @description The options that won, in the order of the ballot. Empty for a motion. */
@@ -5083,7 +5316,7 @@ export interface components {
          */
         AuthorityStatus: {
             /** @description The clock status that it reports. */
-            clock?: components["schemas"]["ClockModel"] & unknown;
+            clock?: components["schemas"]["ClockModel"];
             /**
              * Format: int32
              * @description Offset of its machine's clock from the agreed time, in milliseconds; positive when ahead.
@@ -5099,7 +5332,7 @@ export interface components {
             /** @description Hash of its last final block. */
             head?: string;
             /** @description Its health. */
-            health: components["schemas"]["HealthModel"] & unknown;
+            health: components["schemas"]["HealthModel"];
             /**
              * Format: uint64
              * @description Height of its last final block.
@@ -5124,7 +5357,10 @@ export interface components {
              * @description Milliseconds since its last heartbeat.
              */
             silent_ms?: number;
-            /** @description When its process started. */
+            /**
+             * Format: date-time
+             * @description When its process started.
+             */
             started?: string;
             /**
              * Format: uint64
@@ -5152,7 +5388,10 @@ export interface components {
          * @description A ballot was recorded.
          */
         BallotEvent: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /** @description Hash of the ballot. */
             ballot_hash: string;
@@ -5221,7 +5460,10 @@ export interface components {
          * @description A final block.
          */
         BlockModel: {
-            /** @description Its time. */
+            /**
+             * Format: date-time
+             * @description Its time.
+             */
             at: string;
             /**
              * Format: uint32
@@ -5359,27 +5601,30 @@ export interface components {
             /** @description Whether it is a meeting. */
             is_meeting: boolean;
             /** @description How they can be added, if they are not on its roll. */
-            missing?: components["schemas"]["CardMissing"] & unknown;
+            missing?: components["schemas"]["CardMissing"];
             /** @description draft, ready, scheduled, open, closed, tallied, published or cancelled. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Its title. */
             title: string;
             /** @description Their entry on its roll. */
-            voter?: components["schemas"]["CardVoter"] & unknown;
+            voter?: components["schemas"]["CardVoter"];
         };
         /**
          * CardEvent
          * @description Something that was done to get a voter's link to them, or a mail that they were sent.
          */
         CardEvent: {
-            /** @description When it happened, or when a mail reached its state. */
+            /**
+             * Format: date-time
+             * @description When it happened, or when a mail reached its state.
+             */
             at: string;
             /** @description The organiser who did it. */
             by?: string;
             /** @description The address of a mail. */
             email?: string;
             /** @description What it was. */
-            kind: components["schemas"]["CardEventKind"] & unknown;
+            kind: components["schemas"]["CardEventKind"];
             /** @description Why a mail was refused, came back, or is delayed. */
             reason?: string;
             /** @description The state of a mail: `sent`, `refused`, `waiting`, or the reason for skipping the voter, as a mailing gives it. */
@@ -5389,7 +5634,7 @@ export interface components {
          * @description What an event on a member's card is.
          * @enum {string}
          */
-        CardEventKind: "invitation" | "reminder" | "correction" | "result" | "link-sent" | "link-requested" | "code-shown" | "letter-printed" | "link-replaced" | "other";
+        CardEventKind: "invitation" | "reminder" | "correction" | "result" | "link-sent" | "link-requested" | "code-shown" | "letter-printed" | "link-replaced" | "short-link-made" | "other";
         /**
          * @description How a voter's link can get to them. The first that applies is given.
          * @enum {string}
@@ -5438,7 +5683,7 @@ export interface components {
             /** @description The language of their mails and their letter. */
             language?: string;
             /** @description How their link can get to them. */
-            link: components["schemas"]["CardLink"] & unknown;
+            link: components["schemas"]["CardLink"];
             /** @description Their name on this roll. */
             name: string;
             /** @description The addresses that the member list has otherwise: `email`, `postal` or both. */
@@ -5504,7 +5749,10 @@ export interface components {
          * @description Voters' keys were certified.
          */
         CertifiedEvent: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /**
              * Format: uint32
@@ -5579,7 +5827,10 @@ export interface components {
              * @description Number of its elections that are neither published nor cancelled.
              */
             running: number;
-            /** @description Present during a standstill: since when entries have waited without a new final block. */
+            /**
+             * Format: date-time
+             * @description Present during a standstill: since when entries have waited without a new final block.
+             */
             undecided_since?: string;
             /**
              * Format: uint64
@@ -5731,7 +5982,7 @@ export interface components {
              */
             ppm: number;
             /** @description The synchronisation state. */
-            state: components["schemas"]["ClockStateModel"] & unknown;
+            state: components["schemas"]["ClockStateModel"];
         };
         /**
          * @description The synchronisation state of a clock.
@@ -5800,7 +6051,7 @@ export interface components {
             /** @description Why the election cannot be published: a group has left the member list, or somebody in `except` is not on the roll. */
             problem?: string;
             /** @description Whether it is large enough. */
-            size: components["schemas"]["AudienceSize"] & unknown;
+            size: components["schemas"]["AudienceSize"];
             /**
              * Format: uint64
              * @description Number of voters in it.
@@ -5822,11 +6073,11 @@ export interface components {
             /** @description The documents. Check a file's hash before showing it. */
             attachments?: components["schemas"]["AttachmentModel"][];
             /** @description Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear. */
-            audience?: components["schemas"]["AudienceModel"] & unknown;
+            audience?: components["schemas"]["AudienceModel"];
             /** @description Present if every voter has one vote here, whatever their weight. */
             by_head?: boolean;
             /** @description Whether earlier stages of the count break a tie. Omitted if it is the default. */
-            earlier_stages?: components["schemas"]["EarlierStagesRule"] & unknown;
+            earlier_stages?: components["schemas"]["EarlierStagesRule"];
             /**
              * Format: uint16
              * @description Maximum number of options on a ballot.
@@ -5838,7 +6089,7 @@ export interface components {
              */
             max_score: number;
             /** @description The count method. */
-            method: components["schemas"]["Method"] & unknown;
+            method: components["schemas"]["Method"];
             /**
              * Format: uint16
              * @description Minimum number of options on a ballot that is not blank.
@@ -5854,7 +6105,7 @@ export interface components {
             /** @description The options. Ballots refer to them by index, from 0. */
             options: components["schemas"]["OptionModel"][];
             /** @description The order in which voters see the options. Ballots and results always use the indexes in `options`. */
-            order: components["schemas"]["OptionOrder"] & unknown;
+            order: components["schemas"]["OptionOrder"];
             /** @description The candidates' photos and statements, in the order of the options. */
             presentations?: components["schemas"]["PresentationModel"][];
             /**
@@ -5863,7 +6114,7 @@ export interface components {
              */
             reopen?: number;
             /** @description The majority that a winner needs. Present only if `thresholds.majority` cannot express it. */
-            required_majority?: components["schemas"]["MajorityModel"] & unknown;
+            required_majority?: components["schemas"]["MajorityModel"];
             /**
              * Format: uint16
              * @description Number of seats to fill.
@@ -5872,13 +6123,13 @@ export interface components {
             /** @description The full wording. */
             text?: string;
             /** @description The conditions for winning. */
-            thresholds: components["schemas"]["ThresholdsModel"] & unknown;
+            thresholds: components["schemas"]["ThresholdsModel"];
             /** @description The names of the options in listed order. Present only if that order breaks ties. */
             tie_order?: string[];
             /** @description The question. */
             title: string;
             /** @description The rule for options that a ballot does not rank. Omitted if it is the default. */
-            unranked?: components["schemas"]["UnrankedRule"] & unknown;
+            unranked?: components["schemas"]["UnrankedRule"];
             /** @description Indexes of withdrawn options, from 0. */
             withdrawn: number[];
         };
@@ -5903,27 +6154,30 @@ export interface components {
             by_head?: boolean;
             /** @description Indexes of the options between which a lot decided. */
             decided_by_lot: number[];
-            /** @description The outcome of the contest. Omitted until the result is final. */
-            decision?: components["schemas"]["Decision"] & unknown;
+            /**
+             * @description The outcome of the count. Omitted until the result is final. A rejected motion is `elected` too, because *Against* has won:
+             *     the `verdict` in the result's `accounts` says `carried` or `rejected`.
+             */
+            decision?: components["schemas"]["Decision"];
             /** @description The count method. */
-            method: components["schemas"]["Method"] & unknown;
+            method: components["schemas"]["Method"];
             /** @description Present if this is a motion. It is carried exactly if the option with index 0 is elected. */
             motion?: boolean;
             /** @description The options, best first. Withdrawn options come last. */
             options: components["schemas"]["CandidateResult"][];
             /** @description Pairwise comparisons, if the method uses them. */
-            pairs?: components["schemas"]["PairsModel"] & unknown;
+            pairs?: components["schemas"]["PairsModel"];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
-            paper?: components["schemas"]["PaperShare"] & unknown;
+            paper?: components["schemas"]["PaperShare"];
             /**
              * Format: uint16
              * @description Index of the option that means "re-open nominations". Its `seats` stay vacant.
              */
             reopen?: number;
             /** @description The majority that a winner needs. Omitted if the most votes win. */
-            required_majority?: components["schemas"]["MajorityModel"] & unknown;
+            required_majority?: components["schemas"]["MajorityModel"];
             /** @description The voters who may answer this question, with their weight in it. The turnout quorum refers to them. */
-            roll: components["schemas"]["RollModel"] & unknown;
+            roll: components["schemas"]["RollModel"];
             /** @description The steps of the count. Empty unless the method has rounds and the result is final. */
             rounds: components["schemas"]["RoundModel"][];
             /**
@@ -5978,7 +6232,7 @@ export interface components {
             /** @description The id of the vote or the topic that it concerns, in the new meeting. */
             item?: string;
             /** @description What it is about. */
-            kind: components["schemas"]["CopyNoteKind"] & unknown;
+            kind: components["schemas"]["CopyNoteKind"];
             /** @description The whole note, in English. */
             message: string;
             /** @description The name of the group, the document, the candidate or the trustee that it concerns. */
@@ -6018,11 +6272,11 @@ export interface components {
             /** @description Whether that place is a folder on the disk of the server's data, and would be lost with it. */
             is_on_same_disk: boolean;
             /** @description The place that an administrator has chosen. With the source `nowhere`, it came back with a backup and must be saved again. */
-            place?: components["schemas"]["CopyPlace"] & unknown;
+            place?: components["schemas"]["CopyPlace"];
             /** @description The key that opens the copy. Only the response to the server's first set-up has it. */
             recovery_key?: string;
             /** @description Who has set it up. */
-            source: components["schemas"]["CopySetupSource"] & unknown;
+            source: components["schemas"]["CopySetupSource"];
             /** @description Whether a ballot is confirmed only once it is in the stored place. A request without it changes nothing; at first it is off. */
             wait?: boolean;
         };
@@ -6036,14 +6290,17 @@ export interface components {
          * @description The state of a server's continuous copy.
          */
         CopyStatus: {
-            /** @description The last moment at which the copy is known to have had everything. */
+            /**
+             * Format: date-time
+             * @description The last moment at which the copy is known to have had everything.
+             */
             complete_at?: string;
             /** @description Why it fails. */
             error?: string;
             /** @description The folder or bucket. */
             place?: string;
             /** @description Whether it works. */
-            state: components["schemas"]["CopyState"] & unknown;
+            state: components["schemas"]["CopyState"];
             /** @description Whether ballots stay pending until they are in the copy. */
             waits: boolean;
         };
@@ -6052,7 +6309,10 @@ export interface components {
          * @description The correction of a typo. The original words stay, and ballots are bound to them.
          */
         CorrectionModel: {
-            /** @description When it was made. */
+            /**
+             * Format: date-time
+             * @description When it was made.
+             */
             at: string;
             /** @description How that differs from the wording before it. Long passages that stay are shortened with `…`. */
             changes: components["schemas"]["TextRun"][];
@@ -6070,7 +6330,7 @@ export interface components {
              */
             option?: number;
             /** @description Which kind of text it corrects. */
-            place: components["schemas"]["WordingPlace"] & unknown;
+            place: components["schemas"]["WordingPlace"];
             /**
              * Format: uint16
              * @description The index of that text's question, from 0.
@@ -6118,7 +6378,10 @@ export interface components {
          * @description An administrator's word that the machine's date is right.
          */
         DateConfirmation: {
-            /** @description The present time, in RFC 3339. The machine's date must be within ten minutes of it. */
+            /**
+             * Format: date-time
+             * @description The present time, in RFC 3339. The machine's date must be within ten minutes of it.
+             */
             time: string;
         };
         /**
@@ -6133,16 +6396,25 @@ export interface components {
         DateStatus: {
             /** @description The cause and what to do, in English. Absent if all is well. */
             detail?: string;
-            /** @description The time of the newest block. */
+            /**
+             * Format: date-time
+             * @description The time of the newest block.
+             */
             ledger_time: string;
-            /** @description The machine's date. */
+            /**
+             * Format: date-time
+             * @description The machine's date.
+             */
             machine_time: string;
             /** @description Whether somebody has to act. */
             needs_help: boolean;
-            /** @description The time that the server goes by. */
+            /**
+             * Format: date-time
+             * @description The time that the server goes by.
+             */
             server_time: string;
             /** @description Whether the date is trusted. */
-            state: components["schemas"]["DateState"] & unknown;
+            state: components["schemas"]["DateState"];
         };
         /**
          * @description How a decision without ballots is taken.
@@ -6164,10 +6436,13 @@ export interface components {
          * @description A decision without ballots. It is the chair's word: the ledger shows that it was declared, but not that it is true.
          */
         DecisionModel: {
-            /** @description When it was recorded. */
+            /**
+             * Format: date-time
+             * @description When it was recorded.
+             */
             at: string;
             /** @description How it was decided. */
-            by: components["schemas"]["DecidedBy"] & unknown;
+            by: components["schemas"]["DecidedBy"];
             /**
              * Format: uint16
              * @description The index of the tied question, from 0. Present if a casting vote has decided a ballot.
@@ -6176,21 +6451,24 @@ export interface components {
             /** @description Who is elected. */
             elected: string[];
             /** @description The hands, if they were counted. */
-            hands?: components["schemas"]["HandCount"] & unknown;
+            hands?: components["schemas"]["HandCount"];
             /**
              * Format: uint32
              * @description Its number among the meeting's proceedings.
              */
             number: number;
             /** @description The outcome. */
-            outcome: components["schemas"]["DecisionOutcome"] & unknown;
+            outcome: components["schemas"]["DecisionOutcome"];
             /** @description The members who were present. */
-            present: components["schemas"]["Headcount"] & unknown;
+            present: components["schemas"]["Headcount"];
             /** @description The quorum at that time. */
-            quorum: components["schemas"]["QuorumStatus"] & unknown;
+            quorum: components["schemas"]["QuorumStatus"];
             /** @description The members who were represented. */
-            represented: components["schemas"]["Headcount"] & unknown;
-            /** @description When it was taken back. It then has no effect. */
+            represented: components["schemas"]["Headcount"];
+            /**
+             * Format: date-time
+             * @description When it was taken back. It then has no effect.
+             */
             retracted_at?: string;
             /** @description The reason for that. */
             retracted_because?: string;
@@ -6219,7 +6497,10 @@ export interface components {
          * @description A proxy that its holder has declined.
          */
         DeclinedProxy: {
-            /** @description When they declined. */
+            /**
+             * Format: date-time
+             * @description When they declined.
+             */
             at: string;
             /** @description What tells the holder from others of that name. Omitted if there are none. */
             distinction?: string;
@@ -6247,7 +6528,10 @@ export interface components {
         DeviceCodes: {
             /** @description The secret with which the device polls. */
             device_code: string;
-            /** @description When the request expires. */
+            /**
+             * Format: date-time
+             * @description When the request expires.
+             */
             expires_at: string;
             /**
              * Format: uint32
@@ -6294,7 +6578,10 @@ export interface components {
             address: string;
             /** @description Whether it is signed in already, and asks for a confirmation. */
             confirmation: boolean;
-            /** @description When it asked. */
+            /**
+             * Format: date-time
+             * @description When it asked.
+             */
             created_at: string;
             /** @description The program and system, as the device states them. */
             device: string;
@@ -6337,7 +6624,7 @@ export interface components {
          */
         DueModel: {
             /** @description What they can do. */
-            duty: components["schemas"]["TrusteeDuty"] & unknown;
+            duty: components["schemas"]["TrusteeDuty"];
             /**
              * Format: uint16
              * @description The trustee's number, from 1.
@@ -6355,7 +6642,7 @@ export interface components {
          */
         Election: {
             /** @description Present while a closed election cannot be decrypted or counted because of its paper ballots. */
-            awaits_paper?: components["schemas"]["AwaitedPaper"] & unknown;
+            awaits_paper?: components["schemas"]["AwaitedPaper"];
             /** @description The digest that sealed ballots are bound to, once the key is fixed. Otherwise equal to `context`. */
             ballot_context: string;
             /**
@@ -6372,9 +6659,15 @@ export interface components {
             certified: number;
             /** @description Id of the chain that records the election. */
             chain: string;
-            /** @description When it was closed. */
+            /**
+             * Format: date-time
+             * @description When it was closed.
+             */
             closed_at?: string;
-            /** @description The closing time in force: `end_date`, or a later time if voting was prolonged. It binds only if `timing` is fixed. */
+            /**
+             * Format: date-time
+             * @description The closing time in force: `end_date`, or a later time if voting was prolonged. It binds only if `timing` is fixed.
+             */
             closes_at: string;
             /** @description The questions. */
             contests: components["schemas"]["ContestModel"][];
@@ -6390,12 +6683,15 @@ export interface components {
              * @description Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers
              *     see this field, between count and publication.
              */
-            discloses?: components["schemas"]["DisclosureModel"] & unknown;
+            discloses?: components["schemas"]["DisclosureModel"];
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
             /** @description Addresses of eligible voters. Empty unless the caller runs the election, is no program token, and owes no confirmation. */
             eligible_voters: string[];
-            /** @description The closing time in the definition, or the end of the year 9999 if none was given. A client needs it to compute `context`. */
+            /**
+             * Format: date-time
+             * @description The closing time in the definition, or the end of the year 9999 if none was given. A client needs it to compute `context`.
+             */
             end_date: string;
             /** @description The id of the vote that this vote repeats, or whose run-off it is. */
             follows?: string;
@@ -6406,7 +6702,7 @@ export interface components {
             /** @description Id. */
             id: string;
             /** @description Present if the election has its texts in further languages. */
-            languages?: components["schemas"]["LanguagesModel"] & unknown;
+            languages?: components["schemas"]["LanguagesModel"];
             /**
              * Format: uint32
              * @description The lowest sequence number to give a new ballot. Present after a restore if the last ballot counts, so that a copy of a
@@ -6433,16 +6729,19 @@ export interface components {
             my_weight?: number;
             /** @description The salted hash of the record of the nominations that led to the options, in hex. Ballots are bound to it. */
             nominations_hash?: string;
-            /** @description When it was opened. */
+            /**
+             * Format: date-time
+             * @description When it was opened.
+             */
             opened_at?: string;
             /** @description Present if the election allows paper ballots: which ballot counts if somebody votes both ways. */
-            paper?: components["schemas"]["PaperRule"] & unknown;
+            paper?: components["schemas"]["PaperRule"];
             /** @description draft, ready, scheduled, open, closed, tallied, published or cancelled. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Present if the election or meeting allows proxies. A vote has those of its meeting, and omits this field. */
-            proxies?: components["schemas"]["ProxyRules"] & unknown;
+            proxies?: components["schemas"]["ProxyRules"];
             /** @description Present if this is a meeting: the attendance that a vote needs. A meeting's own contest means nothing. */
-            quorum_rule?: components["schemas"]["QuorumRule"] & unknown;
+            quorum_rule?: components["schemas"]["QuorumRule"];
             /** @description Why the caller cannot vote now: not_signed_in, not_on_roll, not_open_yet, closed, already_voted or cancelled. */
             reason?: string;
             /** @description The key that certifies voters' keys. A client needs it to compute `context`. */
@@ -6455,7 +6754,7 @@ export interface components {
             /** @description The id of the draft that is to replace this election. Only for those who run both. */
             replacement_draft?: string;
             /** @description Present if this election replaces another, or will once it is announced. */
-            replaces?: components["schemas"]["ReplacedElection"] & unknown;
+            replaces?: components["schemas"]["ReplacedElection"];
             /** @description The restores of the server from a backup while this election was unfinished, the oldest first. Omitted if there are none. */
             restores?: components["schemas"]["RestoreModel"][];
             /** @description The people who may see results before they are published: voters, public or after-close. */
@@ -6475,12 +6774,15 @@ export interface components {
              */
             roll_weight?: number;
             /** @description Trustees, ceremony and key of a sealed election. */
-            sealing?: components["schemas"]["SealingModel"] & unknown;
+            sealing?: components["schemas"]["SealingModel"];
             /** @description sealed (choices are encrypted) or open (the ledger stores them unencrypted, under a pseudonym). */
             secrecy: string;
             /** @description Where the caller stands. Omitted for a meeting, and by older gateways. */
-            standing?: components["schemas"]["VoterStanding"] & unknown;
-            /** @description When voting opens, if `timing` is fixed. Otherwise it binds nobody, and is 1970-01-01 if none was given. */
+            standing?: components["schemas"]["VoterStanding"];
+            /**
+             * Format: date-time
+             * @description When voting opens, if `timing` is fixed. Otherwise it binds nobody, and is 1970-01-01 if none was given.
+             */
             start_date: string;
             /** @description fixed or officer. */
             timing: string;
@@ -6520,7 +6822,10 @@ export interface components {
             description: string;
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
-            /** @description When voting closes. */
+            /**
+             * Format: date-time
+             * @description When voting closes.
+             */
             end_date: string;
             /** @description Whether the caller has voted. */
             hasVoted: boolean;
@@ -6529,7 +6834,7 @@ export interface components {
             /** @description Whether the caller runs the election. */
             managed: boolean;
             /** @description The election's phase. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description The id of the newest election that has been announced in this one's place, if that is in the list too. */
             replaced_by?: string;
             /**
@@ -6540,8 +6845,11 @@ export interface components {
             /** @description open or sealed. */
             secrecy: string;
             /** @description Where the caller stands. Omitted by older gateways. */
-            standing?: components["schemas"]["VoterStanding"] & unknown;
-            /** @description When voting opens. */
+            standing?: components["schemas"]["VoterStanding"];
+            /**
+             * Format: date-time
+             * @description When voting opens.
+             */
             start_date: string;
             /** @description fixed or officer. The dates bind only if it is fixed. */
             timing?: string;
@@ -6595,7 +6903,7 @@ export interface components {
             /** @description The seed for breaking ties by lot: the hash of the block that closed the election. */
             lot_seed?: string;
             /** @description The election's phase. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Digest of the certified report. */
             report?: string;
             /**
@@ -6715,7 +7023,10 @@ export interface components {
             by: string;
             /** @description Why the data must be kept. */
             reason: string;
-            /** @description When it was placed. */
+            /**
+             * Format: date-time
+             * @description When it was placed.
+             */
             since: string;
         };
         /**
@@ -6746,9 +7057,15 @@ export interface components {
              *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
              */
             buckets?: string[];
-            /** @description When the retention period will erase it. Omitted during a hold. */
+            /**
+             * Format: date-time
+             * @description When the retention period will erase it. Omitted during a hold.
+             */
             due_at?: string;
-            /** @description When the ledger recorded the erasure. */
+            /**
+             * Format: date-time
+             * @description When the ledger recorded the erasure.
+             */
             erased_at?: string;
             /**
              * @description The folders and buckets that the server's continuous copy has left, and that may still hold the erased data. Nothing
@@ -6925,7 +7242,7 @@ export interface components {
          */
         Floor: {
             /** @description The amendment that is being debated or voted on. */
-            amendment?: components["schemas"]["AmendmentModel"] & unknown;
+            amendment?: components["schemas"]["AmendmentModel"];
             /** @description Its id. */
             item: string;
             /** @description Its title. */
@@ -6979,7 +7296,7 @@ export interface components {
          */
         Fraction: {
             /** @description Whether exactly this share is enough. */
-            comparison: components["schemas"]["MajorityComparison"] & unknown;
+            comparison: components["schemas"]["MajorityComparison"];
             /**
              * Format: uint16
              * @description The 3 in one third. At most 10,000.
@@ -7167,6 +7484,62 @@ export interface components {
             password?: string;
         };
         /**
+         * Ignored
+         * @description The rows, columns and sheets of a list that were not used. Empty ones are not named.
+         */
+        Ignored: {
+            /**
+             * Format: uint64
+             * @description Number of columns that were ignored.
+             */
+            column_count: number;
+            /** @description The first 1,000 of them. */
+            columns: components["schemas"]["IgnoredColumn"][];
+            /**
+             * Format: uint64
+             * @description Number of rows that were ignored, on the sheets that were read.
+             */
+            row_count: number;
+            /** @description The first 1,000 of them. */
+            rows: components["schemas"]["IgnoredRow"][];
+            /** @description The names of a workbook's sheets that were not read; at most 1,000. */
+            sheets: string[];
+        };
+        /**
+         * IgnoredColumn
+         * @description A column that was ignored.
+         */
+        IgnoredColumn: {
+            /** @description The reason in words. */
+            message: string;
+            /** @description Its heading, or else its number from 1. In JSON, the `column` of the members' groups. */
+            name: string;
+            /** @description Stable code: `unrecognised`, `overruled`, `row_numbers`, `skipped`, `filter`, `groups` or `beyond_limit`. More may be added. */
+            reason: string;
+        };
+        /**
+         * IgnoredRow
+         * @description A row that was ignored.
+         */
+        IgnoredRow: {
+            /** @description The reason in words. */
+            message: string;
+            /**
+             * @description Stable code: `skipped`, `filtered`, `hidden`, `struck`, `total`, `subheading`, `vacant`, `headings`, `repeat`,
+             *     `above_headings` or `already_on_roll`. More may be added.
+             */
+            reason: string;
+            /**
+             * Format: uint64
+             * @description Its number as a spreadsheet shows it, or the member's place in the JSON array. Both count from 1.
+             */
+            row: number;
+            /** @description Its sheet, if several were read. */
+            sheet?: string;
+            /** @description The name in the row, or else its first cells. */
+            text: string;
+        };
+        /**
          * ImportProgress
          * @description The progress of an import.
          */
@@ -7200,7 +7573,7 @@ export interface components {
              */
             of: number;
             /** @description The response to the request. Omitted while the job is running. */
-            response?: components["schemas"]["JobResponse"] & unknown;
+            response?: components["schemas"]["JobResponse"];
         };
         /**
          * JobResponse
@@ -7230,14 +7603,22 @@ export interface components {
          * @description A request to add voters after the election was published.
          */
         LateRequest: {
-            /** @description When they agreed or declined. */
+            /**
+             * Format: date-time
+             * @description When they agreed or declined.
+             */
             answered_at?: string;
             /** @description The person who agreed or declined. */
             answered_by?: string;
-            /** @description When the request was made. */
+            /**
+             * Format: date-time
+             * @description When the request was made.
+             */
             asked_at: string;
             /** @description The person who made the request. */
             asked_by: string;
+            /** @description The rows, columns and sheets of the list that were not used, if there are any. Only the response to the list has them. */
+            ignored?: components["schemas"]["Ignored"];
             /** @description Whether the caller can agree: another person made the request, or an earlier agreement was interrupted. */
             may_agree: boolean;
             /**
@@ -7408,6 +7789,8 @@ export interface components {
              * @description Line number of the headings. Omitted if there are none.
              */
             headings?: number;
+            /** @description The rows, columns and sheets of the list that would not be used. Omitted if there are none. */
+            ignored?: components["schemas"]["Ignored"];
             /** @description Remarks to read before importing the list. */
             notes: components["schemas"]["ListNote"][];
             /**
@@ -7541,9 +7924,15 @@ export interface components {
         ListedHolder: {
             /** @description Present if it ended because they declined it. Omitted in a list without times. */
             declined?: boolean;
-            /** @description When it ended. Omitted if it has not, and in a list without times. */
+            /**
+             * Format: date-time
+             * @description When it ended. Omitted if it has not, and in a list without times.
+             */
             ended_at?: string;
-            /** @description When the proxy was granted. Omitted in a list without times. */
+            /**
+             * Format: date-time
+             * @description When the proxy was granted. Omitted in a list without times.
+             */
             granted_at?: string;
             /** @description Their address or number on the roll, or their label as a representative. */
             label: string;
@@ -7581,7 +7970,10 @@ export interface components {
          * @description The `certified` event: voters' keys were certified.
          */
         LiveCertified: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /**
              * Format: uint64
@@ -7626,18 +8018,24 @@ export interface components {
          * @description An election in the `elections` channel.
          */
         LiveElection: {
-            /** @description When voting closes, including any extension. */
+            /**
+             * Format: date-time
+             * @description When voting closes, including any extension.
+             */
             end_date: string;
             /** @description The election. */
             id: string;
             /** @description The current phase. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /**
              * Format: uint64
              * @description Number of voters on the roll.
              */
             roll_size: number;
-            /** @description When voting opens. */
+            /**
+             * Format: date-time
+             * @description When voting opens.
+             */
             start_date: string;
             /** @description The election's title. */
             title: string;
@@ -7662,7 +8060,10 @@ export interface components {
          * @description The `voted` event: one of the subscriber's ballots was recorded.
          */
         LiveOwnVote: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /** @description Hash of the ballot. */
             ballot_hash: string;
@@ -7688,17 +8089,26 @@ export interface components {
          *     A cancellation also sets the turnout to zero and ends the `results` channel.
          */
         LivePhase: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /** @description The election. */
             election_id: string;
-            /** @description When voting closes. Only with `title`. */
+            /**
+             * Format: date-time
+             * @description When voting closes. Only with `title`.
+             */
             end_date?: string;
             /** @description The phase entered. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Position in the ledger: `height.index`. */
             position: string;
-            /** @description When voting opens. Only with `title`. */
+            /**
+             * Format: date-time
+             * @description When voting opens. Only with `title`.
+             */
             start_date?: string;
             /** @description The election's title. Only with `draft` and `scheduled`, when the election may be new to the subscriber. */
             title?: string;
@@ -7722,7 +8132,7 @@ export interface components {
              */
             quorum: number;
             /** @description How far the ballot has come. */
-            stage: components["schemas"]["LiveStage"] & unknown;
+            stage: components["schemas"]["LiveStage"];
         };
         /** @description The state of a channel. */
         LiveSnapshot: components["schemas"]["LiveElections"] | components["schemas"]["LiveStatus"] | components["schemas"]["LiveTurnout"] | components["schemas"]["ElectionResult"] | components["schemas"]["LiveBoard"] | components["schemas"]["LiveOwnVotes"] | components["schemas"]["LiveProgress"] | components["schemas"]["NetworkStatus"];
@@ -7745,18 +8155,27 @@ export interface components {
              * @description Number of certified keys.
              */
             certified: number;
-            /** @description When voting closes, including any extension. */
+            /**
+             * Format: date-time
+             * @description When voting closes, including any extension.
+             */
             closes_at: string;
-            /** @description When voting closes according to the definition. */
+            /**
+             * Format: date-time
+             * @description When voting closes according to the definition.
+             */
             end_date: string;
             /** @description The current phase. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /**
              * Format: uint64
              * @description Number of voters on the roll.
              */
             roll_size: number;
-            /** @description When voting opens. */
+            /**
+             * Format: date-time
+             * @description When voting opens.
+             */
             start_date: string;
             /**
              * Format: uint64
@@ -7771,7 +8190,10 @@ export interface components {
         LiveTally: {
             /** @description How each contest stands. Omitted by older gateways. */
             accounts?: components["schemas"]["ResultAccount"][];
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /** @description The sums of each contest, in the order of the definition. */
             contests: components["schemas"]["LiveContestTally"][];
@@ -7786,7 +8208,10 @@ export interface components {
          * @description The snapshot of an election's `turnout` channel, and the `turnout` event.
          */
         LiveTurnout: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /**
              * Format: uint64
@@ -7898,9 +8323,9 @@ export interface components {
          */
         MailDraft: {
             /** @description The purpose. */
-            kind: components["schemas"]["MailKind"] & unknown;
+            kind: components["schemas"]["MailKind"];
             /** @description The language for voters whose language is unknown. */
-            language?: components["schemas"]["MailLanguage"] & unknown;
+            language?: components["schemas"]["MailLanguage"];
             /** @description The voter to address. Default: a sample voter who reads `language`. */
             voter?: string;
             /**
@@ -7920,7 +8345,7 @@ export interface components {
              */
             port: number;
             /** @description How the connection is secured. */
-            security: components["schemas"]["MailSecurity"] & unknown;
+            security: components["schemas"]["MailSecurity"];
             /** @description The host name, as in the server's certificate. */
             server: string;
         };
@@ -7966,8 +8391,11 @@ export interface components {
             /** @description The details, usually in the mail server's words. */
             reason: string;
             /** @description The kind of trouble. */
-            trouble: components["schemas"]["MailTrouble"] & unknown;
-            /** @description When the next mail is tried. */
+            trouble: components["schemas"]["MailTrouble"];
+            /**
+             * Format: date-time
+             * @description When the next mail is tried.
+             */
             until: string;
         };
         /**
@@ -7978,7 +8406,7 @@ export interface components {
             /** @description Where consent is given. Replace `{tenant}` with the organisation's id at the provider. */
             authorize_url: string;
             /** @description The server with the mailbox. */
-            imap: components["schemas"]["MailEndpoint"] & unknown;
+            imap: components["schemas"]["MailEndpoint"];
             /** @description The further scope for reading the mailbox. */
             imap_scope?: string;
             /** @description `microsoft-365`, `gmail` or `google-workspace`. */
@@ -7996,7 +8424,7 @@ export interface components {
             /** @description The scopes for sending. */
             scope: string;
             /** @description The server that sends. */
-            smtp: components["schemas"]["MailEndpoint"] & unknown;
+            smtp: components["schemas"]["MailEndpoint"];
             /** @description Where tokens are issued, also with `{tenant}`. */
             token_url: string;
         };
@@ -8035,12 +8463,15 @@ export interface components {
          * @description What became of one mail to a member.
          */
         MailRecord: {
-            /** @description When this state was reached. */
+            /**
+             * Format: date-time
+             * @description When this state was reached.
+             */
             at: string;
             /** @description The address that it was for. */
             email?: string;
             /** @description The kind of mail. */
-            kind: components["schemas"]["MailKind"] & unknown;
+            kind: components["schemas"]["MailKind"];
             /** @description Why it was refused or delayed. */
             reason?: string;
             /** @description `sent`, `refused`, `waiting`, or why it was skipped. */
@@ -8057,7 +8488,7 @@ export interface components {
          */
         MailSettingsModel: {
             /** @description The language for voters whose language is unknown. */
-            language: components["schemas"]["MailLanguage"] & unknown;
+            language: components["schemas"]["MailLanguage"];
             /** @description Whether voters get a confirmation when their ballot is recorded. A change applies to voters who start voting after it. */
             recorded: boolean;
         };
@@ -8071,11 +8502,11 @@ export interface components {
             /** @description The folder with the bounces. Default: `INBOX`. */
             folder?: string;
             /** @description The server to read bounces from. */
-            imap?: components["schemas"]["MailEndpoint"] & unknown;
+            imap?: components["schemas"]["MailEndpoint"];
             /** @description The tag of the language for people who have none set, such as `fr`. */
             language: string;
             /** @description Signs in with OAuth instead of a password. */
-            oauth?: components["schemas"]["MailOAuth"] & unknown;
+            oauth?: components["schemas"]["MailOAuth"];
             /**
              * Format: uint32
              * @description The most mails in any 24 hours; 0 sets no limit.
@@ -8091,7 +8522,7 @@ export interface components {
             /** @description The sender, such as `Club <votes@example.org>`. */
             sender: string;
             /** @description The server that sends. */
-            smtp: components["schemas"]["MailEndpoint"] & unknown;
+            smtp: components["schemas"]["MailEndpoint"];
             /** @description The time zone of dates in mails, such as `Europe/Vienna`. Default: UTC. */
             time_zone?: string;
             /** @description The name to sign in with, if the server asks for one. */
@@ -8118,9 +8549,9 @@ export interface components {
             /** @description The redirect URI to register at the provider. */
             redirect_uri: string;
             /** @description The stored settings. */
-            settings?: components["schemas"]["MailSetup"] & unknown;
+            settings?: components["schemas"]["MailSetup"];
             /** @description Where the settings come from. */
-            source: components["schemas"]["MailSetupSource"] & unknown;
+            source: components["schemas"]["MailSetupSource"];
         };
         /**
          * MailStatus
@@ -8132,9 +8563,9 @@ export interface components {
             /** @description Why the mailbox with the bounces cannot be read. */
             mailbox_error?: string;
             /** @description The current pause. */
-            pause?: components["schemas"]["MailPause"] & unknown;
+            pause?: components["schemas"]["MailPause"];
             /** @description Omitted if there is no limit per day. */
-            quota?: components["schemas"]["MailQuota"] & unknown;
+            quota?: components["schemas"]["MailQuota"];
         };
         /**
          * MailTested
@@ -8169,7 +8600,7 @@ export interface components {
          */
         MailWords: {
             /** @description The language. */
-            language: components["schemas"]["MailLanguage"] & unknown;
+            language: components["schemas"]["MailLanguage"];
             /** @description Subject. */
             subject: string;
             /** @description Text. That of an invitation, a reminder or a correction must contain `{link}`. */
@@ -8193,11 +8624,17 @@ export interface components {
              *     has no public URL configured.
              */
             link: string;
-            /** @description When the mail server last accepted a mail for this address, in RFC 3339. */
+            /**
+             * Format: date-time
+             * @description When the mail server last accepted a mail for this address, in RFC 3339.
+             */
             mailed_at?: string;
             /** @description Name. */
             name: string;
-            /** @description When the next mail about this turn is due, in RFC 3339. */
+            /**
+             * Format: date-time
+             * @description When the next mail about this turn is due, in RFC 3339.
+             */
             next_at?: string;
             /**
              * Format: uint16
@@ -8205,14 +8642,17 @@ export interface components {
              */
             number: number;
             /** @description What the trustee can do now, if anything. */
-            turn?: components["schemas"]["TrusteeTurn"] & unknown;
+            turn?: components["schemas"]["TrusteeTurn"];
         };
         /**
          * MailedVoter
          * @description The delivery status of one voter's e-mail.
          */
         MailedVoter: {
-            /** @description When this state was reached. */
+            /**
+             * Format: date-time
+             * @description When this state was reached.
+             */
             at: string;
             /** @description The recipient's address. */
             email?: string;
@@ -8220,7 +8660,10 @@ export interface components {
             label: string;
             /** @description Name. */
             name: string;
-            /** @description The time of the next attempt. */
+            /**
+             * Format: date-time
+             * @description The time of the next attempt.
+             */
             next_try?: string;
             /** @description The reason for the rejection or delay. */
             reason?: string;
@@ -8238,8 +8681,11 @@ export interface components {
             /** @description The person who started the mailing. If it has `news`, this is the meeting's organiser. */
             by: string;
             /** @description The number of voters in each delivery state. */
-            counts: components["schemas"]["MailCounts"] & unknown;
-            /** @description When it was queued. */
+            counts: components["schemas"]["MailCounts"];
+            /**
+             * Format: date-time
+             * @description When it was queued.
+             */
             created_at: string;
             /**
              * Format: uint32
@@ -8247,9 +8693,9 @@ export interface components {
              */
             hours_before_end?: number;
             /** @description The purpose. */
-            kind: components["schemas"]["MailKind"] & unknown;
+            kind: components["schemas"]["MailKind"];
             /** @description Present in a correction that the server has sent by itself, because a meeting's time or place has changed. */
-            news?: components["schemas"]["MeetingNews"] & unknown;
+            news?: components["schemas"]["MeetingNews"];
             /**
              * Format: uint32
              * @description Its number in the election.
@@ -8258,7 +8704,7 @@ export interface components {
             /** @description `planned`, `going`, `stopped` or `done`. */
             state: string;
             /** @description Present in a correction that tells of a typo or of the cancellation. It has no voting link. */
-            tells?: components["schemas"]["ElectionNews"] & unknown;
+            tells?: components["schemas"]["ElectionNews"];
             /** @description The reason why sending is stalled. A mailing that is `going` resumes by itself. */
             trouble?: string;
         };
@@ -8268,7 +8714,7 @@ export interface components {
          */
         MailingPage: {
             /** @description The mailing. */
-            mailing: components["schemas"]["MailingModel"] & unknown;
+            mailing: components["schemas"]["MailingModel"];
             /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
             /** @description Voters that the mailing has processed. */
@@ -8286,7 +8732,7 @@ export interface components {
             /** @description All mailings, the newest first. */
             mailings: components["schemas"]["MailingModel"][];
             /** @description The settings for automatic e-mails. */
-            settings: components["schemas"]["MailSettingsModel"] & unknown;
+            settings: components["schemas"]["MailSettingsModel"];
             /**
              * Format: uint64
              * @description Number of voters who cannot be reached by e-mail.
@@ -8310,7 +8756,7 @@ export interface components {
             /** @description Whether it was reached. Omitted if something else settled the contest, such as a missed quorum. */
             reached?: boolean;
             /** @description The share, and what it is a share of. */
-            rule: components["schemas"]["MajorityModel"] & unknown;
+            rule: components["schemas"]["MajorityModel"];
         };
         /**
          * @description Whether a majority's exact share is enough.
@@ -8323,9 +8769,9 @@ export interface components {
          */
         MajorityModel: {
             /** @description What it is a share of. */
-            base: components["schemas"]["MajorityOf"] & unknown;
+            base: components["schemas"]["MajorityOf"];
             /** @description Whether exactly this share is enough. */
-            comparison: components["schemas"]["MajorityComparison"] & unknown;
+            comparison: components["schemas"]["MajorityComparison"];
             /**
              * Format: uint16
              * @description The 4 in three quarters. At most 10,000.
@@ -8358,7 +8804,10 @@ export interface components {
             agenda?: components["schemas"]["AgendaItem"][];
             /** @description Whether it has a key for secret votes. */
             can_be_secret: boolean;
-            /** @description When it was closed. */
+            /**
+             * Format: date-time
+             * @description When it was closed.
+             */
             closed_at?: string;
             /** @description The corrections of typos: its own, and then those of its votes. Show them wherever you show the wording. */
             corrections?: components["schemas"]["CorrectionModel"][];
@@ -8367,7 +8816,7 @@ export interface components {
             /** @description Description. */
             description: string;
             /** @description The item that is before the meeting. */
-            floor?: components["schemas"]["Floor"] & unknown;
+            floor?: components["schemas"]["Floor"];
             /**
              * Format: uint64
              * @description The ledger's height at this state. Send it as `after` to wait for the next change.
@@ -8375,31 +8824,40 @@ export interface components {
             height: number;
             /** @description Id. The routes for an election's roll, links, mail, trustees and keys accept it too. */
             id: string;
-            /** @description When its time or place was last changed, if that was after the announcement. */
+            /**
+             * Format: date-time
+             * @description When its time or place was last changed, if that was after the announcement.
+             */
             notice_changed_at?: string;
-            /** @description When it was opened. */
+            /**
+             * Format: date-time
+             * @description When it was opened.
+             */
             opened_at?: string;
             /** @description draft, ready (the trustees are making the key), scheduled (announced), open (in session), closed, published or cancelled. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Where it is held. */
             place?: string;
             /** @description The members who are checked in. */
-            present: components["schemas"]["Headcount"] & unknown;
+            present: components["schemas"]["Headcount"];
             /** @description Present if proxies are allowed. */
-            proxies?: components["schemas"]["ProxyRules"] & unknown;
+            proxies?: components["schemas"]["ProxyRules"];
             /** @description Whether a vote could be called now. */
-            quorum: components["schemas"]["QuorumStatus"] & unknown;
+            quorum: components["schemas"]["QuorumStatus"];
             /** @description The attendance that a vote needs. */
-            quorum_rule: components["schemas"]["QuorumRule"] & unknown;
+            quorum_rule: components["schemas"]["QuorumRule"];
             /** @description The absent members whose proxy is held by one who is present. */
-            represented: components["schemas"]["Headcount"] & unknown;
+            represented: components["schemas"]["Headcount"];
             /** @description All members. */
-            roll: components["schemas"]["Headcount"] & unknown;
+            roll: components["schemas"]["Headcount"];
             /** @description Its further rules. Omitted if it has none. */
-            rules?: components["schemas"]["MeetingRules"] & unknown;
+            rules?: components["schemas"]["MeetingRules"];
             /** @description Present once the quorum of the second call applies. `quorum` then measures the attendance against that. */
             second_call?: boolean;
-            /** @description When it is to begin or, after an adjournment, to go on. */
+            /**
+             * Format: date-time
+             * @description When it is to begin or, after an adjournment, to go on.
+             */
             starts_at?: string;
             /** @description Title. */
             title: string;
@@ -8434,7 +8892,7 @@ export interface components {
             /** @description Why the meeting cannot be announced: a group has left the member list, or somebody in `except` is not on the roll. */
             problem?: string;
             /** @description Whether it is large enough. */
-            size: components["schemas"]["AudienceSize"] & unknown;
+            size: components["schemas"]["AudienceSize"];
             /**
              * Format: uint64
              * @description Number of members on the roll who are in it.
@@ -8461,7 +8919,10 @@ export interface components {
         MeetingCopy: {
             /** @description Where it is held. Default: as before. */
             place?: string;
-            /** @description When it is to begin, RFC 3339. */
+            /**
+             * Format: date-time
+             * @description When it is to begin, RFC 3339.
+             */
             starts_at?: string;
             /** @description Its title. */
             title: string;
@@ -8473,6 +8934,8 @@ export interface components {
         MeetingList: {
             /** @description The meetings, the earliest first. */
             meetings: components["schemas"]["Meeting"][];
+            /** @description Pass this as `after` to get the next page. Omitted on the last page. */
+            next?: string;
         };
         /**
          * MeetingMember
@@ -8483,9 +8946,9 @@ export interface components {
              * @description How they have attended so far: `present` if they ever came, or else `represented` if a holder of their proxy did. It
              *     outlasts a departure and an adjournment. Omitted outside meetings, and by older gateways.
              */
-            attended?: components["schemas"]["Presence"] & unknown;
+            attended?: components["schemas"]["Presence"];
             /** @description The holder of their proxy. */
-            holder?: components["schemas"]["MemberName"] & unknown;
+            holder?: components["schemas"]["MemberName"];
             /**
              * @description Everybody who has held their proxy, the present holder included: the earliest first or, in a list without times, by name.
              *     Omitted if nobody has.
@@ -8503,7 +8966,7 @@ export interface components {
             /** @description Present if they are not a member, and only hold proxies. Their weight is 0. */
             representative?: boolean;
             /** @description Whether they attend. */
-            status: components["schemas"]["Presence"] & unknown;
+            status: components["schemas"]["Presence"];
             /** @description Their arrivals, departures, grants and revocations, the oldest first. */
             steps: components["schemas"]["MemberStep"][];
             /**
@@ -8544,7 +9007,10 @@ export interface components {
         MeetingNotice: {
             /** @description Whether it is between two sittings. */
             adjourned: boolean;
-            /** @description When its time or place was last changed, if that was after the announcement. */
+            /**
+             * Format: date-time
+             * @description When its time or place was last changed, if that was after the announcement.
+             */
             changed_at?: string;
             /** @description Its description. */
             description: string;
@@ -8553,10 +9019,13 @@ export interface components {
             /** @description Where. */
             place?: string;
             /** @description Present if proxies are allowed. */
-            proxies?: components["schemas"]["ProxyRules"] & unknown;
+            proxies?: components["schemas"]["ProxyRules"];
             /** @description Its further rules. */
-            rules: components["schemas"]["MeetingRules"] & unknown;
-            /** @description When it is to begin or, after an adjournment, to go on. */
+            rules: components["schemas"]["MeetingRules"];
+            /**
+             * Format: date-time
+             * @description When it is to begin or, after an adjournment, to go on.
+             */
             starts_at?: string;
             /** @description The meeting's title. */
             title: string;
@@ -8574,7 +9043,7 @@ export interface components {
              * @description The quorum once the meeting has been adjourned without one. An empty rule means that any attendance is enough. Default: the
              *     quorum stays.
              */
-            second_call_quorum?: components["schemas"]["QuorumRule"] & unknown;
+            second_call_quorum?: components["schemas"]["QuorumRule"];
         };
         /**
          * MeetingVote
@@ -8585,14 +9054,20 @@ export interface components {
             ahead: boolean;
             /** @description The name of the audience that all its questions are limited to, if there is one. */
             audience?: string;
-            /** @description When the chair called it. That fixed who is entitled. */
+            /**
+             * Format: date-time
+             * @description When the chair called it. That fixed who is entitled.
+             */
             called_at?: string;
             /** @description The reason for the cancellation. */
             cancel_reason?: string;
-            /** @description When it was closed. */
+            /**
+             * Format: date-time
+             * @description When it was closed.
+             */
             closed_at?: string;
             /** @description Those who were present or represented at the call or had voted ahead, as far as they are in `audience`. */
-            entitled?: components["schemas"]["Headcount"] & unknown;
+            entitled?: components["schemas"]["Headcount"];
             /** @description The id of the vote that it repeats, or whose run-off it is. */
             follows?: string;
             /**
@@ -8603,15 +9078,15 @@ export interface components {
             /** @description Id. The routes for an election's details, ballots, paper and result accept it too. */
             id: string;
             /** @description draft (on the agenda), open, closed, tallied, published or cancelled. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Whether it was on the agenda before the meeting opened. Otherwise it is from the floor. */
             prepared: boolean;
             /** @description The members who were present at the call. */
-            present?: components["schemas"]["Headcount"] & unknown;
+            present?: components["schemas"]["Headcount"];
             /** @description The quorum at the call. */
-            quorum?: components["schemas"]["QuorumStatus"] & unknown;
+            quorum?: components["schemas"]["QuorumStatus"];
             /** @description The members who were represented at the call. */
-            represented?: components["schemas"]["Headcount"] & unknown;
+            represented?: components["schemas"]["Headcount"];
             /** @description Whether its ballots are sealed. Otherwise it is a vote by name. */
             secret: boolean;
             /** @description Title. */
@@ -8624,11 +9099,11 @@ export interface components {
              */
             voted: number;
             /** @description The other members who had voted ahead by then. */
-            voted_ahead?: components["schemas"]["Headcount"] & unknown;
+            voted_ahead?: components["schemas"]["Headcount"];
             /** @description Present while a closed vote cannot be counted. */
-            waiting_for?: components["schemas"]["VoteObstacle"] & unknown;
+            waiting_for?: components["schemas"]["VoteObstacle"];
             /** @description Present from the call to the close if the result may show how members voted. Tell them before they cast. */
-            warning?: components["schemas"]["SecrecyWarning"] & unknown;
+            warning?: components["schemas"]["SecrecyWarning"];
         };
         /**
          * MemberCard
@@ -8641,7 +9116,7 @@ export interface components {
             /** @description Their label in the member list, or else on a roll. */
             label: string;
             /** @description Their entry in the member list. Omitted for a voter who is only on a roll. */
-            member?: components["schemas"]["MemberRecord"] & unknown;
+            member?: components["schemas"]["MemberRecord"];
             /** @description Name. It may be empty. */
             name: string;
         };
@@ -8650,12 +9125,14 @@ export interface components {
          * @description How a new member list differs from the one before it.
          */
         MemberChanges: {
-            /** @description Those whose details or groups differ. The fact `number` says that the file has a number which they had before. */
+            /** @description Those whose details or groups differ. The fact `number` says that they get a number, or one which they had before. */
             changed: components["schemas"]["ChangedMembers"] & unknown;
             /** @description The new list's groups. */
             columns: components["schemas"]["GroupColumn"][];
             /** @description The earlier list's group columns that the new one does not have. */
             dropped_columns: string[];
+            /** @description The rows, columns and sheets of the list that were not used, if there are any. A preview has them beside its `changes`. */
+            ignored?: components["schemas"]["Ignored"];
             /** @description Those who are only on the new list. */
             joined: components["schemas"]["ChangedMembers"] & unknown;
             /** @description Those who are only on the earlier list. */
@@ -8671,17 +9148,22 @@ export interface components {
              * @description Those of `changed` and `left` who were added or edited on their own since the last import. This import undoes that.
              *     Omitted if there are none.
              */
-            undone?: components["schemas"]["ChangedMembers"] & unknown;
+            undone?: components["schemas"]["ChangedMembers"];
         };
         /**
          * MemberDetails
-         * @description All that the member list says about a member. It replaces what was there, so an omitted field is cleared.
+         * @description A member's details. They need a number or an e-mail address. In the member list, they replace what was there, so an omitted
+         *     field is cleared. On a roll, it stays as it is.
          */
         MemberDetails: {
-            /** @description E-mail address. Default: the label in the path, if that is an address. */
+            /**
+             * @description E-mail address. Members with numbers may share one, or have none. Where the path has an address as its label, that is the
+             *     default.
+             */
             email?: string;
             /**
-             * @description The groups that the member is in. A column or a value that the list lacks is added to it.
+             * @description The groups that the member is in. A column or a value that the list lacks is added to it. A semicolon in a value
+             *     separates two groups. A roll keeps no groups.
              * @default []
              */
             groups: components["schemas"]["MemberGroup"][];
@@ -8690,8 +9172,8 @@ export interface components {
             /** @description Name. */
             name?: string;
             /**
-             * @description The member number. Default: the label in the path, unless that is an e-mail address. If it is empty, the member is known
-             *     by their address.
+             * @description The member number, exactly as it is written: `0017` is not `17`. Without one, the member is known by their address. Where
+             *     the path has a label, that is the default, unless it is an address.
              */
             number?: string;
             /** @description Postal address, with line breaks. */
@@ -8724,10 +9206,13 @@ export interface components {
          * @description What the server stores about one member. It never says how they voted.
          */
         MemberExport: {
-            /** @description When the export was made. */
+            /**
+             * Format: date-time
+             * @description When the export was made.
+             */
             exported_at: string;
             /** @description Their entry in the member list. */
-            member_list?: components["schemas"]["MemberItem"] & unknown;
+            member_list?: components["schemas"]["MemberItem"];
             /**
              * @description The nominations in which they are the nominee, the proposer or a supporter. Omitted if there are none.
              * @default []
@@ -8820,7 +9305,10 @@ export interface components {
          * @description A member of the member list.
          */
         MemberRecord: {
-            /** @description When they were last added or changed on their own. Omitted if an import has come since. */
+            /**
+             * Format: date-time
+             * @description When they were last added or changed on their own. Omitted if an import has come since.
+             */
             edited_at?: string;
             /** @description E-mail address, if they have one. */
             email?: string;
@@ -8850,6 +9338,8 @@ export interface components {
         MemberReview: {
             /** @description The changes. Omitted while the file has problems, or nobody in it. */
             changes?: components["schemas"]["MemberChanges"] & unknown;
+            /** @description The rows, columns and sheets of the list that would not be used. Omitted if there are none. */
+            ignored?: components["schemas"]["Ignored"];
             /** @description How the file was read. */
             reading: components["schemas"]["ListReading"] & unknown;
         };
@@ -8863,7 +9353,7 @@ export interface components {
             /** @description Whether the list did not have them before. */
             is_new: boolean;
             /** @description The member as they are now. */
-            member: components["schemas"]["MemberRecord"] & unknown;
+            member: components["schemas"]["MemberRecord"];
             /**
              * @description The caller's current elections and meetings that still have an address which this request has changed. No roll changes by
              *     itself: correct the voter there.
@@ -8875,10 +9365,13 @@ export interface components {
          * @description A recorded change of a member's attendance or proxy.
          */
         MemberStep: {
-            /** @description When it was recorded. */
+            /**
+             * Format: date-time
+             * @description When it was recorded.
+             */
             at: string;
             /** @description What changed. */
-            change: components["schemas"]["StepChange"] & unknown;
+            change: components["schemas"]["StepChange"];
             /** @description Whether the member signed it. Otherwise it is the word of the door or the office. */
             signed: boolean;
         };
@@ -8889,7 +9382,10 @@ export interface components {
         MemberSummary: {
             /** @description The columns that make groups. */
             columns: components["schemas"]["GroupColumn"][];
-            /** @description When the list was imported, or got its first member without an import. Omitted if there is none. */
+            /**
+             * Format: date-time
+             * @description When the list was imported, or got its first member without an import. Omitted if there is none.
+             */
             imported_at?: string;
             /**
              * Format: uint64
@@ -9080,14 +9576,17 @@ export interface components {
              * @description Number of authorities that are alive.
              */
             alive: number;
-            /** @description When this status was collected. */
+            /**
+             * Format: date-time
+             * @description When this status was collected.
+             */
             at: string;
             /** @description The authorities, in their order. */
             authorities: components["schemas"]["AuthorityStatus"][];
             /** @description The newest final block. */
-            block?: components["schemas"]["BlockModel"] & unknown;
+            block?: components["schemas"]["BlockModel"];
             /** @description The clock of this gateway. */
-            clock: components["schemas"]["ClockModel"] & unknown;
+            clock: components["schemas"]["ClockModel"];
             /** @description The gateway that answers. */
             gateway: string;
             /**
@@ -9103,8 +9602,11 @@ export interface components {
              */
             quorum: number;
             /** @description The status of Redis, if the network uses it. */
-            redis?: components["schemas"]["RedisModel"] & unknown;
-            /** @description The start of a standstill: entries are waiting, but none becomes final. Absent in normal operation. */
+            redis?: components["schemas"]["RedisModel"];
+            /**
+             * Format: date-time
+             * @description The start of a standstill: entries are waiting, but none becomes final. Absent in normal operation.
+             */
             undecided_since?: string;
             /**
              * Format: uint64
@@ -9121,7 +9623,10 @@ export interface components {
             place?: string;
             /** @description Whether to mail the members who have been invited. Default: true. */
             tell_members?: boolean;
-            /** @description When the meeting is to go on, RFC 3339. It must be in the future. */
+            /**
+             * Format: date-time
+             * @description When the meeting is to go on, RFC 3339. It must be in the future.
+             */
             to: string;
         };
         /**
@@ -9175,16 +9680,16 @@ export interface components {
             /** @description Up to ten documents. */
             attachments?: components["schemas"]["AttachmentModel"][];
             /** @description Who may answer. Default: everyone on the roll. */
-            audience?: components["schemas"]["NewAudience"] & unknown;
+            audience?: components["schemas"]["NewAudience"];
             /** @description Whether every voter has one vote here, whatever their weight. */
             by_head?: boolean;
             /**
              * @description Whether earlier stages of the count break a tie. Default: `decide`, or `ignore` if `tie_order` is given and the method is
              *     not `scottish-stv`. Only for `instant-runoff`, `scottish-stv` and `wigm-stv`.
              */
-            earlier_stages?: components["schemas"]["EarlierStagesRule"] & unknown;
+            earlier_stages?: components["schemas"]["EarlierStagesRule"];
             /** @description The majority that a winner needs. Default: `most-votes`. Only for plurality, approval and score. */
-            majority?: components["schemas"]["MajorityRule"] & unknown;
+            majority?: components["schemas"]["MajorityRule"];
             /**
              * Format: uint16
              * @description Maximum number of options on a ballot. Default: 1 for plurality and list methods, otherwise all.
@@ -9195,8 +9700,8 @@ export interface components {
              * @description The highest score, up to 100. Default: 5. Only for the method `score`.
              */
             max_score?: number;
-            /** @description The count method. */
-            method: components["schemas"]["Method"] & unknown;
+            /** @description The count method. Only a motion may omit it. */
+            method?: components["schemas"]["Method"];
             /**
              * Format: uint16
              * @description Minimum number of options on a ballot that is not blank. Default: 1.
@@ -9212,14 +9717,14 @@ export interface components {
              *     `motion`, it only keeps a place in an election for members' motions, which get its rules.
              */
             nominated?: boolean;
-            /** @description The options. */
-            options: components["schemas"]["OptionModel"][];
+            /** @description The options. Only a motion may omit them. */
+            options?: components["schemas"]["OptionModel"][];
             /** @description The order in which voters see the options. Default: `listed`. */
-            order?: components["schemas"]["OptionOrder"] & unknown;
+            order?: components["schemas"]["OptionOrder"];
             /** @description The candidates' photos and statements. */
             presentations?: components["schemas"]["PresentationModel"][];
             /** @description The total that `quorum_percent` refers to. Default: `voters`. */
-            quorum_of?: components["schemas"]["QuorumBase"] & unknown;
+            quorum_of?: components["schemas"]["QuorumBase"];
             /**
              * Format: uint8
              * @description Minimum turnout, as a percentage of the roll. Default: 0. Only for plurality, approval and score.
@@ -9231,7 +9736,7 @@ export interface components {
              */
             reopen?: number;
             /** @description Any majority, in place of `majority`. Only for plurality, approval and score. */
-            required_majority?: components["schemas"]["MajorityModel"] & unknown;
+            required_majority?: components["schemas"]["MajorityModel"];
             /**
              * Format: uint16
              * @description Number of seats to fill. Default: 1.
@@ -9248,11 +9753,11 @@ export interface components {
              * @description The rule for a tie for the last seat. Default: `fail` if all options are answers such as yes and no, otherwise `lot`. List
              *     methods always draw lots.
              */
-            ties?: components["schemas"]["TieRule"] & unknown;
+            ties?: components["schemas"]["TieRule"];
             /** @description The question. */
             title: string;
             /** @description The rule for options that a ballot does not rank. Default: `last`. Only for `schulze` and `ranked-pairs`. */
-            unranked?: components["schemas"]["UnrankedRule"] & unknown;
+            unranked?: components["schemas"]["UnrankedRule"];
             /** @description Indexes of withdrawn options, from 0. They cannot be elected, and the count ignores them on every ballot. */
             withdrawn?: number[];
         };
@@ -9283,7 +9788,7 @@ export interface components {
              */
             option?: number;
             /** @description Which kind of text has the typo. */
-            place: components["schemas"]["WordingPlace"] & unknown;
+            place: components["schemas"]["WordingPlace"];
             /**
              * Format: uint16
              * @description The index of its question, from 0. A title and a description have none.
@@ -9319,7 +9824,7 @@ export interface components {
          */
         NewDecision: {
             /** @description How it was decided. */
-            by: components["schemas"]["DecidedBy"] & unknown;
+            by: components["schemas"]["DecidedBy"];
             /**
              * Format: uint16
              * @description The index of the tied question, from 0. Default: the first that is tied, even if a casting vote has decided it.
@@ -9328,9 +9833,9 @@ export interface components {
             /** @description Who is elected. Default: all candidates of an unopposed election. */
             elected?: string[];
             /** @description The hands, if they were counted. */
-            hands?: components["schemas"]["HandCount"] & unknown;
+            hands?: components["schemas"]["HandCount"];
             /** @description The outcome. It can be left out if the matter is unopposed, or if `elected` is given. */
-            outcome?: components["schemas"]["DecisionOutcome"] & unknown;
+            outcome?: components["schemas"]["DecisionOutcome"];
             /** @description Confirms that the item's early ballots will not count. Without it, an item that has any is refused. */
             set_aside_early_ballots?: boolean;
             /** @description The id of an item, an amendment or a tied vote. Without one, this is a matter from the floor. */
@@ -9354,32 +9859,43 @@ export interface components {
              * @default
              */
             description: string;
-            /** @description When voting closes, RFC 3339. Only fixed timing needs it. */
+            /**
+             * Format: date-time
+             * @description When voting closes, RFC 3339. Only fixed timing needs it.
+             */
             end_date?: string;
             /** @description The texts in further languages. Older clients cannot read such an election. */
-            languages?: components["schemas"]["LanguagesModel"] & unknown;
+            languages?: components["schemas"]["LanguagesModel"];
+            /**
+             * @description Whether to hide it from all but its voters and those who run it. Default: false. A draft that is replaced without this
+             *     field keeps its setting.
+             */
+            members_only?: boolean;
             /** @description Allows paper ballots, and says which ballot counts if somebody votes both ways. */
-            paper?: components["schemas"]["PaperRule"] & unknown;
+            paper?: components["schemas"]["PaperRule"];
             /** @description Allows proxies. */
-            proxies?: components["schemas"]["ProxyRules"] & unknown;
+            proxies?: components["schemas"]["ProxyRules"];
             /**
              * @description The people who may see results before they are published: `public`, `voters` (those who have voted), or the default
              *     `after-close` (only those who run the election, after the count).
              */
-            results?: components["schemas"]["Visibility"] & unknown;
+            results?: components["schemas"]["Visibility"];
             /** @description The rule for voters who cast more than one ballot. Default: `first-counts`. */
-            revote?: components["schemas"]["Revote"] & unknown;
+            revote?: components["schemas"]["Revote"];
             /** @description The trustees of a sealed election. Default: the gateway's configured trustees, if it has any. */
-            sealing?: components["schemas"]["NewSealing"] & unknown;
+            sealing?: components["schemas"]["NewSealing"];
             /**
              * @description Who holds the key: the server (`secret`), trustees (`sealed`), or nobody (`open`). Default: `sealed` if the request or the
              *     gateway's configuration names trustees, and otherwise `secret`.
              */
-            secrecy?: components["schemas"]["SecrecyRule"] & unknown;
-            /** @description When voting opens, RFC 3339. Only fixed timing needs it. */
+            secrecy?: components["schemas"]["SecrecyRule"];
+            /**
+             * Format: date-time
+             * @description When voting opens, RFC 3339. Only fixed timing needs it.
+             */
             start_date?: string;
             /** @description Whether the times are binding. Default: `fixed` if a time is given, and otherwise `officer`, who opens and closes by hand. */
-            timing?: components["schemas"]["TimingRule"] & unknown;
+            timing?: components["schemas"]["TimingRule"];
             /** @description Title. */
             title: string;
         };
@@ -9438,7 +9954,7 @@ export interface components {
              */
             secret?: string;
             /** @description The settings. */
-            settings: components["schemas"]["MailSetup"] & unknown;
+            settings: components["schemas"]["MailSetup"];
         };
         /**
          * NewMailTrial
@@ -9459,9 +9975,9 @@ export interface components {
              */
             hours_before_end?: number;
             /** @description The purpose. */
-            kind: components["schemas"]["MailKind"] & unknown;
+            kind: components["schemas"]["MailKind"];
             /** @description The language for voters whose language is unknown. Default: the one in the election's mail settings. */
-            language?: components["schemas"]["MailLanguage"] & unknown;
+            language?: components["schemas"]["MailLanguage"];
             /**
              * @description Templates that replace the default ones, one per language.
              * @default []
@@ -9483,22 +9999,30 @@ export interface components {
              * @default
              */
             description: string;
+            /**
+             * @description Whether to hide it from all but its voters and those who run it. Default: false. A draft that is replaced without this
+             *     field keeps its setting.
+             */
+            members_only?: boolean;
             /** @description Where it is held, in up to 1,000 bytes. A draft that is replaced without this field keeps its own. */
             place?: string;
             /** @description Allows proxies. */
-            proxies?: components["schemas"]["ProxyRules"] & unknown;
+            proxies?: components["schemas"]["ProxyRules"];
             /** @description The attendance that a vote needs. Default: none. */
-            quorum?: components["schemas"]["QuorumRule"] & unknown;
+            quorum?: components["schemas"]["QuorumRule"];
             /** @description Its further rules. A draft that is replaced without this field keeps its own. */
-            rules?: components["schemas"]["MeetingRules"] & unknown;
+            rules?: components["schemas"]["MeetingRules"];
             /** @description `open` for a meeting without a key, in which every vote is by name. */
-            secrecy?: components["schemas"]["SecrecyRule"] & unknown;
-            /** @description When the meeting is to begin, RFC 3339. It binds nobody: the chair opens the meeting. */
+            secrecy?: components["schemas"]["SecrecyRule"];
+            /**
+             * Format: date-time
+             * @description When the meeting is to begin, RFC 3339. It binds nobody: the chair opens the meeting.
+             */
             starts_at?: string;
             /** @description Title. */
             title: string;
             /** @description The trustees who guard the key of secret votes. Default: the server holds it. */
-            trustees?: components["schemas"]["NewSealing"] & unknown;
+            trustees?: components["schemas"]["NewSealing"];
         };
         /**
          * NewNomination
@@ -9625,7 +10149,7 @@ export interface components {
              */
             contest: number;
             /** @description The candidates who stand again. */
-            keep: components["schemas"]["RunOffKeep"] & unknown;
+            keep: components["schemas"]["RunOffKeep"];
             /** @description The title of the new election. Default: the question and the number of the round. */
             title?: string;
         };
@@ -9658,6 +10182,17 @@ export interface components {
              * @description The number of marked voters that the caller has seen. If it is another by now, nothing is settled.
              */
             marked?: number;
+        };
+        /**
+         * NewShortLink
+         * @description A request for a short link.
+         */
+        NewShortLink: {
+            /**
+             * @description The address that the voter's pages offer as the way back. It must be at or below one of the server's `return_urls`, and
+             *     may have 512 bytes.
+             */
+            return_to?: string;
         };
         /**
          * NewTerms
@@ -9722,15 +10257,15 @@ export interface components {
             /** @description The contests. */
             contests: components["schemas"]["NewContest"][];
             /** @description Allows paper ballots, and says which ballot counts if somebody votes both ways. */
-            paper?: components["schemas"]["PaperRule"] & unknown;
+            paper?: components["schemas"]["PaperRule"];
             /** @description The rule for members who cast more than one ballot. Default: `first-counts`. */
-            revote?: components["schemas"]["Revote"] & unknown;
+            revote?: components["schemas"]["Revote"];
             /** @description Whether its ballots are sealed. Otherwise it is a vote by name. Default: true if the meeting has a key. */
             secret?: boolean;
             /** @description Title. Default: that of the first contest. */
             title?: string;
             /** @description When it opens. Default: `now`. */
-            when?: components["schemas"]["VoteTime"] & unknown;
+            when?: components["schemas"]["VoteTime"];
         };
         /**
          * NewVoter
@@ -9749,11 +10284,23 @@ export interface components {
         };
         /**
          * NewVoters
-         * @description Voters to add to the roll.
+         * @description People as data, for a roll or for the member list. Give either `members` or `voters`.
          */
         NewVoters: {
-            /** @description The voters. */
-            voters: components["schemas"]["NewVoter"][];
+            /** @description People with all their details. Each needs a `number` or an `email`. In an error, `line` is the place in this array, from 1. */
+            members?: components["schemas"]["MemberDetails"][];
+            /** @description People who are known by their e-mail address, and have at most a name and a whole weight. */
+            voters?: components["schemas"]["NewVoter"][];
+        };
+        /**
+         * NewWebhook
+         * @description A request to add an endpoint.
+         */
+        NewWebhook: {
+            /** @description The secret that signs them: `whsec_`, and 24 to 64 random bytes in base64. By default, the server makes one. */
+            secret?: string;
+            /** @description Where events are posted. Only a private address may have `http`, and it needs the server's setting `private_webhooks`. */
+            url: string;
         };
         /**
          * NewWithdrawal
@@ -9780,7 +10327,7 @@ export interface components {
          */
         NewsMailing: {
             /** @description What to tell them. */
-            tells: components["schemas"]["ElectionNews"] & unknown;
+            tells: components["schemas"]["ElectionNews"];
         };
         /**
          * Nomination
@@ -9788,11 +10335,11 @@ export interface components {
          */
         Nomination: {
             /** @description The caller's part in it. */
-            mine: components["schemas"]["OwnPart"] & unknown;
+            mine: components["schemas"]["OwnPart"];
             /** @description The candidate's name on the ballot, or the motion's title. */
             name: string;
             /** @description For the office: who stands. Their `at` is the time of their answer. */
-            nominee?: components["schemas"]["NominationParty"] & unknown;
+            nominee?: components["schemas"]["NominationParty"];
             /**
              * Format: uint32
              * @description Its number, from 1.
@@ -9805,10 +10352,13 @@ export interface components {
              * @description The number of the post. Omitted for a motion.
              */
             post?: number;
-            /** @description When it was proposed. */
+            /**
+             * Format: date-time
+             * @description When it was proposed.
+             */
             proposed_at: string;
             /** @description Who proposed it. Only the office and the nominee see that. */
-            proposer?: components["schemas"]["NominationParty"] & unknown;
+            proposer?: components["schemas"]["NominationParty"];
             /** @description The reason for a refusal. Only the office, the nominee and the proposer see it. */
             reason?: string;
             /**
@@ -9817,7 +10367,7 @@ export interface components {
              */
             revision: number;
             /** @description How far it has come. */
-            status: components["schemas"]["NominationStatus"] & unknown;
+            status: components["schemas"]["NominationStatus"];
             /**
              * Format: uint32
              * @description The number of supporters who count.
@@ -9833,12 +10383,15 @@ export interface components {
          * @description A call for nominations. Only the deadline is needed.
          */
         NominationCall: {
-            /** @description The last moment to propose, RFC 3339. */
+            /**
+             * Format: date-time
+             * @description The last moment to propose, RFC 3339.
+             */
             deadline: string;
             /** @description The organiser's own words to the members, up to 2,000 bytes. */
             message?: string;
             /** @description The rules for motions, if they differ. They replace `rules` whole. */
-            motion_rules?: components["schemas"]["NominationRules"] & unknown;
+            motion_rules?: components["schemas"]["NominationRules"];
             /**
              * @description Whether members may propose motions. By default they may if the draft keeps a place for motions, if an earlier call let them,
              *     or in a meeting without posts.
@@ -9847,8 +10400,11 @@ export interface components {
             /** @description The questions that candidates are wanted for. Default: all that are marked `nominated`. */
             posts?: components["schemas"]["CalledPost"][];
             /** @description The rules. Default: every member may propose and stand, and nobody needs supporters. */
-            rules?: components["schemas"]["NominationRules"] & unknown;
-            /** @description The last moment to accept, to support, and to hand in a statement or a photo. Default: the deadline. */
+            rules?: components["schemas"]["NominationRules"];
+            /**
+             * Format: date-time
+             * @description The last moment to accept, to support, and to hand in a statement or a photo. Default: the deadline.
+             */
             support_deadline?: string;
         };
         /**
@@ -9916,18 +10472,24 @@ export interface components {
             /** @description Whether it has been announced. A member's code then also opens `/vote/{id}`. */
             announced: boolean;
             /** @description The call. Its `posts` and `motions` are always present, so the office can change it and send it back. */
-            call: components["schemas"]["NominationCall"] & unknown;
-            /** @description When nominations were closed. */
+            call: components["schemas"]["NominationCall"];
+            /**
+             * Format: date-time
+             * @description When nominations were closed.
+             */
             closed_at?: string;
             /** @description The id of the election or the meeting. */
             election: string;
             /** @description Whether the deadline was moved after it had passed. */
             extended: boolean;
             /** @description What a candidate needs. Present if there are posts. */
-            for_candidates?: components["schemas"]["NominationNeeds"] & unknown;
+            for_candidates?: components["schemas"]["NominationNeeds"];
             /** @description What a motion needs. Present if members may propose motions. */
-            for_motions?: components["schemas"]["NominationNeeds"] & unknown;
-            /** @description For the office: when the call was last mailed. */
+            for_motions?: components["schemas"]["NominationNeeds"];
+            /**
+             * Format: date-time
+             * @description For the office: when the call was last mailed.
+             */
             mailed_at?: string;
             /**
              * Format: uint32
@@ -9937,7 +10499,7 @@ export interface components {
             /** @description Whether the caller runs it. */
             managed: boolean;
             /** @description The caller, if they are a member or a nominee. */
-            me?: components["schemas"]["Nominator"] & unknown;
+            me?: components["schemas"]["Nominator"];
             /** @description Whether it is a meeting. */
             meeting: boolean;
             /**
@@ -9947,7 +10509,10 @@ export interface components {
             nominations: components["schemas"]["Nomination"][];
             /** @description Present if closing left an election without a question. It then needs no vote, and cannot be announced as it is. */
             nothing_to_vote_on?: boolean;
-            /** @description When voting opens, if that is fixed, or when the meeting begins. */
+            /**
+             * Format: date-time
+             * @description When voting opens, if that is fixed, or when the meeting begins.
+             */
             opens_at?: string;
             /** @description The organiser's name. */
             organiser: string;
@@ -9956,7 +10521,7 @@ export interface components {
             /** @description The hash of the record, once they are closed. */
             record_hash?: string;
             /** @description How far nominations have come. */
-            stage: components["schemas"]["NominationStage"] & unknown;
+            stage: components["schemas"]["NominationStage"];
             /** @description Its title. */
             title: string;
         };
@@ -9985,7 +10550,10 @@ export interface components {
          * @description A proposer, nominee or supporter.
          */
         NominationParty: {
-            /** @description When they acted, or when the office recorded it. */
+            /**
+             * Format: date-time
+             * @description When they acted, or when the office recorded it.
+             */
             at?: string;
             /** @description For the office: the address of a nominee who is no member. */
             email?: string;
@@ -9996,7 +10564,7 @@ export interface components {
             /** @description Whether the office recorded it for them. */
             on_paper: boolean;
             /** @description Why a supporter does not count. */
-            uncounted?: components["schemas"]["SupportObstacle"] & unknown;
+            uncounted?: components["schemas"]["SupportObstacle"];
         };
         /**
          * NominationPost
@@ -10011,7 +10579,7 @@ export interface components {
              */
             number: number;
             /** @description What closing did with it. The office also sees, until then, what closing now would do. */
-            outcome?: components["schemas"]["PostOutcome"] & unknown;
+            outcome?: components["schemas"]["PostOutcome"];
             /**
              * Format: uint16
              * @description The number of seats.
@@ -10054,7 +10622,7 @@ export interface components {
             /** @description Whether people who are not on the roll may stand. Default: false. */
             outsiders?: boolean;
             /** @description The same as a share, in place of `supporters`. */
-            supporter_share?: components["schemas"]["SupporterShare"] & unknown;
+            supporter_share?: components["schemas"]["SupporterShare"];
             /**
              * Format: uint32
              * @description How many members must support a nomination. Its proposer is the first, and its nominee never counts, so a proposer and a
@@ -10067,7 +10635,7 @@ export interface components {
              */
             supporters_differ_in?: string;
             /** @description What happens to a post that has no more candidates than seats. Default: `vote`. */
-            too_few?: components["schemas"]["TooFewCandidates"] & unknown;
+            too_few?: components["schemas"]["TooFewCandidates"];
             /**
              * Format: uint32
              * @description The most words in a statement or a motion, up to 3,000. Default: 300 for a statement, and 1,000 for a motion.
@@ -10163,7 +10731,10 @@ export interface components {
         NoticeChange: {
             /** @description Where it is held, in up to 1,000 bytes. An empty text removes the place. */
             place?: string;
-            /** @description When the meeting is to begin, RFC 3339. A new time must be in the future. */
+            /**
+             * Format: date-time
+             * @description When the meeting is to begin, RFC 3339. A new time must be in the future.
+             */
             starts_at?: string;
             /** @description Whether to mail the members who have been invited. Default: true. */
             tell_members?: boolean;
@@ -10180,7 +10751,7 @@ export interface components {
             /** @description Id. */
             id: string;
             /** @description What it is. */
-            kind: components["schemas"]["AgendaKind"] & unknown;
+            kind: components["schemas"]["AgendaKind"];
             /** @description The questions of a vote, as it was set up. */
             questions: components["schemas"]["NoticeQuestion"][];
             /** @description The text of a topic. It may be empty. */
@@ -10228,7 +10799,10 @@ export interface components {
          * @description A call for nominations that is open.
          */
         OpenCall: {
-            /** @description The next deadline: that for proposals, or else that for support. */
+            /**
+             * Format: date-time
+             * @description The next deadline: that for proposals, or else that for support.
+             */
             deadline: string;
             /** @description The id of the election or the meeting. */
             election: string;
@@ -10281,7 +10855,7 @@ export interface components {
             /** @description The figure that decides, as people read it: the roll's decimals are applied, as in `432.75`. */
             deciding: string;
             /** @description What became of it. Omitted if there is nothing to say. */
-            mark?: components["schemas"]["OptionMark"] & unknown;
+            mark?: components["schemas"]["OptionMark"];
             /** @description Its name. */
             name: string;
             /**
@@ -10413,7 +10987,10 @@ export interface components {
          * @description A summary of an e-mail in the demo outbox.
          */
         OutboxItem: {
-            /** @description When it would have been sent. */
+            /**
+             * Format: date-time
+             * @description When it would have been sent.
+             */
             at: string;
             /** @description Its id. */
             id: string;
@@ -10442,10 +11019,13 @@ export interface components {
          * @description An e-mail in the demo outbox.
          */
         OutboxMail: {
-            /** @description When it would have been sent. */
+            /**
+             * Format: date-time
+             * @description When it would have been sent.
+             */
             at: string;
             /** @description The meeting's calendar entry, if one is attached. */
-            calendar?: components["schemas"]["MailAttachment"] & unknown;
+            calendar?: components["schemas"]["MailAttachment"];
             /** @description The text as HTML. */
             html: string;
             /** @description Name of the recipient. */
@@ -10489,7 +11069,7 @@ export interface components {
             /** @description Whether they are its nominee. */
             nominee: boolean;
             /** @description The rule that keeps them from supporting it, or their support from counting. */
-            obstacle?: components["schemas"]["SupportObstacle"] & unknown;
+            obstacle?: components["schemas"]["SupportObstacle"];
             /** @description Whether they proposed it. */
             proposer: boolean;
             /** @description Whether they support it. */
@@ -10513,7 +11093,7 @@ export interface components {
          */
         PaperCount: {
             /** @description The figures that two tellers agree on. */
-            agreed?: components["schemas"]["FiguresModel"] & unknown;
+            agreed?: components["schemas"]["FiguresModel"];
             /**
              * Format: uint64
              * @description The number of paper ballots that have this question and are not set aside.
@@ -10525,9 +11105,9 @@ export interface components {
              */
             contest: number;
             /** @description The caller's own figures. */
-            mine?: components["schemas"]["FiguresModel"] & unknown;
+            mine?: components["schemas"]["FiguresModel"];
             /** @description How far the count is. */
-            state: components["schemas"]["PaperCountState"] & unknown;
+            state: components["schemas"]["PaperCountState"];
             /** @description The tellers who have entered figures, or the two who agree. */
             tellers: string[];
             /**
@@ -10620,9 +11200,9 @@ export interface components {
              */
             online: number;
             /** @description Which vote counts if somebody votes both ways. */
-            precedence: components["schemas"]["PaperRule"] & unknown;
+            precedence: components["schemas"]["PaperRule"];
             /** @description What is to be done now. */
-            stage: components["schemas"]["PaperStage"] & unknown;
+            stage: components["schemas"]["PaperStage"];
             /** @description The caller's name as a teller, which becomes public with their figures. Omitted if the caller is not a person. */
             teller?: string;
             /**
@@ -10710,13 +11290,19 @@ export interface components {
          * @description A registered passkey.
          */
         PasskeyInfo: {
-            /** @description When it was added. */
+            /**
+             * Format: date-time
+             * @description When it was added.
+             */
             created_at: string;
             /** @description Its id. */
             id: string;
             /** @description The name that its owner chose. */
             name: string;
-            /** @description When it was last used, to within an hour. */
+            /**
+             * Format: date-time
+             * @description When it was last used, to within an hour.
+             */
             used_at?: string;
         };
         /**
@@ -10819,14 +11405,30 @@ export interface components {
             total: number;
         };
         /**
+         * @description The phase of an election, a meeting or a vote. Later versions may add phases.
+         *
+         *     - `draft`: It is being prepared, and can still be changed. A meeting's vote is on the agenda.
+         *     - `ready`: It is complete, but not announced yet. Its trustees, if it has any, make the key now.
+         *     - `scheduled`: It is announced, and its questions and rules are fixed. Voting has not begun.
+         *     - `open`: Voters can cast ballots. A meeting is in session, or adjourned.
+         *     - `closed`: Voting has ended. The ballots are yet to be decrypted or counted.
+         *     - `tallied`: The count is certified, but not public. A result that would reveal votes stays here until it is released.
+         *     - `published`: The result is public. This phase is final.
+         *     - `cancelled`: It has ended without a result. This phase is final.
+         */
+        Phase: string;
+        /**
          * PhaseEvent
          * @description The election entered a phase.
          */
         PhaseEvent: {
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             at: string;
             /** @description The phase entered. */
-            phase: string;
+            phase: components["schemas"]["Phase"];
             /** @description Position in the ledger: `height.index`. */
             position: string;
         };
@@ -10876,7 +11478,10 @@ export interface components {
             differences: components["schemas"]["PracticeDifference"][];
             /** @description The id of the copy. */
             election: string;
-            /** @description When it ends by itself. */
+            /**
+             * Format: date-time
+             * @description When it ends by itself.
+             */
             ends_at: string;
             /** @description The digest of its own genesis. */
             genesis: string;
@@ -10958,7 +11563,10 @@ export interface components {
              * @description The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.
              */
             limit?: number;
-            /** @description When the ballot that counts was recorded; only with `already_voted`. */
+            /**
+             * Format: date-time
+             * @description When the ballot that counts was recorded; only with `already_voted`.
+             */
             recorded_at?: string;
             /** @description The value of the `x-request-id` header. Quote it when you contact the operator. */
             request_id?: string;
@@ -10977,7 +11585,10 @@ export interface components {
          * @description A request to close an election later.
          */
         Prolong: {
-            /** @description The new closing time. */
+            /**
+             * Format: date-time
+             * @description The new closing time.
+             */
             end_date: string;
         };
         /**
@@ -11042,7 +11653,7 @@ export interface components {
          */
         ProxyChair: {
             /** @description Who that is. Only for those who run the meeting: members find the chair among their holders. */
-            holder?: components["schemas"]["MemberName"] & unknown;
+            holder?: components["schemas"]["MemberName"];
             /** @description Whether they can. */
             takes_proxies: boolean;
         };
@@ -11077,7 +11688,7 @@ export interface components {
             /** @description The name of its holder. */
             holder: string;
             /** @description The reason. */
-            kind: components["schemas"]["ProxyLapse"] & unknown;
+            kind: components["schemas"]["ProxyLapse"];
             /** @description The name of the member who granted it. */
             member: string;
             /** @description The warning in English. */
@@ -11104,7 +11715,7 @@ export interface components {
              */
             needed: number;
             /** @description Whether the figures are voters or weights. */
-            of: components["schemas"]["QuorumBase"] & unknown;
+            of: components["schemas"]["QuorumBase"];
             /**
              * Format: uint8
              * @description Its percentage of the roll. It is 0 if an earlier release certified a missed quorum by mistake.
@@ -11131,9 +11742,9 @@ export interface components {
              */
             members?: number;
             /** @description The least share of the members on the roll. */
-            of_members?: components["schemas"]["Fraction"] & unknown;
+            of_members?: components["schemas"]["Fraction"];
             /** @description The least share of the roll's weight. */
-            of_weight?: components["schemas"]["Fraction"] & unknown;
+            of_weight?: components["schemas"]["Fraction"];
         };
         /**
          * QuorumStatus
@@ -11186,7 +11797,10 @@ export interface components {
             index: number;
             /** @description Base64 of the canonical receipt: verifiable offline (docs/SPEC.md). */
             proof: string;
-            /** @description Time of the block. */
+            /**
+             * Format: date-time
+             * @description Time of the block.
+             */
             recorded_at: string;
             /** @description Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close. */
             replaced_by_paper?: boolean;
@@ -11265,7 +11879,7 @@ export interface components {
              */
             contest?: number;
             /** @description The candidates who stand again. `all` without a `contest` repeats the whole vote, unless it offers a run-off. */
-            keep: components["schemas"]["RunOffKeep"] & unknown;
+            keep: components["schemas"]["RunOffKeep"];
         };
         /**
          * ReplacedElection
@@ -11305,7 +11919,7 @@ export interface components {
             /** @description Their name. */
             name: string;
             /** @description The member who named them. Other members cannot choose them. Omitted if the office added them. */
-            named_by?: components["schemas"]["MemberName"] & unknown;
+            named_by?: components["schemas"]["MemberName"];
         };
         /**
          * Representatives
@@ -11351,15 +11965,27 @@ export interface components {
          * @description A restore of the server from a backup, as the ledger records it.
          */
         RestoreModel: {
-            /** @description When the backup was made. */
+            /**
+             * Format: date-time
+             * @description When the backup was made.
+             */
             copied_at: string;
-            /** @description Present if confirmed ballots may be missing: those whose receipts are dated from this time to `restored_at`. */
+            /**
+             * Format: date-time
+             * @description Present if confirmed ballots may be missing: those whose receipts are dated from this time to `restored_at`.
+             */
             lost_from?: string;
             /** @description The election's phase in the backup. Omitted in the list for the whole server. */
-            phase?: string;
-            /** @description When the restore was recorded. */
+            phase?: components["schemas"]["Phase"];
+            /**
+             * Format: date-time
+             * @description When the restore was recorded.
+             */
             restored_at: string;
-            /** @description The later closing time that the restore set, if any. */
+            /**
+             * Format: date-time
+             * @description The later closing time that the restore set, if any.
+             */
             until?: string;
             /** @description Whether the server confirmed ballots only once they were in the backup. */
             waited: boolean;
@@ -11394,26 +12020,26 @@ export interface components {
              */
             decimals: number;
             /** @description Those who could answer. */
-            entitled: components["schemas"]["RollModel"] & unknown;
+            entitled: components["schemas"]["RollModel"];
             /** @description What the options' `deciding` figures are. */
-            figure: components["schemas"]["DecidingFigure"] & unknown;
+            figure: components["schemas"]["DecidingFigure"];
             /**
              * Format: uint64
              * @description Weight of the invalid ballots.
              */
             invalid: number;
             /** @description What its options are. */
-            kind: components["schemas"]["QuestionKind"] & unknown;
+            kind: components["schemas"]["QuestionKind"];
             /** @description The majority that a winner needs. Omitted if the most votes win. */
-            majority?: components["schemas"]["MajorityAccount"] & unknown;
+            majority?: components["schemas"]["MajorityAccount"];
             /** @description The count method. */
-            method: components["schemas"]["Method"] & unknown;
+            method: components["schemas"]["Method"];
             /** @description The options, best first. A motion has for, then against. Empty if no ballot was opened. */
             options: components["schemas"]["OptionAccount"][];
             /** @description The part of the figures that rests on the tellers' word. Omitted if there is none. */
-            paper?: components["schemas"]["PaperShare"] & unknown;
+            paper?: components["schemas"]["PaperShare"];
             /** @description The turnout that the contest needs. Omitted if it needs none, and until the result is final. */
-            quorum?: components["schemas"]["QuorumAccount"] & unknown;
+            quorum?: components["schemas"]["QuorumAccount"];
             /**
              * Format: uint64
              * @description The number of members who were represented by proxy when a meeting's vote was called. Omitted if there were none.
@@ -11422,7 +12048,7 @@ export interface components {
             /** @description The restores of the server while the election was unfinished. */
             restores: components["schemas"]["RestoreModel"][];
             /** @description Those against whom the majority and the quorum are measured. They are the entitled, unless the majority `includes_absent`. */
-            roll: components["schemas"]["RollModel"] & unknown;
+            roll: components["schemas"]["RollModel"];
             /**
              * Format: uint16
              * @description Number of seats to fill.
@@ -11443,14 +12069,14 @@ export interface components {
              */
             unfilled_seats: number;
             /** @description The online ballots that stay sealed beside those on paper. Omitted if there are none. */
-            unopened?: components["schemas"]["UnopenedBallots"] & unknown;
+            unopened?: components["schemas"]["UnopenedBallots"];
             /**
              * Format: uint16
              * @description The seats that went to "re-open nominations".
              */
             vacant_seats: number;
             /** @description What was decided. */
-            verdict: components["schemas"]["PlainVerdict"] & unknown;
+            verdict: components["schemas"]["PlainVerdict"];
             /**
              * Format: uint64
              * @description Their total weight.
@@ -11478,6 +12104,14 @@ export interface components {
         Retraction: {
             /** @description The public reason. */
             reason: string;
+        };
+        /**
+         * ReturnAddress
+         * @description The way back to the application that made a short link.
+         */
+        ReturnAddress: {
+            /** @description The address. Omitted if the link has none, or is not one of this server's. */
+            return_to?: string;
         };
         /**
          * @description The rule for voters who cast more than one ballot.
@@ -11515,14 +12149,17 @@ export interface components {
             /** @description Why mail does not reach them. */
             undeliverable?: string;
             /** @description What the roll says about them. A roll has no groups. */
-            voter: components["schemas"]["MemberItem"] & unknown;
+            voter: components["schemas"]["MemberItem"];
         };
         /**
          * RollExtensionModel
          * @description An addition to the roll after the election was published.
          */
         RollExtensionModel: {
-            /** @description When the voters were added. */
+            /**
+             * Format: date-time
+             * @description When the voters were added.
+             */
             at: string;
             /** @description Why they were not on the roll before. */
             reason: string;
@@ -11691,7 +12328,7 @@ export interface components {
          */
         RunOffChoice: {
             /** @description The rule. */
-            keep: components["schemas"]["RunOffKeep"] & unknown;
+            keep: components["schemas"]["RunOffKeep"];
             /** @description The names on the new ballot, in their listed order. Re-open nominations stays on every ballot. */
             options: string[];
         };
@@ -11792,7 +12429,7 @@ export interface components {
              */
             format: number;
             /** @description Who could read the ballots. */
-            level: components["schemas"]["LevelOfSecrecy"] & unknown;
+            level: components["schemas"]["LevelOfSecrecy"];
             /** @description The ranked contests of a closed election. */
             mixes: components["schemas"]["MixModel"][];
             /** @description Whether the election uses the key of an earlier one, and so has no ceremony. */
@@ -11962,7 +12599,7 @@ export interface components {
         ServerTrouble: {
             /** @description The cause, in English, for whoever runs the server. */
             detail: string;
-            /** @description `copy`, `disk`, `clock` or `certificate`. Later versions may add kinds. */
+            /** @description `copy`, `disk`, `clock`, `certificate` or `webhook`. Later versions may add kinds. */
             kind: string;
         };
         /**
@@ -11980,7 +12617,10 @@ export interface components {
         Session: {
             /** @description The token to send in the header `Authorization: Bearer …`. */
             access_token: string;
-            /** @description When the access token expires. Refresh it before then. */
+            /**
+             * Format: date-time
+             * @description When the access token expires. Refresh it before then.
+             */
             expires_at: string;
             /** @description The token that renews the session, once. Present only for clients without cookies. */
             refresh_token?: string;
@@ -11994,7 +12634,10 @@ export interface components {
         SessionInfo: {
             /** @description The network address that it began at. */
             address?: string;
-            /** @description When it began. */
+            /**
+             * Format: date-time
+             * @description When it began.
+             */
             created_at?: string;
             /** @description Whether it made this request. */
             current: boolean;
@@ -12003,8 +12646,11 @@ export interface components {
             /** @description Its id. */
             id: string;
             /** @description How it began. */
-            method: components["schemas"]["SignInMethod"] & unknown;
-            /** @description When it was last refreshed. */
+            method: components["schemas"]["SignInMethod"];
+            /**
+             * Format: date-time
+             * @description When it was last refreshed.
+             */
             refreshed_at?: string;
         };
         /**
@@ -12021,6 +12667,27 @@ export interface components {
             mailed: boolean;
             /** @description The invited person. */
             person: components["schemas"]["Person"] & unknown;
+        };
+        /**
+         * ShortLink
+         * @description A voting link that can be opened for ten minutes.
+         */
+        ShortLink: {
+            /**
+             * Format: date-time
+             * @description Until when it can be opened. Whoever has opened it stays signed in for twelve hours.
+             */
+            expires_at: string;
+            /** @description Where to send the member's browser. It begins with `/vote/` if the gateway has no public URL configured. */
+            link: string;
+        };
+        /**
+         * ShortLinkCode
+         * @description The short link whose return address is wanted.
+         */
+        ShortLinkCode: {
+            /** @description The part of the link after the `#`, or the access token that it was exchanged for. Either may have expired. */
+            code: string;
         };
         /**
          * @description The way in which a session began.
@@ -12079,7 +12746,7 @@ export interface components {
          */
         SignedStep: {
             /** @description What changes. */
-            change: components["schemas"]["StepChange"] & unknown;
+            change: components["schemas"]["StepChange"];
             /** @description The pseudonym of the member who is to hold the proxy. Only for `grant`. */
             holder?: string;
             /** @description The member's current key. */
@@ -12115,7 +12782,7 @@ export interface components {
          */
         Standing: {
             /** @description Present if their last holder has declined the proxy, until they grant another. */
-            declined?: components["schemas"]["DeclinedProxy"] & unknown;
+            declined?: components["schemas"]["DeclinedProxy"];
             /** @description What other members see beside their name, because somebody else has it too. */
             distinction?: string;
             /** @description The name of the holder of their proxy. */
@@ -12171,7 +12838,7 @@ export interface components {
              */
             proxy: number;
             /** @description Where that member stands, as far as the caller may know. Omitted by older gateways. */
-            standing?: components["schemas"]["VoterStanding"] & unknown;
+            standing?: components["schemas"]["VoterStanding"];
             /** @description Whether a ballot counts for that member. */
             voted: boolean;
         };
@@ -12294,7 +12961,7 @@ export interface components {
          */
         TextRun: {
             /** @description What happens to them. */
-            change: components["schemas"]["TextChange"] & unknown;
+            change: components["schemas"]["TextChange"];
             /** @description The characters, with their spaces. */
             text: string;
         };
@@ -12304,16 +12971,16 @@ export interface components {
          */
         ThresholdsModel: {
             /** @description The majority that a winner needs. */
-            majority: components["schemas"]["MajorityRule"] & unknown;
+            majority: components["schemas"]["MajorityRule"];
             /** @description The total that `quorum_percent` refers to. */
-            quorum_of: components["schemas"]["QuorumBase"] & unknown;
+            quorum_of: components["schemas"]["QuorumBase"];
             /**
              * Format: uint8
              * @description Minimum turnout, as a percentage of the roll.
              */
             quorum_percent: number;
             /** @description The rule for a tie for the last seat. */
-            ties: components["schemas"]["TieRule"] & unknown;
+            ties: components["schemas"]["TieRule"];
         };
         /**
          * TieAccount
@@ -12328,7 +12995,7 @@ export interface components {
              */
             decided_in?: number;
             /** @description What picked it. */
-            ended_by: components["schemas"]["TieEnding"] & unknown;
+            ended_by: components["schemas"]["TieEnding"];
             /** @description Indexes of the options that earlier rounds left tied. Omitted unless they left several, and fewer than all. */
             narrowed_to?: number[];
             /** @description Indexes of the options that were picked. */
@@ -12339,7 +13006,7 @@ export interface components {
              */
             round: number;
             /** @description What an option had to be picked for. */
-            stake: components["schemas"]["TieStake"] & unknown;
+            stake: components["schemas"]["TieStake"];
         };
         /**
          * @description What ends a tie.
@@ -12400,7 +13067,11 @@ export interface components {
          * @description One thing to do, or one election that is under way.
          */
         TodayItem: {
-            /** @description When voting opens or closes, the meeting begins, or the data is erased. Omitted if no time is set. */
+            /**
+             * Format: date-time
+             * @description When voting opens or closes, the meeting begins, nominations reach their next deadline, or the data is erased.
+             *     Omitted if no time is set.
+             */
             at?: string;
             /**
              * Format: uint64
@@ -12410,7 +13081,7 @@ export interface components {
             /** @description The election or meeting. Omitted for a trouble of the server. */
             election_id?: string;
             /** @description What it is. Later versions may add kinds. */
-            kind: components["schemas"]["TodayKind"] & unknown;
+            kind: components["schemas"]["TodayKind"];
             /** @description Whether it is a meeting. */
             meeting: boolean;
             /**
@@ -12449,9 +13120,15 @@ export interface components {
          * @description A program token.
          */
         TokenInfo: {
-            /** @description When it was created. */
+            /**
+             * Format: date-time
+             * @description When it was created.
+             */
             created_at: string;
-            /** @description When it expires. */
+            /**
+             * Format: date-time
+             * @description When it expires.
+             */
             expires_at: string;
             /** @description Its id. */
             id: string;
@@ -12461,14 +13138,17 @@ export interface components {
             scopes: components["schemas"]["TokenScope"][];
             /** @description The value for the header `Authorization: Bearer …`. Present only when it is created. */
             token?: string;
-            /** @description When it was last used, to within an hour. */
+            /**
+             * Format: date-time
+             * @description When it was last used, to within an hour.
+             */
             used_at?: string;
         };
         /**
          * @description A group of operations that a program token may call. No scope changes accounts, helpers or authorities.
          * @enum {string}
          */
-        TokenScope: "read" | "drafts" | "rolls" | "links" | "mail" | "run" | "audit" | "members";
+        TokenScope: "read" | "drafts" | "rolls" | "links" | "mail" | "run" | "audit" | "members" | "webhooks";
         /**
          * @description What happens to a post that has no more candidates than seats.
          * @enum {string}
@@ -12581,7 +13261,10 @@ export interface components {
          * @description Whether an election's trustees should delete their keys.
          */
         TrusteeKeyUse: {
-            /** @description When the election's personal data was erased. From then on, trustees should delete every key that is not shared. */
+            /**
+             * Format: date-time
+             * @description When the election's personal data was erased. From then on, trustees should delete every key that is not shared.
+             */
             erased_at?: string;
             /** @description The trustees' public keys that another election names too, and that must stay until it is erased. */
             shared_keys: string[];
@@ -12653,7 +13336,7 @@ export interface components {
              */
             contest: number;
             /** @description What they mean for the outcome. Present once the count is certified. */
-            effect?: components["schemas"]["UnopenedEffect"] & unknown;
+            effect?: components["schemas"]["UnopenedEffect"];
             /**
              * Format: uint64
              * @description Their total weight.
@@ -12719,7 +13402,7 @@ export interface components {
          */
         UsualWords: {
             /** @description The purpose. */
-            kind: components["schemas"]["MailKind"] & unknown;
+            kind: components["schemas"]["MailKind"];
             /** @description The available placeholders, without braces. */
             placeholders: string[];
             /** @description The templates, one per language. */
@@ -12801,7 +13484,10 @@ export interface components {
              * @description The score given.
              */
             score?: number;
-            /** @description When it was recorded. */
+            /**
+             * Format: date-time
+             * @description When it was recorded.
+             */
             timestamp: string;
             /** @description The voter's pseudonym. */
             voter_id: string;
@@ -12952,7 +13638,7 @@ export interface components {
             /** @description Whether the ledger holds an online ballot that the caller cast for themselves, so that they have a receipt. */
             online: boolean;
             /** @description What becomes of the voter's paper ballot. Omitted if they have none, or if the election was cancelled. */
-            paper?: components["schemas"]["PaperStanding"] & unknown;
+            paper?: components["schemas"]["PaperStanding"];
             /**
              * Format: uint32
              * @description The number of ballots that the voter has yet to cast for other members.
@@ -12961,13 +13647,13 @@ export interface components {
             /** @description Whether another member holds the voter's proxy. */
             represented: boolean;
             /** @description Whether a ballot can be cast now, or else why not. */
-            status: components["schemas"]["VotingStatus"] & unknown;
+            status: components["schemas"]["VotingStatus"];
             /**
              * @description Who has cast the voter's ballot, online or on paper. Omitted if nobody has.
              *
              *     A voter who has two is told of the one that counts.
              */
-            voted?: components["schemas"]["VotedBy"] & unknown;
+            voted?: components["schemas"]["VotedBy"];
         };
         /**
          * VoterStruckOut
@@ -12992,14 +13678,16 @@ export interface components {
             added: number;
             /**
              * Format: uint64
-             * @description Number of voters who were already on the roll with the same name and weight.
+             * @description Number of voters who were already on the roll with the same details.
              */
             already: number;
             /**
              * Format: uint64
-             * @description Number of voters whose name or weight was corrected. Omitted if 0.
+             * @description Number of voters whose details were corrected. Omitted if 0.
              */
             corrected?: number;
+            /** @description The rows, columns and sheets of the list that were not used. Omitted if there are none. */
+            ignored?: components["schemas"]["Ignored"];
             /**
              * Format: uint64
              * @description Number of voters now on the roll.
@@ -13020,6 +13708,8 @@ export interface components {
             absent_labels: string[];
             /** @description The parts of a file that were not read, such as hidden rows. */
             findings: components["schemas"]["ListFinding"][];
+            /** @description The rows, columns and sheets of the list that were not used. Omitted if there are none. */
+            ignored?: components["schemas"]["Ignored"];
             /**
              * Format: uint64
              * @description Number of voters who were removed.
@@ -13123,11 +13813,147 @@ export interface components {
             userHandle?: string | null;
         };
         /**
+         * Webhook
+         * @description An endpoint to which the server posts events.
+         */
+        Webhook: {
+            /** @description The beginning of its URL, such as `https://club.example/…`. The rest may hold a secret, and is never shown. */
+            address: string;
+            /**
+             * Format: date-time
+             * @description When it was added.
+             */
+            created_at: string;
+            /** @description Its id. */
+            id: string;
+            /** @description The newest attempt at any of its deliveries. */
+            last_attempt?: components["schemas"]["WebhookAttempt"];
+            /** @description Whether it works. */
+            state: components["schemas"]["WebhookState"];
+            /**
+             * Format: uint64
+             * @description The number of deliveries that will still be tried.
+             */
+            waiting: number;
+        };
+        /**
+         * WebhookAttempt
+         * @description The outcome of one request to a receiver.
+         */
+        WebhookAttempt: {
+            /** @description Whether the receiver answered with a status from 200 to 299. */
+            delivered: boolean;
+            /** @description Why there was no response, in English. */
+            error?: string;
+            /**
+             * Format: date-time
+             * @description When it began.
+             */
+            sent_at: string;
+            /**
+             * Format: uint16
+             * @description The status of the receiver's response, if there was one.
+             */
+            status?: number;
+        };
+        /**
+         * WebhookData
+         * @description The ids in a webhook. A test has none.
+         */
+        WebhookData: {
+            /** @description The id of the election, the meeting or the vote. */
+            election?: string;
+            /** @description The id of the meeting. Present for a meeting and for its votes. */
+            meeting?: string;
+        };
+        /**
+         * WebhookDeliveries
+         * @description A page of an endpoint's deliveries.
+         */
+        WebhookDeliveries: {
+            /** @description The newest first. The last 1,000 are kept. */
+            deliveries: components["schemas"]["WebhookDelivery"][];
+            /** @description The `after` of the next page, if there is one. */
+            next?: string;
+        };
+        /**
+         * WebhookDelivery
+         * @description One event for one endpoint.
+         */
+        WebhookDelivery: {
+            /**
+             * Format: uint32
+             * @description The number of attempts so far.
+             */
+            attempts: number;
+            /** @description The header `webhook-id`, which is the same in every attempt. */
+            id: string;
+            /** @description The newest of them. */
+            last_attempt?: components["schemas"]["WebhookAttempt"];
+            /**
+             * Format: date-time
+             * @description When it is tried next. Absent while it waits for an earlier event of the same election or meeting.
+             */
+            next_attempt_at?: string;
+            /**
+             * Format: uint64
+             * @description Its number among the endpoint's deliveries, from 1.
+             */
+            number: number;
+            /** @description What is sent. */
+            payload: components["schemas"]["WebhookPayload"];
+            /** @description How far it has come. */
+            state: components["schemas"]["WebhookDeliveryState"];
+            /** @description The title of the election, the meeting or the vote. It is not sent. */
+            title?: string;
+        };
+        /**
+         * @description How far a delivery has come.
+         * @enum {string}
+         */
+        WebhookDeliveryState: "waiting" | "delivered" | "failed";
+        /**
+         * WebhookList
+         * @description All endpoints.
+         */
+        WebhookList: {
+            /** @description Whether the server has the setting `private_webhooks`. */
+            allows_private: boolean;
+            /** @description The oldest first. There are at most ten. */
+            webhooks: components["schemas"]["Webhook"][];
+        };
+        /**
+         * WebhookPayload
+         * @description The body of a webhook. It never says who voted, how many did, or how.
+         */
+        WebhookPayload: {
+            /** @description What it happened to. */
+            data: components["schemas"]["WebhookData"];
+            /**
+             * Format: date-time
+             * @description When it happened.
+             */
+            timestamp: string;
+            /**
+             * @description `election`, `meeting` or `vote`, a full stop, and `announced`, `opened`, `closed`, `result_held`, `result_published` or
+             *     `cancelled`. A test is `webhook.test`. Later versions may add types.
+             */
+            type: string;
+        };
+        /**
+         * @description Whether an endpoint works.
+         * @enum {string}
+         */
+        WebhookState: "active" | "failing" | "disabled";
+        /**
          * WelcomeFrame
          * @description The answer to `hello`.
          */
         WelcomeFrame: {
-            /** @description When the access token expires. */
+            /**
+             * Format: date-time
+             * @description When the access token expires.
+             */
             expires_at?: string;
             /** @description Name of this gateway. */
             gateway: string;
@@ -13149,7 +13975,10 @@ export interface components {
          * @description An option that was withdrawn after the election was published. The count ignores it.
          */
         WithdrawalModel: {
-            /** @description When the option was withdrawn. */
+            /**
+             * Format: date-time
+             * @description When the option was withdrawn.
+             */
             at: string;
             /**
              * Format: uint16
@@ -13171,11 +14000,17 @@ export interface components {
          * @description A request to withdraw an option.
          */
         WithdrawalRequest: {
-            /** @description When they agreed or declined. */
+            /**
+             * Format: date-time
+             * @description When they agreed or declined.
+             */
             answered_at?: string;
             /** @description The person who agreed or declined. */
             answered_by?: string;
-            /** @description When the request was made. */
+            /**
+             * Format: date-time
+             * @description When the request was made.
+             */
             asked_at: string;
             /** @description The person who made the request. */
             asked_by: string;
@@ -13582,7 +14417,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["IdentityProof"];
             };
@@ -14230,6 +15065,44 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getReturnAddress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["ShortLinkCode"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ReturnAddress"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     login: {
         parameters: {
             query?: never;
@@ -14481,7 +15354,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["PasskeyOptionsRequest"];
             };
@@ -14635,7 +15508,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["ProviderStart"];
             };
@@ -14673,7 +15546,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["Refresh"];
             };
@@ -14787,7 +15660,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["SignOut"];
             };
@@ -14971,16 +15844,23 @@ export interface operations {
     };
     listElections: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The `x-next` of the page before. */
+                after?: string;
+                /** @description The most elections on a page, up to 1,000. Without this and `after`, the response has them all. */
+                limit?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Success. */
+            /** @description The elections, the earliest first. */
             200: {
                 headers: {
+                    /** @description Pass this as `after` to get the next page. Omitted on the last page. */
+                    "X-NEXT"?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -15483,7 +16363,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["Close"];
             };
@@ -16048,18 +16928,12 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description Voters as a file of any kind, or as JSON. */
-        requestBody: {
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewVoters"];
                 "application/octet-stream": string;
-                "application/vnd.ms-excel": string;
-                "application/vnd.oasis.opendocument.spreadsheet": string;
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
-                "text/tab-separated-values": string;
             };
         };
         responses: {
@@ -16709,7 +17583,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["SendAgain"];
             };
@@ -16922,6 +17796,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
@@ -16964,6 +17839,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "application/pdf": string;
                 };
             };
@@ -17071,7 +17947,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewNomination"];
             };
@@ -17148,7 +18024,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["CloseNominations"];
             };
@@ -17512,6 +18388,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "image/jpeg": string;
                 };
             };
@@ -17859,7 +18736,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["PaperVoters"];
             };
@@ -17902,7 +18779,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewSettlement"];
             };
@@ -17945,7 +18822,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["PaperVoters"];
             };
@@ -18100,7 +18977,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewPractice"];
             };
@@ -18452,7 +19329,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewReplacement"];
             };
@@ -18588,7 +19465,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["RollSource"];
             };
@@ -18640,7 +19517,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["RollSource"];
             };
@@ -18736,14 +19613,12 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description The voters to remove. */
+        /** @description The voters to remove. A file may also be sent as `text/csv`, `text/plain`. */
         requestBody: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["VoterLabels"];
                 "application/octet-stream": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
             };
         };
         responses: {
@@ -19315,18 +20190,12 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description Voters as a file of any kind, or as JSON. */
-        requestBody: {
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewVoters"];
                 "application/octet-stream": string;
-                "application/vnd.ms-excel": string;
-                "application/vnd.oasis.opendocument.spreadsheet": string;
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
-                "text/tab-separated-values": string;
             };
         };
         responses: {
@@ -19379,18 +20248,12 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description Voters as a file of any kind, or as JSON. */
-        requestBody: {
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewVoters"];
                 "application/octet-stream": string;
-                "application/vnd.ms-excel": string;
-                "application/vnd.oasis.opendocument.spreadsheet": string;
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
-                "text/tab-separated-values": string;
             };
         };
         responses: {
@@ -19610,6 +20473,48 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["CardEvent"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    createShortLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                /** @description The voter's number or address on the roll. */
+                label: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewShortLink"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ShortLink"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -19858,6 +20763,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "application/pdf": string;
                     "image/jpeg": string;
                     "text/plain; charset=utf-8": string;
@@ -20247,7 +21153,7 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewMailTrial"];
             };
@@ -20280,7 +21186,12 @@ export interface operations {
     };
     listMeetings: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The `next` of the page before. */
+                after?: string;
+                /** @description The most meetings on a page, up to 1,000. Without this and `after`, the response has them all. */
+                limit?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -20573,7 +21484,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["AmendmentBallot"];
             };
@@ -20665,6 +21576,45 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["Meeting"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getAttendanceSheet: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves out all steps and their times, as in the list of members. Default: `true`. */
+                times?: boolean;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The attendance sheet. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv; charset=utf-8": string;
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -20884,7 +21834,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["DoorRequest"];
             };
@@ -20927,7 +21877,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["DoorRequest"];
             };
@@ -21326,6 +22276,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
                 };
             };
@@ -21368,6 +22319,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "application/pdf": string;
                 };
             };
@@ -22087,7 +23039,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["ForAgainst"];
             };
@@ -22168,7 +23120,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["OpenVote"];
             };
@@ -22329,7 +23281,10 @@ export interface operations {
             query?: {
                 /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
-                /** @description The headings of the columns that make groups. Default: those of the current list. One empty value means none. */
+                /**
+                 * @description The headings of the columns that make groups. Default: those of the current list, or all that `members` name. One
+                 *     empty value means none.
+                 */
                 group_by?: string[];
             };
             header?: {
@@ -22343,18 +23298,12 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        /** @description Voters as a file of any kind, or as JSON. */
-        requestBody: {
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewVoters"];
                 "application/octet-stream": string;
-                "application/vnd.ms-excel": string;
-                "application/vnd.oasis.opendocument.spreadsheet": string;
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
-                "text/tab-separated-values": string;
             };
         };
         responses: {
@@ -22508,7 +23457,10 @@ export interface operations {
             query?: {
                 /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
-                /** @description The headings of the columns that make groups. Default: those of the current list. One empty value means none. */
+                /**
+                 * @description The headings of the columns that make groups. Default: those of the current list, or all that `members` name. One
+                 *     empty value means none.
+                 */
                 group_by?: string[];
             };
             header?: {
@@ -22518,18 +23470,12 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        /** @description Voters as a file of any kind, or as JSON. */
-        requestBody: {
+        /** @description Voters as a file of any kind, or as JSON. A file may also be sent as `application/vnd.ms-excel`, `application/vnd.oasis.opendocument.spreadsheet`, `application/vnd.openxmlformats-officedocument.spreadsheetml.sheet`, `text/csv`, `text/plain`, `text/tab-separated-values`. */
+        requestBody?: {
             content: {
                 "application/json; charset=utf-8": components["schemas"]["NewVoters"];
                 "application/octet-stream": string;
-                "application/vnd.ms-excel": string;
-                "application/vnd.oasis.opendocument.spreadsheet": string;
-                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 "application/vnd.voting.list+json": components["schemas"]["ListUpload"];
-                "text/csv": string;
-                "text/plain": string;
-                "text/tab-separated-values": string;
             };
         };
         responses: {
@@ -23375,6 +24321,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    "application/octet-stream": string;
                     "image/jpeg": string;
                 };
             };
@@ -24015,16 +24962,23 @@ export interface operations {
     };
     listVotedElections: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The `x-next` of the page before. */
+                after?: string;
+                /** @description The most elections on a page, up to 1,000. Without this and `after`, the response has them all. */
+                limit?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Success. */
+            /** @description The elections, the earliest first. */
             200: {
                 headers: {
+                    /** @description Pass this as `after` to get the next page. Omitted on the last page. */
+                    "X-NEXT"?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -24091,6 +25045,272 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["PendingBallot"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listWebhooks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["WebhookList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    addWebhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewWebhook"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["AddedWebhook"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    removeWebhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Removed. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listWebhookDeliveries: {
+        parameters: {
+            query?: {
+                after?: string;
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["WebhookDeliveries"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    retryWebhookDelivery: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["WebhookDelivery"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    replaceWebhookSecret: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["AddedWebhook"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    testWebhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["WebhookDelivery"];
                 };
             };
             400: components["responses"]["BadRequest"];
