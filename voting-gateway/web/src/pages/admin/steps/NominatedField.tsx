@@ -1,7 +1,8 @@
-import { type ReactNode, useContext, useState } from 'react';
+import { type ReactNode, useContext, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { isForPeople, isWritten } from '../draft';
 import { CheckField } from '../fields';
+import type { QuestionDraft } from '../model';
 import { useAsKind } from '../useAsKind';
 import { InMeeting, type QuestionFieldsProps } from './questionFields';
 
@@ -15,14 +16,18 @@ export function NominatedField({ question, onChange }: QuestionFieldsProps): Rea
   const isPossible = useContext(InMeeting) ? isForPeople(question) : isMotion || isForPeople(question);
   // Once shown, it stays, so that the fields below do not jump at the first key.
   const [isOffered] = useState(isNominated || (text === '' && !options.some(isWritten)));
+  // Ticking empties a motion, so unticking brings back what was entered.
+  const setAside = useRef<Partial<QuestionDraft>>({});
   if (!isPossible || !(isOffered || isNominated)) return null;
   const subject = isMotion ? 'motions' : 'candidates';
   const change = (isOn: boolean): void => {
     const answers = isMotion ? asKind(question, 'formalMotion').answers : question.answers;
+    if (isOn && isMotion) setAside.current = { text, attachments: question.attachments };
     onChange({
       isNominated: isOn,
       answers,
       ...(isOn && (isMotion ? { text: '', attachments: [] } : { options: options.filter(isWritten) })),
+      ...(!isOn && isMotion ? setAside.current : {}),
     });
   };
   return (
