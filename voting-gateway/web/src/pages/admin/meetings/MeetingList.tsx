@@ -2,12 +2,14 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { problemFrom } from 'voting-sdk/api/problem';
 import type { Schemas } from 'voting-sdk/api/types';
 import { electionQuery } from '../../../services/elections';
 import { useAccount } from '../../../session';
 import { ButtonLink } from '../../../ui/Button';
 import { Loaded } from '../../../ui/Loaded';
 import { Page } from '../../../ui/Page';
+import { ProblemNotice } from '../../../ui/problems';
 import { Skeleton } from '../../../ui/Skeleton';
 import { TimeText } from '../../../ui/TimeText';
 import { Listing } from '../Listing';
@@ -38,6 +40,11 @@ function OwnMeetings({ all }: { all: Schemas['Meeting'][] }): ReactNode {
   const details = useQueries({ queries: isAdmin ? [] : all.map(({ id }) => electionQuery(id)) });
   const own = all.filter((_, place) => isAdmin || details[place]?.data?.managed);
   if (own.length === 0 && details.some(({ isPending }) => isPending)) return <Skeleton />;
+  // A refusal means that the meeting is somebody else's. After any other failure, "No meetings yet" might be untrue.
+  const failed = details.filter(({ data, error }) => !data && error && ![403, 404].includes(problemFrom(error).status));
+  if (own.length === 0 && failed[0]) {
+    return <ProblemNotice error={failed[0].error} onRetry={() => void Promise.all(failed.map(({ refetch }) => refetch()))} />;
+  }
   return (
     <Listing
       kind="meetings"
