@@ -58,6 +58,12 @@ impl Help {
         if let Deed::Mailed { delivery, .. } = &self.deed { Some(delivery) } else { None }
     }
 
+    /// Whether this entry makes the `new` one about a short link needless. One that a wrong clock has dated far ahead must not
+    /// keep all links until then off the record.
+    fn stands_for(&self, new: &Self) -> bool {
+        self.deed == new.deed && new.at.since(self.at).max(self.at.since(new.at)) < SHORT_LINK_PERIOD
+    }
+
     fn is_like(&self, other: &Self) -> bool {
         std::mem::discriminant(&self.deed) == std::mem::discriminant(&other.deed) && self.by.is_some() == other.by.is_some()
     }
@@ -130,7 +136,7 @@ impl Mail {
         let deed = Deed::ShortLinkMade { account: account.to_owned() };
         let (help, is_new) = (Help { at: self.clock.now(), by: Some(by.to_owned()), deed }, AtomicBool::new(false));
         self.change_history(election, label, &|history| {
-            let is_known = history.iter().any(|earlier| earlier.deed == help.deed && help.at.since(earlier.at) < SHORT_LINK_PERIOD);
+            let is_known = history.iter().any(|earlier| earlier.stands_for(&help));
             is_new.store(!is_known, Ordering::Relaxed);
             if is_known { Ok(()) } else { append(history, &help) }
         })
@@ -217,6 +223,17 @@ mod tests {
             append(&mut history, &mailed(None)).unwrap();
         }
         assert_eq!((history.len(), &history[0]), (MAX_OF_A_KIND + 1, &shown));
+    }
+
+    #[test]
+    fn an_entry_stands_only_for_its_accounts_short_links_within_the_hour() {
+        let made = |account: &str, minutes: u64| Help {
+            at: Timestamp::default().saturating_add(Duration::from_mins(minutes)),
+            by: None,
+            deed: Deed::ShortLinkMade { account: account.to_owned() },
+        };
+        let later = [made("a", 159), made("a", 99), made("a", 160), made("b", 100), made("a", 0)];
+        assert_eq!(later.map(|new| made("a", 100).stands_for(&new)), [true, true, false, false, false]);
     }
 
     #[test]
