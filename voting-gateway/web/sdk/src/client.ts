@@ -55,7 +55,7 @@ export class Client {
     return this;
   }
 
-  /** Signs in with a voting link. Requests go to this client's gateway, whichever host the link names. */
+  /** Signs in with a voting link or a short link. Requests go to this client's gateway, whichever host the link names. */
   async withLink(link: string): Promise<Voter> {
     const { booth, signedIn, id } = await this.signIn(link);
     return new Voter(booth, async () => {

@@ -1,4 +1,5 @@
 import { useTranslations } from 'use-intl';
+import { WayBack } from '../pages/shortLink';
 import { session, useSession } from '../session';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
@@ -12,7 +13,9 @@ export function ReLogin() {
   if (account?.election_id) {
     return (
       <Dialog open title={t('linkEndedTitle')}>
-        <p>{t('linkEndedLead')}</p>
+        <WayBack>
+          <p>{t('linkEndedLead')}</p>
+        </WayBack>
         <div>
           <Button variant="primary" onClick={session.abandon}>
             {t('linkEndedLeave')}

@@ -21,6 +21,7 @@ import { Start } from './elections/Start';
 import { Erased } from './erasure';
 import { SealingCard } from './sealed';
 import { pollInterval } from './sealed/sealing';
+import { WayBack } from './shortLink';
 import { useTranslated } from './elections/useTranslated';
 import { OptionWords } from './vote/OptionWords';
 
@@ -44,6 +45,7 @@ function About({ election: original }: { election: ElectionModel }) {
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <MissingBallots election={election} />
       <Start election={election} path={path} />
+      {election.standing?.status !== 'can-vote' && <WayBack />}
       <Remarks of={election} />
       {election.proxies && <Extra part="proxies" election={election} />}
       <Restores election={election} />

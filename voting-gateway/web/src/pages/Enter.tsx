@@ -3,7 +3,7 @@ import { lazy, Suspense, useEffect, useRef, useState, type FormEvent } from 'rea
 import { useTranslations } from 'use-intl';
 import { Link, useLocation, useParams, useSearch } from 'wouter';
 import { problemFrom, type Problem } from 'voting-sdk/api/problem';
-import { isKey } from 'voting-sdk/ballot/input';
+import { isKey, isShort } from 'voting-sdk/ballot/input';
 import { enterWith } from 'voting-sdk/vote/enter';
 import { withTexts } from '../i18n/sections';
 import { wallet } from '../services/wallet';
@@ -18,6 +18,7 @@ import { GoneElection } from './elections/Restores';
 
 const ResendLink = lazy(() => withTexts('access', () => import('./access/ResendLink')));
 const DeadLink = lazy(() => withTexts('mistakes', () => import('./mistakes/DeadLink')));
+const Refused = lazy(() => withTexts('mistakes', () => import('./shortLink/Refused')));
 const LostCode = lazy(() => withTexts('access', () => import('./access/LostCode')));
 
 /** Whether the code caused the problem. The error is then shown beside the field. */
@@ -81,6 +82,9 @@ function Entrance({ fromLink }: { fromLink: string }) {
   }, [fromLink, id]);
 
   if (busy && fromLink !== '' && problem === null) return <Skeleton />;
+  if (problem && isShort(fromLink)) {
+    return <Refused code={fromLink} problem={problem} onRetry={isCodeError(problem) ? undefined : () => void enter(id, fromLink)} />;
+  }
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!busy) enterTyped();

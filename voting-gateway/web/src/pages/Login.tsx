@@ -10,6 +10,7 @@ import { useAccount } from '../session';
 import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
 import { Skeleton } from '../ui/Skeleton';
+import { WayBack } from './shortLink';
 import { Contact } from './signIn/Contact';
 import { LoginForm } from './signIn/LoginForm';
 import { Onward } from './signIn/Onward';
@@ -52,6 +53,7 @@ function Ways({ back }: { back: string }) {
   const [filled, setFilled] = useState<DemoAccount | null>(null);
   return (
     <Page title={t('signIn.title')} lead={t('login.lead')}>
+      <WayBack />
       {/* The providers come first, and would shift everything else. */}
       {isFetched ? (
         <div className="login">

@@ -22,6 +22,7 @@ import { NoStorage } from './elections/Access';
 import { Extra, Remarks } from './elections/Extras';
 import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
+import { WayBack } from './shortLink';
 
 /** The confirmation page, with the voter's receipt. */
 export default function Receipt() {
@@ -68,6 +69,7 @@ export default function Receipt() {
         {election?.cancel_reason && <p>{about('cancelReason', { reason: election.cancel_reason })}</p>}
         <Remarks of={{ id, replaced_by: election?.replaced_by }} />
         {receipt.data && <Stub receipt={receipt.data} election={election} />}
+        <WayBack />
       </Page>
     );
   }
@@ -97,6 +99,7 @@ export default function Receipt() {
             <Stub receipt={found} election={election} />
             {election && <Remarks of={election} isLater />}
             <MissingBallots election={election} showsReplaced />
+            <WayBack isMain={!standing?.proxies_left} />
             <p className="no-print">
               <Link href="/app/elections">{t('toElections')}</Link>
             </p>
@@ -112,6 +115,7 @@ export default function Receipt() {
               </Notice>
             )}
             {toResult}
+            <WayBack />
           </Page>
         )
       }

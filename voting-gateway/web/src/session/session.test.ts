@@ -123,6 +123,21 @@ describe('session', () => {
     expect(voter.current()).toMatchObject({ status: 'expired', account: { id: 'voter' } });
   });
 
+  it('outlasts a short link, and remembers its token when that has ended too', async () => {
+    const gateway = new Gateway();
+    const { enter } = gateway;
+    gateway.enter = async (link) => ({ ...(await enter(link)), access_token: 'visit.1' });
+    const tab = browser(gateway).tab();
+    await tab.enter({ code: 'good' });
+    gateway.code = 'visit.1';
+    expect(await tab.refresh('spent')).toBe('visit.1');
+    gateway.code = 'another';
+    expect(await tab.refresh('visit.1')).toBeNull();
+    expect([tab.linkCode(), tab.refusedCode]).toEqual([undefined, 'visit.1']);
+    await tab.login('alice@example.com', 'alicepass');
+    expect(tab.refusedCode).toBeUndefined();
+  });
+
   it('gives the answer to a link that was entered with ahead once, also if it is a refusal', async () => {
     const gateway = new Gateway();
     const tab = browser(gateway).tab();

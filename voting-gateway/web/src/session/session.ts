@@ -34,6 +34,9 @@ export interface VotingLink {
   code: string;
 }
 
+/** Whether this is the token of a short link's session. */
+export const isVisit = (code: string | undefined): code is `visit.${string}` => code?.startsWith('visit.') === true;
+
 /** The session's I/O. */
 export interface SessionSeams {
   api: AuthApi;
@@ -59,6 +62,8 @@ interface Access {
 }
 
 export class SessionService {
+  /** The link's code with which this tab could not stay signed in. A short link's still leads back to its application. */
+  refusedCode: string | undefined;
   private state: SessionState = { status: 'starting' };
   private access: Access | null = null;
   private refreshing: Promise<string | null> | null = null;
@@ -123,7 +128,8 @@ export class SessionService {
     this.ahead = null;
     if (ahead?.code === link.code) return ahead.account;
     const session = await this.seams.api.enter(link);
-    this.seams.link.set({ code: link.code, electionId: session.user.election_id });
+    // A short link expires within minutes, so the tab keeps its token instead.
+    this.seams.link.set({ code: isVisit(session.access_token) ? session.access_token : link.code, electionId: session.user.election_id });
     this.adopt(session);
     return session.user;
   }
@@ -190,6 +196,7 @@ export class SessionService {
       return session.access_token;
     } catch (error) {
       if (problemFrom(error).status !== 401) throw error;
+      this.refusedCode = this.linkCode();
       if (this.state.status === 'starting') this.end({ status: 'anonymous' });
       else this.expire();
       return null;
@@ -201,6 +208,7 @@ export class SessionService {
   }
 
   private adopt(session: Session): void {
+    this.refusedCode = undefined;
     this.access = { token: session.access_token, until: Date.parse(session.expires_at) };
     if (!this.seams.link.get()) this.seams.hint.set(true);
     // Name and roles may have changed since.

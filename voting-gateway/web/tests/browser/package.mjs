@@ -5,19 +5,22 @@ import { pathToFileURL } from 'node:url';
 import { WEB } from './harness.mjs';
 import { temporaryFolder } from './leftovers.mjs';
 
-let loading;
+let building;
 
-/** Imports the package. Each worker builds it once. */
-export function loadPackage() {
-  loading ??= buildAndImport();
-  return loading;
+/** Returns the folder with the package's `index.js`. Each worker builds it once. */
+export function packageFolder() {
+  building ??= buildPackage();
+  return building;
 }
 
-async function buildAndImport() {
+/** Imports the package. */
+export const loadPackage = async () => import(pathToFileURL(join(await packageFolder(), 'index.js')));
+
+async function buildPackage() {
   const { build } = await import('vite');
   const lib = { entry: join(WEB, 'sdk/src/index.ts'), formats: ['es'], fileName: 'index' };
   const outDir = temporaryFolder('package');
   await build({ root: WEB, configFile: false, logLevel: 'error', publicDir: false, build: { lib, outDir, minify: false } });
   writeFileSync(join(outDir, 'package.json'), JSON.stringify({ type: 'module' }));
-  return import(pathToFileURL(join(outDir, 'index.js')));
+  return outDir;
 }

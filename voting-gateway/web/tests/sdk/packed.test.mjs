@@ -207,6 +207,13 @@ describe('a voter', () => {
     assert.deepEqual(await writesOf(links[1], (url) => url.split('?')[0]), ['ballot', 'key', 'ballot']);
   });
 
+  it('comes by a short link, and is refused a second secret ballot', async () => {
+    const { id } = await election({ secrecy: 'secret' });
+    const voter = await voterAt((await office.api('POST', `/elections/${id}/voters/ann@example.org/short-link`, {})).link);
+    await voter.cast(ada());
+    await assert.rejects(voter.cast([sdk.Choice.one('Bob')]), { code: 'already_voted' });
+  });
+
   it('votes again, also after voting on another device', async () => {
     const { id, links } = await election({ ...OPEN, revote: 'last-counts' });
     const [here, there] = [await voterAt(links[0]), await voterAt(links[0])];

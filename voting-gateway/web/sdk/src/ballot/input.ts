@@ -10,5 +10,8 @@ export const normalizeInput = (code: string): string =>
     .replaceAll('O', '0')
     .replace(/[IL]/g, '1');
 
-/** Whether a link has a key in it, and not an access code. */
-export const isKey = (code: string): boolean => normalizeInput(code).length > CODE_MAX;
+/** Whether this is the secret of a short link, which an application has asked for. */
+export const isShort = (code: string): boolean => code.startsWith('short.');
+
+/** Whether a link has a key in it, and not a code that is for the gateway. */
+export const isKey = (code: string): boolean => !isShort(code) && normalizeInput(code).length > CODE_MAX;

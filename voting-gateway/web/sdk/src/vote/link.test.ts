@@ -24,3 +24,10 @@ it('a link survives mail programs', () => {
   expect(parseLink(`https://example.org/vote/${electionId}/nominations#${secret}.`)).toEqual({ electionId, secret });
   expect([parseLink(`/vote/${electionId}.`), parseLink(`/vote/${electionId}#.`), parseLink(secret)]).toEqual([null, null, null]);
 });
+
+it('does not take the long secret of a short link for a key', () => {
+  const electionId = '7a'.repeat(16);
+  const secret = `short._${'x'.repeat(200)}-.${electionId}`;
+  expect(parseLink(`https://example.org/vote/${electionId}#${secret}`)).toEqual({ electionId, secret });
+  expect(codeOfLink(`#${secret}`)).toBe(secret);
+});

@@ -11,6 +11,7 @@ import { Skeleton } from '../../ui/Skeleton';
 import { CodeForm } from '../meeting/phone/CodeForm';
 import { listPath } from '../nominations/addresses';
 import { useHasNominations } from '../nominations/useHasNominations';
+import { WayBack } from '../shortLink';
 
 interface EntranceProps {
   /** Loads the page's election again. */
@@ -38,6 +39,7 @@ export default function Entrance({ onEntered, children }: EntranceProps) {
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
       {children}
+      <WayBack />
       <CodeForm onSecret={enter} action={t('submit')} />
       <p>
         <Link href={`/vote/${id}`}>{t('lost')}</Link>

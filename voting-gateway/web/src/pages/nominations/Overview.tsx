@@ -9,6 +9,7 @@ import { formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Page } from '../../ui/Page';
 import { inFull } from '../meeting/notice/parts';
+import { WayBack } from '../shortLink';
 import { ballotPath, editPath, proposePath } from './addresses';
 import { CallRules, useStageText } from './CallWords';
 import { Card, EndButton } from './Card';
@@ -46,6 +47,7 @@ export function Overview({ list }: { list: NominationList }): ReactNode {
         <CallRules list={list} />
         <p>{t('privacy')}</p>
       </Details>
+      <WayBack />
     </Page>
   );
 }

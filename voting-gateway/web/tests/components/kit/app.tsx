@@ -33,6 +33,7 @@ function unmount(): void {
 export function signOut(): void {
   unmount();
   flushSync(session.abandon);
+  session.refusedCode = undefined;
   sessionStorage.clear();
 }
 

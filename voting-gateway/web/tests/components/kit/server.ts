@@ -15,7 +15,8 @@ declare module 'vitest' {
 
 export default async function startGateway(project: TestProject): Promise<() => Promise<void>> {
   const program = process.env.VOTING_BIN ?? join(project.config.root, '../../target/debug/voting');
-  const child = spawn(program, ['dev', '--ephemeral', '--port', '0', '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const options = ['--ephemeral', '--port', '0', '--return-url', 'https://club.example/members', '--output', 'json'];
+  const child = spawn(program, ['dev', ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
   process.once('exit', () => child.kill('SIGKILL'));
   const ended = once(child, 'exit');
   const url = await new Promise<string>((resolve, reject) => {

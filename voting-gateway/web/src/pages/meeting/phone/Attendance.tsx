@@ -42,7 +42,7 @@ export function Attendance({ seat, standing: { present, representative }, code }
         </Button>
       </div>
       <Refusal error={step.error} />
-      {/* The door knows only access codes. Whoever has a key in their link gives their name. */}
+      {/* The door knows only access codes. Whoever came with a key or a short link gives their name. */}
       {code !== undefined && !isKey(code) && !present && (
         <Fold title={t('door')}>
           <DoorCode code={code} onTick={refresh} />

@@ -9,6 +9,7 @@ import { Skeleton } from '../../../ui/Skeleton';
 import { Erased } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
 import { Calls } from '../../nominations/Calls';
+import { WayBack } from '../../shortLink';
 import { hasMinutes, type Meeting } from '../api';
 import { MeetingNotice } from '../notice/MeetingNotice';
 import { CodeForm } from './CodeForm';
@@ -39,6 +40,7 @@ export default function Phone() {
             </p>
           )}
           <Erased election={meeting} />
+          <WayBack />
         </>
       )}
     </MeetingPage>

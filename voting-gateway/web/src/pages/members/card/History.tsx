@@ -8,7 +8,7 @@ import type { CardEvent, CardVoter } from '../service';
 
 /** Older events are folded. */
 const MAX_SHOWN = 4;
-const HANDED_OUT: readonly CardEvent['kind'][] = ['code-shown', 'letter-printed', 'link-replaced'];
+const HANDED_OUT: readonly CardEvent['kind'][] = ['code-shown', 'letter-printed', 'link-replaced', 'short-link-made'];
 
 /** What was sent to a voter and what became of it, and who has seen their code. */
 export function History({ voter: { history, audit_id: auditId, is_letter_out: isLetterOut } }: { voter: CardVoter }): ReactElement {
