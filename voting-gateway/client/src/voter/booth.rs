@@ -167,6 +167,10 @@ impl Booth {
         if stored.refused.as_ref().is_some_and(|refusal| is_earlier_seal || NEEDS_NEW_BALLOT.contains(&refusal.code.as_str())) {
             return self.plan_new(wanted, sequence);
         }
+        // The member's own ballot has overruled their proxy's, whose receipt must not pass for a vote. The gateway will say so.
+        if stored.receipt.is_some() && self.voter.proxy > 0 && matches!(&self.seat, Seat::Entitled(seat) if seat.in_person) {
+            return self.plan_new(wanted, sequence);
+        }
         let first_counts = self.election.revote == RevoteRule::FirstCounts;
         let stands = match &wanted {
             Some(_) if is_earlier_seal => stored.in_doubt() || first_counts,

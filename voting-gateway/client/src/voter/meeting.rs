@@ -79,25 +79,33 @@ impl Voter {
     /// Lists the ballots that this member may cast, in an open vote or in an election with proxies.
     pub async fn ballots(&self) -> Result<Vec<OpenBallot>> {
         let (standing, id) = (self.standing_full().await?, self.election.to_string());
-        let open = |ballot: &StandingBallot| OpenBallot {
+        Ok(ballots_in(&standing, &id).map(|ballot| self.to_open_ballot(ballot)).collect())
+    }
+
+    fn to_open_ballot(&self, ballot: &StandingBallot) -> OpenBallot {
+        OpenBallot {
             voter: self.by_proxy(ballot.proxy),
             for_member: ballot.for_member.clone(),
             distinction: ballot.distinction.clone(),
             is_due: ballot.is_due(),
-        };
-        Ok(ballots_in(&standing, &id).map(open).collect())
+        }
     }
 
     /// Like [`Self::ballots`], without those that were cast elsewhere. Those that this wallet has signed stay, because it may
-    /// still lack their receipts.
+    /// still lack their receipts, unless the member has since voted in person.
     pub async fn ballots_to_cast(&self) -> Result<Vec<OpenBallot>> {
-        let all = self.ballots().await?;
+        let (standing, id) = (self.standing_full().await?, self.election.to_string());
+        let all: Vec<&StandingBallot> = ballots_in(&standing, &id).collect();
         if all.is_empty() {
             let title = self.election().await?.election.full.title;
             return Err(VoteError::NotEntitled { election: self.election, title }.into());
         }
         let mut left = Vec::new();
-        for ballot in all {
+        for listed in all {
+            if listed.proxy > 0 && listed.in_person {
+                continue;
+            }
+            let ballot = self.to_open_ballot(listed);
             if ballot.is_due || ballot.voter.wallet.ballots()?.iter().any(|stored| stored.refused.is_none()) {
                 left.push(ballot);
             }

@@ -118,6 +118,8 @@ async fn a_member_overrules_their_proxy_and_both_are_told() {
     assert_eq!(said(&for_ben, "Against").await, "another counts");
     assert_eq!(said(&ben, "Against").await, "replaced");
     assert_eq!(said(&for_ben, "For").await, "cast elsewhere");
+    assert_eq!(ann.cast_for_all([Choice::one("For")]).await.unwrap().len(), 1);
+    assert!(for_ben.cast([Choice::one("For")]).await.is_err(), "the proxy's receipt no longer counts");
 
     vote.close_full().await.unwrap();
     meeting.close_full().await.unwrap();
