@@ -232,6 +232,12 @@ fn a_key_that_released_programs_passed_over_is_only_warned_of() {
 }
 
 #[test]
+fn an_option_may_be_a_list_as_in_released_programs() {
+    let with = |option: &str| described(&r#"{"title": "A", "contests": [{"options": [OPTION, "Bob"]}]}"#.replace("OPTION", option));
+    assert_eq!(with(r#"["Ada", "Rowing"]"#), with(r#"{"name": "Ada", "description": "Rowing"}"#));
+}
+
+#[test]
 fn size_and_depth_are_limited() {
     let refused = |bytes: &[u8]| DraftFile::parse(Path::new("board"), bytes).unwrap_err();
     assert!(matches!(refused(&b" ".repeat(MAX_BYTES + 1)).fault(), Fault::TooLarge { .. }));

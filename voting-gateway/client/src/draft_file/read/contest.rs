@@ -61,7 +61,7 @@ impl Reader<'_> {
     ) -> Result<(Vec<OptionModel>, Vec<PresentationModel>), Mistake> {
         let (count, mut options, mut presentations) = (items.len(), Vec::new(), Vec::new());
         for (option, item) in (0..=u16::MAX).zip(items) {
-            let mut table = Table::named(item)?;
+            let mut table = Table::named(if self.is_json { with_keys(item) } else { item })?;
             for (key, list) in [("photo_file", &mut files.photos), ("statement_file", &mut files.statements)] {
                 if let Some(item) = table.item(key) {
                     list.push((option, self.file(item)?));
@@ -83,6 +83,12 @@ impl Reader<'_> {
         self.reading.named.push((file.clone(), path));
         Ok(file)
     }
+}
+
+/// Spells out an option that is written as `["Ada", "Rowing"]`, which released programs took in JSON.
+fn with_keys((value, path): Item) -> Item {
+    let listed = if value.is_array() { serde_json::from_value::<OptionModel>(value.clone()).ok() } else { None };
+    (listed.map_or(value, |option| json!(option)), path)
 }
 
 fn hash(table: &mut Table, key: &'static str) -> Result<Option<String>, Mistake> {
