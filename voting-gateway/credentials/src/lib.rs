@@ -24,6 +24,6 @@ use voting_gateway_office::{mail, organisation};
 pub use error::{CredentialError, ListError};
 pub use folder::{CredentialFolder, PUBLIC_FILE, PublicList, VOTERS_FILE};
 pub use links::{links_csv, roll_csv};
-pub use list::{notes_on_voters, numbered_voters, read_voters};
+pub use list::{ignored_in_list, notes_on_voters, numbered_voters, read_voters};
 pub use mailing::{Mailing, MailingEvent, Message, Outcome, Unreached};
 pub use roll::RollCheck;

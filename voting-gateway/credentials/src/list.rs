@@ -1,6 +1,6 @@
 //! Reading and writing the lists of those who get a key.
 
-use voting_api::ListFinding;
+use voting_api::{Ignored, ListFinding};
 
 use super::error::ListError;
 use crate::mail::Recipient;
@@ -45,6 +45,12 @@ pub fn notes_on_voters(bytes: &[u8]) -> Vec<String> {
     list.iter().flat_map(|list| list.findings()).filter(matters).map(|finding| finding.message).collect()
 }
 
+/// Names the rows, columns and sheets of a membership list that are not read, if there are any.
+#[must_use]
+pub fn ignored_in_list(bytes: &[u8]) -> Option<Ignored> {
+    roll::parse(bytes, &roll::ParseOptions::default()).ok().filter(|_| labels_of(bytes).is_none())?.ignored()
+}
+
 /// The text of a file that has only labels.
 fn labels_of(bytes: &[u8]) -> Option<&str> {
     std::str::from_utf8(bytes).ok().filter(|text| !text.contains('@'))
@@ -67,6 +73,13 @@ pub(super) fn list_of(voters: &[Recipient]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_column_that_is_not_read_is_named() {
+        let ignored = ignored_in_list(b"email,name,Boat\nann@example.org,Ann Lee,Swift\n").unwrap();
+        assert_eq!(ignored.columns.iter().map(|column| column.name.as_str()).collect::<Vec<_>>(), ["Boat"]);
+        assert_eq!(ignored_in_list(b"17\n18\n"), None);
+    }
 
     #[test]
     fn what_is_kept_of_voters_is_read_again() {

@@ -9,7 +9,8 @@ use super::read_file;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
-use crate::output::{fields, pluralize};
+use crate::lists::describe_ignored;
+use crate::output::{Output, fields, pluralize};
 use crate::server::invalid_config;
 
 /// Maximum number of invalid lines to print.
@@ -44,7 +45,9 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         (Some(path), _) => {
             let list = read_file(path)?;
             credentials::notes_on_voters(&list).into_iter().for_each(|note| context.out.warn(note));
-            credentials::read_voters(&list).map_err(|error| list_error(path, &error))?
+            let voters = credentials::read_voters(&list).map_err(|error| list_error(path, &error))?;
+            print_ignored(&list, &context.out);
+            voters
         }
         (None, count) => credentials::numbered_voters(count.unwrap_or_default()),
     };
@@ -59,6 +62,13 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         let rows = fields(&[("made", pluralize(made, "key", "keys")), ("list", path.display().to_string())]);
         format!("{rows}{next}\nDo not publish the list: it tells whose each ballot is.\n")
     })
+}
+
+/// Prints the parts of a list that are not read to standard error, even with `--quiet`.
+pub(super) fn print_ignored(list: &[u8], out: &Output) {
+    if let Some(ignored) = credentials::ignored_in_list(list) {
+        out.instruct(describe_ignored(Some(&ignored)).trim());
+    }
 }
 
 /// Adds advice to an error in the list at `path`.

@@ -10,7 +10,7 @@ use voting_gateway::credentials::{
 };
 use voting_gateway::mail::{CustomTemplate, MailAccountSettings, Post, Recipient};
 
-use super::credentials::list_error;
+use super::credentials::{list_error, print_ignored};
 use super::election_flag::ElectionFlag;
 use super::read_file;
 use crate::consent::Consent;
@@ -94,7 +94,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let post = Post::by_account(&mail, &account, public_url.clone()).map_err(|error| invalid_config(format!("mail: {error}")))?;
     let (election, dir) = args.flag.election_and_path(&args.election, args.folder.as_deref());
     let folder = CredentialFolder::open(&dir)?;
-    let recipients = read_recipients(&args, &dir, &folder)?;
+    let recipients = read_recipients(&args, &dir, &folder, &context.out)?;
     let message = Message { is_reminder: args.reminder, text: args.text.as_deref().map(read_words).transpose()? };
 
     // Check the election at the server that the links point to.
@@ -184,13 +184,19 @@ fn without_address(to: &Recipient, args: &SendArgs, folder: &CredentialFolder) -
     Unreached::new(to, format!("has no mail address: {instead}"))
 }
 
-fn read_recipients(args: &SendArgs, dir: &Path, folder: &CredentialFolder) -> Result<Vec<Recipient>> {
+fn read_recipients(args: &SendArgs, dir: &Path, folder: &CredentialFolder, out: &Output) -> Result<Vec<Recipient>> {
     let path = args.to.clone().unwrap_or_else(|| dir.join(VOTERS_FILE));
     if args.to.is_none() && !path.exists() {
         let what = format!("{} has no {VOTERS_FILE}, because these keys were made without mail addresses", dir.display());
         return Err(CliError::usage(what, "give a list with the columns `label` and `email`: --to LIST"));
     }
-    folder.recipients(&read_file(&path)?).map_err(|error| list_error(&path, &error))
+    let list = read_file(&path)?;
+    let recipients = folder.recipients(&list).map_err(|error| list_error(&path, &error))?;
+    // The folder's own list also names the key files, which is nothing to report.
+    if args.to.is_some() {
+        print_ignored(&list, out);
+    }
+    Ok(recipients)
 }
 
 fn read_words(path: &Path) -> Result<CustomTemplate> {
