@@ -350,6 +350,8 @@ fn completions_and_manual_pages_are_made() {
     for shell in ["bash", "zsh", "fish"] {
         assert!(person.run(&["completions", shell]).exits(0).stdout.contains("voting"));
     }
+    let offered = person.run(&["completions", "bash"]).exits(0).stdout.replace("__subcmd", "");
+    assert!(offered.contains("voting__voters__add") && !offered.contains("voting__voters__import"));
     person.run(&["man"]).exits(0).says(".TH voting").says(".SS \"For organisers\"");
     let dir = person.path("man").display().to_string();
     person.run(&["man", "--dir", &dir]).exits(0);

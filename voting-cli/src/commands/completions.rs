@@ -1,5 +1,6 @@
 //! `voting completions`: generates shell completions.
 
+use clap::Command;
 use clap_complete::{Shell, generate};
 
 use crate::context::Context;
@@ -17,8 +18,22 @@ pub(crate) struct Args {
     shell: Shell,
 }
 
-pub(crate) fn run(args: Args, mut cli: clap::Command, context: &Context) -> Result<()> {
+pub(crate) fn run(args: Args, cli: Command, context: &Context) -> Result<()> {
+    let mut cli = cli.mut_subcommands(without_hidden);
     let mut script = Vec::new();
     generate(args.shell, &mut cli, "voting", &mut script);
     context.out.raw(&script)
+}
+
+/// Leaves out a command's hidden subcommands. The generator would offer them, and clap cannot remove one.
+fn without_hidden(command: Command) -> Command {
+    if !command.get_subcommands().any(Command::is_hide_set) {
+        return command;
+    }
+    let name: &'static str = command.get_name().to_owned().leak();
+    Command::new(name)
+        .about(command.get_about().cloned().unwrap_or_default())
+        .display_order(command.get_display_order())
+        .args(command.get_arguments().cloned())
+        .subcommands(command.get_subcommands().filter(|below| !below.is_hide_set()).cloned())
 }

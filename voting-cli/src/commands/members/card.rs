@@ -29,6 +29,9 @@ pub(super) struct CardArgs {
 }
 
 /// Mail one member their voting link again (organisers).
+///
+/// This does not count as their invitation, which may have your own text or a meeting's notice. If they have not had that,
+/// `voting voters invite` still sends it.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
