@@ -8,7 +8,7 @@
 //! let draft = Draft::new("Board").key("board-2030").question(Question::ranking("Chair", ["Ada", "Bob", "Cyd"]));
 //! let election = office.create(draft).await?;
 //! election.enrol(["ann@example.org", "ben@example.org"]).await?;
-//! election.open().await?;
+//! election.ensure_opened().await?;
 //! election.invite().await?;
 //! // The members vote.
 //! election.close().await?;

@@ -77,14 +77,14 @@ impl Meeting {
         self.show_full().await.map(Into::into)
     }
 
-    /// Like [`Self::announce_full`], but returns the deprecated view.
+    /// Like [`Self::announce_now`], but returns the deprecated view.
     pub async fn announce(&self) -> Result<api::Meeting> {
-        self.announce_full().await.map(Into::into)
+        self.announce_now().await.map(Into::into)
     }
 
-    /// Like [`Self::open_full`], but returns the deprecated view.
+    /// Like [`Self::open_now`], but returns the deprecated view.
     pub async fn open(&self) -> Result<api::Meeting> {
-        self.open_full().await.map(Into::into)
+        self.open_now().await.map(Into::into)
     }
 
     /// Like [`Self::close_full`], but returns the deprecated view.

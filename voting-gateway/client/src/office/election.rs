@@ -120,14 +120,22 @@ impl Election {
 
     /// Opens the election for voting, and announces it first if necessary.
     ///
-    /// An election that has been closed since is returned as it is, and stays closed. [`Self::open_now`] refuses it.
-    ///
     /// # Errors
-    /// [`Error::Waiting`] if the key ceremony is not finished.
+    /// [`Error::Waiting`] if the key ceremony is not finished. An election that has been closed is refused; a program that may
+    /// be run again after the close calls [`Self::ensure_opened`].
     pub async fn open(&self) -> Result<ShownElection> {
+        self.open_from(self.show().await?).await
+    }
+
+    /// Like [`Self::open`], but an election that has been closed since is returned as it is, and stays closed.
+    pub async fn ensure_opened(&self) -> Result<ShownElection> {
         let shown = self.show().await?;
+        if has_opened(shown.election.phase) { Ok(shown) } else { self.open_from(shown).await }
+    }
+
+    async fn open_from(&self, shown: ShownElection) -> Result<ShownElection> {
         match shown.election.phase {
-            phase if has_opened(phase) => return Ok(shown),
+            Phase::Open => return Ok(shown),
             Phase::Draft | Phase::Ready => {
                 self.publish_from(shown).await?.waits_for.map_or(Ok(()), |awaited| Err(Error::Waiting(awaited)))?
             }

@@ -11,6 +11,7 @@
 
 use std::time::Duration;
 
+use http::Method;
 use tokio::time::{Instant, sleep};
 use voting_api::full::{MailingModel, MailingPage, Mailings};
 use voting_api::{MailKind, MailLanguage, MailWords, NewMailing, SendAgain};
@@ -26,6 +27,8 @@ const REMINDER_PERIOD: Duration = Duration::from_secs(12 * 3_600);
 const PATIENCE: Duration = Duration::from_secs(90);
 /// The shortest and the longest time between two looks at a mailing.
 const POLL_INTERVALS: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(1));
+/// The refusals of an idempotency key that another attempt has used.
+const KEY_TAKEN: [&str; 3] = ["idempotency_key_reused", "already_done", "maybe_done"];
 
 /// An invitation, a reminder or the result, for [`Election::send`].
 ///
@@ -49,7 +52,7 @@ pub struct Mailing {
 pub struct Queued {
     /// The mailing. Its counts include the mails that it had sent before.
     pub mailing: MailingModel,
-    /// Whether this call started it. If not, it keeps the text that it was started with.
+    /// Whether this call, or an identical one at the same time, started it. If not, it keeps the text that it was started with.
     pub is_new: bool,
     /// How many mails it had sent before this call.
     pub sent_before: u64,
@@ -154,11 +157,26 @@ impl Election {
     ///
     /// A repetition continues the earlier mailing, even if it was stopped. Once voting has ended, it only returns that mailing.
     pub async fn send(&self, mailing: Mailing) -> Result<Queued> {
-        let all = self.mailings().await?.mailings;
-        let Some(earlier) = all.into_iter().find(|earlier| mailing.repeats(earlier, now())) else {
-            let started = self.client().post(&self.path("/mailings"), &mailing.new).await?;
-            return Ok(Queued { mailing: started, is_new: true, sent_before: 0 });
-        };
+        let (kind, mut has_key) = (&mailing.new.kind, !mailing.period.is_zero());
+        loop {
+            let all = self.mailings().await?.mailings;
+            let last = all.iter().filter(|earlier| earlier.kind == *kind).map(|earlier| earlier.number).max();
+            if let Some(earlier) = all.into_iter().find(|earlier| mailing.repeats(earlier, now())) {
+                return self.continue_mailing(earlier).await;
+            }
+            // Calls at the same time see the same mailings. So they send the same key, and only one of them starts a mailing.
+            let key = has_key.then(|| format!("mailing-{}-{kind:?}-after-{last:?}", self.id()));
+            let request = self.client().request(Method::POST, self.path("/mailings")).with_key(key);
+            match request.json(&mailing.new).fetch().await {
+                Ok(started) => return Ok(Queued { mailing: started, is_new: true, sent_before: 0 }),
+                // The other attempt has ended, so a second look shows whether it has started one.
+                Err(error) if has_key && KEY_TAKEN.into_iter().any(|code| error.has_code(code)) => has_key = false,
+                Err(error) => return Err(error),
+            }
+        }
+    }
+
+    async fn continue_mailing(&self, earlier: MailingModel) -> Result<Queued> {
         let (path, sent_before) = (self.path(&format!("/mailings/{}/again", earlier.number)), earlier.counts.sent);
         let continued = match self.client().post(&path, &SendAgain::default()).await {
             Err(error) if error.has_code("wrong_phase") => earlier,

@@ -6,7 +6,7 @@
 //! # async fn hold(office: voting_client::Office) -> voting_client::Result<()> {
 //! let meeting = office.convene(MeetingDraft::new("Annual Meeting").key("annual-2030")).await?;
 //! meeting.roll().enrol(["ann@example.org", "ben@example.org"]).await?;
-//! meeting.open().await?;
+//! meeting.open_full().await?;
 //! meeting.check_in("ann@example.org").await?;
 //! let vote = meeting.ask(VoteDraft::new(Question::motion("Buy a boat")).key("annual-2030-boat")).await?;
 //! // The members vote.

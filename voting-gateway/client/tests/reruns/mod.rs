@@ -67,7 +67,7 @@ async fn hold_election(office: &Office, voters: &Client, mut left: usize) -> Res
         election.enrol([MEMBERS[2]]).await?
     });
     step!(left, election.announce().await?);
-    step!(left, election.open().await?);
+    step!(left, election.ensure_opened().await?);
     let mailing = step!(left, election.invite().await?);
     if left == 1 {
         // Those who have voted get no invitation.
@@ -108,7 +108,7 @@ async fn an_election_that_is_cut_off_after_each_step_is_held_once() {
     for late in [election.enrol(["di@example.org"]).await, election.enrol_from_file("email\nno address\n").await] {
         assert!(late.is_err_and(|error| error.has_code("wrong_phase")));
     }
-    assert!(election.open_now().await.is_err_and(|error| error.has_code("wrong_phase")));
+    assert!(election.open().await.is_err_and(|error| error.has_code("wrong_phase")));
     server.shutdown().await.unwrap();
 }
 
@@ -157,6 +157,10 @@ async fn a_meeting_that_is_cut_off_after_each_step_is_held_once() {
     let agenda: Vec<_> = all.iter().flat_map(|meeting| &meeting.agenda).map(|item| item.title.as_str()).collect();
     assert_eq!((all.len(), agenda), (1, vec!["Report", "A boat", "Oars"]));
     assert_eq!(all[0].phase().unwrap(), Phase::Published);
+    let meeting = server.office().meeting(all[0].id.parse().unwrap());
+    for refused in [meeting.announce().await, meeting.open().await] {
+        assert!(refused.is_err_and(|error| error.has_code("wrong_phase")));
+    }
     server.shutdown().await.unwrap();
 }
 
@@ -182,7 +186,10 @@ async fn a_repeated_mailing_goes_only_to_those_whom_it_has_missed() {
 
     let ben = server.voter(election.hand_out_link(MEMBERS[1]).await.unwrap()).await.unwrap();
     assert!(matches!(ben.vote([Choice::one("Ada")]).await, Ok(Outcome::Recorded(_))));
-    assert_eq!(sent(&election, Mailing::reminder()).await, (true, 2));
+    let (one, other) = tokio::join!(election.remind(), election.remind());
+    let number = one.unwrap().number;
+    assert_eq!(other.unwrap().number, number, "two calls at once start one mailing");
+    assert_eq!(election.wait_for_mailing(number).await.unwrap().sent, 2);
     assert_eq!(sent(&election, Mailing::reminder()).await, (false, 0));
     assert_eq!(sent(&election, Mailing::reminder().again_after(Duration::ZERO)).await, (true, 2));
 

@@ -104,9 +104,7 @@ impl Stage<'_, '_> {
             self.site.clock.reach(shown.opens_at);
             return Ok(self.await_the_end_of(LedgerPhase::Scheduled, &election).await?);
         }
-        // `open` would take it for a repetition.
-        let opened = if shown.phase > LedgerPhase::Open { election.open_now().await } else { election.open().await };
-        Ok(opened.map(drop)?)
+        Ok(election.open().await.map(drop)?)
     }
 
     async fn close(&self, item: usize) -> Attempt {
