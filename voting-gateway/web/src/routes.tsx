@@ -53,6 +53,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/admin/*?', access: 'organiser', page: lazy(() => withTexts('admin', () => withTexts('desk', () => import('./pages/admin/frame')))) },
   { path: '/app/settings', access: 'member', page: officePage('settings') },
   { path: '/app/retention', access: 'admin', page: officePage('retention'), isSetting: true },
+  { path: '/app/webhooks', access: 'admin', page: officePage('webhooks'), isSetting: true },
   { path: '/app/welcome', access: 'public', page: officePage('welcome') },
   { path: '/app/start', access: 'admin', page: officePage('start') },
   { path: '/app/backup', access: 'admin', page: officePage('backup'), isSetting: true },

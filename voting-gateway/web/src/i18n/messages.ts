@@ -49,6 +49,7 @@ export interface Sections {
   trusteeKeys: typeof import('../locales/en/trusteeKeys.json');
   trusteeMail: typeof import('../locales/en/trusteeMail.json');
   verify: typeof import('../locales/en/verify.json');
+  webhooks: typeof import('../locales/en/webhooks.json');
 }
 
 export type SectionName = keyof Sections;

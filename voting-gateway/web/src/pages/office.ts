@@ -25,6 +25,7 @@ export const PAGES = {
   start: page(() => import('./start/Start'), 'admin', 'members', 'mailServer', 'organisation', 'start'),
   trustee: page(() => import('./trustee/Trustee'), 'trustee', 'sealed', 'verify', 'trusteeKeys'),
   trusteeKey: page(() => import('./trustee/NewKey'), 'trustee', 'trusteeKeys'),
+  webhooks: page(() => import('./webhooks/Webhooks'), 'webhooks'),
   welcome: page(() => import('./start/Welcome'), 'people', 'start'),
 };
 

@@ -170,6 +170,7 @@ describe('a saved address', () => {
     ['/app/organisation', 'Name and logo'],
     ['/app/people', 'Who can sign in'],
     ['/app/mail-server', 'Mail server'],
+    ['/app/webhooks', 'Webhooks'],
     ['/app/log', 'Audit log'],
     ['/count', 'Count a file'],
   ])('%s is among the settings', async (path, name) => {

@@ -3,15 +3,17 @@ import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import { alter, sees, signIn, visit } from './kit';
 
-it('warns an administrator of a full disk and a failing certificate', async () => {
+it('warns an administrator of a full disk, a failing certificate and a failing webhook', async () => {
   const troubles = [
     { kind: 'disk', detail: 'Only 500 MB of 10.0 GB are free.' },
     { kind: 'certificate', detail: 'The authority does not answer.' },
+    { kind: 'webhook', detail: 'The webhook to https://club.example/… keeps failing.' },
   ];
   alter<Schemas['ServerTroubles']>('/network/troubles', (healthy) => ({ troubles: [...healthy.troubles, ...troubles] }));
   await signIn('admin');
   await visit('/app/admin');
   await sees('The server is running out of disk space');
   await sees('The server cannot renew its certificate');
+  await sees('A webhook keeps failing');
   expect(document.body.textContent).toContain('For whoever runs the server: Only 500 MB');
 });

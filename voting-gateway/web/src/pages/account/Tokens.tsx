@@ -20,7 +20,7 @@ import { createToken, revokeToken, tokensQuery } from './service';
 type Scope = Schemas['TokenScope'];
 
 /** Who can use each scope. A token never exceeds the roles of its owner. */
-const SCOPES: Record<Scope, Access> = { read: 'member', drafts: 'organiser', rolls: 'organiser', links: 'organiser', mail: 'organiser', run: 'organiser', audit: 'auditor', members: 'organiser' };
+const SCOPES: Record<Scope, Access> = { read: 'member', drafts: 'organiser', rolls: 'organiser', links: 'organiser', mail: 'organiser', run: 'organiser', audit: 'auditor', members: 'organiser', webhooks: 'admin' };
 const MAX_DAYS = 366;
 const BLANK = { name: '', days: '30', scopes: ['read'] as Scope[] };
 

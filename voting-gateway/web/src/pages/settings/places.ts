@@ -10,6 +10,7 @@ const PLACES = [
   { name: 'mail', to: '/app/mail-server', access: 'admin' },
   { name: 'backup', to: '/app/backup', access: 'admin' },
   { name: 'retention', to: '/app/retention', access: 'admin' },
+  { name: 'webhooks', to: '/app/webhooks', access: 'admin' },
   { name: 'log', to: '/app/log', access: 'auditor' },
   { name: 'network', to: '/app/network', access: 'public' },
   { name: 'count', to: '/count', access: 'public' },
