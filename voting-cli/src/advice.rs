@@ -166,7 +166,7 @@ fn for_vote(error: &VoteError, what: &mut String) -> Advice {
                     "run the command again then".to_owned()
                 }
                 Some(CannotVoteReason::NotOpenYet) => "wait until whoever runs the election opens it".to_owned(),
-                Some(CannotVoteReason::Closed) => format!("see the result: voting elections results {election}"),
+                Some(CannotVoteReason::Closed) => format!("see the result once it is published: voting elections results {election}"),
                 Some(CannotVoteReason::NotOnRoll) => "if you were sent a link for this election, run `voting vote LINK`; otherwise ask whoever runs it: they keep the roll".to_owned(),
                 _ => format!("see what it says: voting elections show {election}"),
             };

@@ -49,6 +49,7 @@ mod problem;
 mod proceedings;
 mod program_token;
 mod question;
+mod requests;
 mod restores;
 mod result;
 mod rules;

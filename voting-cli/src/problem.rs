@@ -47,6 +47,10 @@ const ADVICE: &[(&str, &str)] = &[
         "add them from a file, with `voting voters add ELECTION FILE`, or from the member list, with `voting voters fill`",
     ),
     ("invalid_words", "correct the text, and run the command again; `voting voters invite --help` describes it"),
+    (
+        "invalid_setup_link",
+        "if you have set a password with it, sign in with `voting login`; otherwise ask an administrator for a new link",
+    ),
     ("invalid_ticket", "run the command again, and give the second factor within ten minutes"),
     ("invalid_groups", "choose other columns with --group-by, or correct the file"),
     (
@@ -110,7 +114,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("scope_required", "unset VOTING_TOKEN and sign in, or use another token: `voting tokens create --help` lists the scopes"),
     ("second_factor_missing", "add one on the page that `voting account` names, then sign in again with `voting login`"),
     ("second_factor_required", "give a code with --code, or use --browser"),
-    ("second_person_needed", "ask another organiser to agree"),
+    ("second_person_needed", "ask another organiser to agree; `voting elections helpers ELECTION` shows who else runs it"),
     (
         "secrecy_unsaid",
         "use fewer options or questions, or let the office read the ballots with --open (in a file: `\"secrecy\": \"open\"`)",
@@ -128,7 +132,10 @@ const ADVICE: &[(&str, &str)] = &[
     ("election_secret_missing", "the operator brings the secret back with `voting backup restore FILE`"),
     ("server_key_missing", "the operator brings the key back with `voting backup restore FILE`"),
     ("unanswered", "answer all your questions, or add --blank: `voting vote ELECTION` without a choice lists them"),
-    ("unknown_election", "find the election with `voting elections list`"),
+    (
+        "unknown_election",
+        "find the election with `voting elections list`; if it is there, ask its organiser to add you as a helper: voting elections helpers ELECTION --add EMAIL",
+    ),
     (
         "wrong_code",
         "each code works once: wait for your app's next one, or use a recovery code; if both are lost, ask an administrator",

@@ -70,7 +70,7 @@ fn result_text(result: &ElectionResult, accounts: &[ResultAccount], reasons: &st
             text.push_str(&format!("{}\n", options_table(account)));
         }
         if contest.rounds.len() > 1 {
-            text.push_str(&format!("{}\n", rounds_table(contest, account.scale())));
+            text.push_str(&format!("\n{}\n", rounds_table(contest, account.scale())));
         }
         let casting_votes = result.casting_votes.iter().filter(|decision| decision.contest == Some(account.contest));
         let (decided, counted) = (casting_votes.map(describe_decision).collect::<String>(), Wording(account).lines());

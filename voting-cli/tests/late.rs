@@ -1,17 +1,24 @@
 //! Changes while voting is open: two organisers add a forgotten voter, and a voter switches devices.
 
+use crate::support::Person;
 use crate::support::network::Network;
-use crate::support::server::Server;
+use crate::support::server::{PASSWORD, Server};
 
 #[test]
 fn two_people_add_who_was_forgotten() {
     let server = Server::start("");
-    let (secretary, chair) = (server.administrator("secretary@example.org"), server.administrator("chair@example.org"));
+    let (secretary, chair) = (server.administrator("secretary@example.org"), Person::at(&server.url));
+    let invite = ["people", "add", "chair@example.org", "--role", "organiser", "--config", server.config.to_str().unwrap()];
+    let invited = server.home.json(&invite);
+    let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
+    let link = format!("{}/app/password#{token}", server.url);
+    chair.with_stdin(PASSWORD, &["login", "--link", &link]).exits(0).says("signed in at").says("chair@example.org");
     let create =
         ["elections", "create", "--title", "Board 2030", "--open", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
     let id = secretary.run(&create).exits(0).json()["id"].as_str().unwrap().to_owned();
     let add = ["voters", "add", &id, "-"];
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &add).exits(0);
+    secretary.with_stdin("Member no;Name\n17;Ann Lea\n", &add).exits(0).says("17 Ann Lea: name `Ann Lee` → `Ann Lea`");
     secretary.run(&["elections", "publish", &id]).exits(0);
     secretary.run(&["elections", "open", &id]).exits(0);
 
@@ -24,6 +31,8 @@ fn two_people_add_who_was_forgotten() {
     assert!(asked.contains("2 voters: Ben Ott, Cleo Oz") && asked.contains("--agree 1"), "{asked}");
     let alone = secretary.run(&[&late[..], &["--agree", "1"]].concat()).exits(3).stderr;
     assert!(alone.contains("second_person_needed") && alone.contains("ask another organiser"), "{alone}");
+    chair.run(&late).exits(3).says("you do not run it").says("voting elections helpers");
+    secretary.line("elections helpers Board --add chair@example.org").exits(0).says("<chair@example.org>");
     let listed = chair.run(&late).exits(0).stdout;
     assert!(listed.contains("Joined in May & June") && listed.contains("secretary@example.org"), "{listed}");
     let added = chair.run(&[&late[..], &["--agree", "1"]].concat()).exits(0).stdout;
@@ -32,7 +41,12 @@ fn two_people_add_who_was_forgotten() {
     let told = |text: &str| text.contains("2 voters were added") && text.contains("Joined in May & June") && !text.contains("Ben");
     let shown = chair.run(&["elections", "show", &id]).exits(0).stdout;
     assert!(told(&shown) && shown.contains("0 of 3 voters"), "{shown}");
-    secretary.run(&["elections", "close", &id]).exits(0);
+    secretary.line("voters edit Board 18 --email ott@example.org").exits(0).says("their link has not changed");
+    secretary.line("voters edit Board 19 --email ott@example.org").exits(0).says("voter 18 has this address too");
+    secretary.with_stdin("Member no;Name\n20;Di Ng\n", &[&late[..], &["-", "--reason", "Joined in July"]].concat()).exits(0);
+    secretary.run(&["elections", "close", &id]).exits(0).says("a request to add voters is unanswered");
+    chair.run(&late).exits(0).says("lapsed");
+    secretary.line("elections helpers Board --remove Chair@example.org").exits(0).says("none");
     let bundle = secretary.path("board.bundle").display().to_string();
     secretary.run(&["export", &id, "-o", &bundle]).exits(0);
     let verified = secretary.run(&["verify", &bundle]).exits(0).stdout;

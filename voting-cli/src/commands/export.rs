@@ -3,7 +3,7 @@
 mod ballots;
 mod minutes;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use serde_json::json;
@@ -13,7 +13,7 @@ use crate::bundle::download;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::readable;
-use crate::output::fields;
+use crate::output::{Output, fields};
 use crate::{files, state, units};
 
 /// Save an election as a bundle: every act, certification and ballot, with the authorities' signatures.
@@ -76,6 +76,24 @@ enum Contents {
     Docx,
 }
 
+/// Warns if a file is named like another format. Scripts rely on the format not depending on the name.
+fn warn_of_name(path: &Path, format: Contents, out: &Output) {
+    let extension = path.extension().unwrap_or_default().to_string_lossy().to_lowercase();
+    if Contents::from_str(&extension, false).is_ok_and(|named| named != format) {
+        let contents = match format {
+            Contents::Bundle => "the bundle",
+            Contents::Blt => "the ballots as BLT",
+            Contents::Csv => "the ballots as CSV",
+            Contents::Pdf => "the minutes as a PDF",
+            Contents::Docx => "the minutes for a word processor",
+        };
+        out.warn(format!(
+            "despite its name, {} will hold {contents}; if you did not mean that, repeat this with --format {extension} --force",
+            path.display()
+        ));
+    }
+}
+
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let path = &args.out;
     if path.exists() && !args.force {
@@ -83,6 +101,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
     let is_minutes = matches!(args.format, Contents::Pdf | Contents::Docx);
     args.minutes.check(is_minutes)?;
+    warn_of_name(path, args.format, &context.out);
     let (client, id) = readable(context, &args.election).await?;
     if is_minutes {
         if args.vote.is_some() || args.question.is_some() {

@@ -27,7 +27,8 @@ use crate::{address, program_token};
 /// The password comes from a hidden prompt, from --password-file, or from the first line of piped standard input. It is never
 /// stored, and it cannot be an argument, because other users of the machine can read arguments.
 ///
-/// A voting link from an email signs you in for its election only, without an account.
+/// A voting link from an email signs you in for its election only, without an account. The link for a new account, or for a
+/// forgotten password, asks for a new password, or reads it from standard input, and then signs you in.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -38,12 +39,13 @@ Examples:
   voting login --email alice@example.com --password-file ~/.alice
   pass show voting | voting login --email alice@example.com
   voting login --link 'https://vote.example.org/vote/0c1f…#7K2QM-…'
+  voting login --link 'https://vote.example.org/app/password#TVtG…'
   voting login --link 7K2QM-9XT4C-0W3GE-1R7ZB --url https://vote.example.org")]
 pub(crate) struct Args {
     /// Your email address
     #[arg(long, conflicts_with = "in_browser")]
     email: Option<String>,
-    /// A voting link, or the access code from a letter
+    /// A voting link, the access code from a letter, or a link for setting your password
     #[arg(long, value_name = "LINK", conflicts_with_all = ["email", "password_file", "code", "in_browser"])]
     link: Option<String>,
     /// Read the password from the first line of this file
@@ -60,7 +62,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let out = &context.out;
     program_token::warn_if_set(out);
     if let Some(link) = &args.link {
-        return sign_in_with_link(&Link::parse(link)?, context).await;
+        return match link.trim().split_once("/app/password#") {
+            Some((server, token)) => set_password(server, token, context).await,
+            None => sign_in_with_link(&Link::parse(link)?, context).await,
+        };
     }
     let client = Client::new(&context.url, *out)?;
     password::warn_if_unencrypted(&client, out);
@@ -73,8 +78,29 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             return Err(CliError::usage("without a terminal, you must choose a way of signing in", next));
         }
     };
+    finish(&client, &user, out)
+}
+
+/// Remembers the server, and says who is signed in.
+fn finish(client: &Client, user: &User, out: &Output) -> Result<()> {
     address::remember(client.address())?;
-    out.result(&user, || format!("signed in at {} as {} ({})", client.address(), account_name(&user), user.roles.join(", ")))
+    out.result(user, || format!("signed in at {} as {} ({})", client.address(), account_name(user), user.roles.join(", ")))
+}
+
+/// Sets a password with the parts of a setup link, and signs in. The link of a gateway without a public URL has no `server`.
+async fn set_password(server: &str, token: &str, context: &Context) -> Result<()> {
+    let out = &context.out;
+    let client = Client::new(if server.is_empty() { context.url.as_str() } else { server }, *out)?;
+    password::warn_if_unencrypted(&client, out);
+    out.note(format!("this link sets your password at {}", client.address()));
+    let password = password::read_new(None)?;
+    let user = client.set_password(token, &password).await.map_err(|error| match CliError::from(error) {
+        error if error.has_code("second_factor_required") => {
+            CliError { next: format!("sign in: voting login --url {} --email EMAIL", client.address()), ..error }
+        }
+        error => error,
+    })?;
+    finish(&client, &user, out)
 }
 
 async fn sign_in_with_password(email: &str, args: &Args, client: &Client, out: &Output) -> Result<User> {

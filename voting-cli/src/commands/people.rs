@@ -56,7 +56,7 @@ struct List {
     search: String,
 }
 
-/// Add a person, and print a link for setting a password; it works once, within 24 hours (administrators).
+/// Add a person, and print or email a link for setting a password; it works once, within 24 hours (administrators).
 ///
 /// If the gateway sends mail, it mails the link instead, unless you run the command on the server with --config. An existing
 /// account gets a new link and keeps its other roles, so this also recovers lost access.

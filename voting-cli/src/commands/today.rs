@@ -43,6 +43,7 @@ fn command(item: &TodayItem, id: &str) -> Option<String> {
         TodayKind::Invite => "voters invite",
         TodayKind::MailBounced => return Some(format!("voting voters list {id} --bounced")),
         TodayKind::MailResult => "voters mail-result",
+        TodayKind::PrintLetters => "voters letters",
         _ if item.meeting => return None,
         TodayKind::ApproveLateVoters => "voters late",
         TodayKind::ApproveWithdrawal => "elections withdraw",
@@ -63,7 +64,6 @@ fn page(item: &TodayItem, home: &str) -> String {
     let Some(id) = item.election_id.as_ref().filter(|_| !item.meeting) else { return home.to_owned() };
     let tab = match item.kind {
         TodayKind::MailStuck => "/mail",
-        TodayKind::PrintLetters => "/voters",
         TodayKind::ErasureDue => "/result",
         _ => "",
     };

@@ -8,7 +8,7 @@ mod proceedings;
 mod wording;
 
 use std::fs::File;
-use std::io::BufReader;
+use std::io::{BufReader, Read as _};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
@@ -131,12 +131,20 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         wording: election.as_deref().map(WordingPart::of),
     };
     let scale = args.decimals.and_then(Scale::new).unwrap_or_default();
-    context.out.result(&shown, || describe(&findings.report, election.as_deref(), &shown, scale))?;
+    let is_pdf = opening.is_none() && begins_like_pdf(path);
+    context
+        .out
+        .result(&shown, || if is_pdf { String::new() } else { describe(&findings.report, election.as_deref(), &shown, scale) })?;
     let Findings { report, restores, .. } = findings;
     if let Some(failure) = report.failure.as_ref().filter(|failure| failure.of_machine) {
         let next = "nothing was found wrong with the bundle; see that the file can be read and that there is room on the disk \
                     (TMPDIR=FOLDER names another one), and try again";
         return Err(CliError::failure(format!("{}: {failure}", path.display()), next));
+    }
+    if let Some(failure) = report.failure.as_ref().filter(|_| is_pdf) {
+        let next = "verify the election's bundle instead: voting export ELECTION -o election.bundle";
+        let what = format!("{} is a PDF, not a bundle", path.display());
+        return Err(CliError::verification(what, next).with_code(failure.check.code()));
     }
     if let Some(failure) = &report.failure {
         return Err(CliError::verification(
@@ -160,6 +168,11 @@ fn withheld(election: &ElectionState) -> Vec<usize> {
 fn open(path: &Path) -> Result<Result<BundleReader<BufReader<File>>, voting_core::bundle::ReadBundleError>> {
     let file = File::open(path).map_err(|error| state::io_error("read", path, &error))?;
     Ok(BundleReader::open(BufReader::new(file)))
+}
+
+fn begins_like_pdf(path: &Path) -> bool {
+    let mut start = [0; 5];
+    File::open(path).and_then(|mut file| file.read_exact(&mut start)).is_ok() && start == *b"%PDF-"
 }
 
 /// The digest, if a network with it is pinned on this machine.

@@ -6,6 +6,7 @@ mod edit;
 mod election_flag;
 mod fill;
 mod late;
+mod letters;
 mod links;
 mod list;
 mod mail;
@@ -20,6 +21,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use serde_json::json;
 use voting_client::office::{Election, VoterList};
+use voting_gateway::api::VoterCorrection;
 use voting_gateway::api::full::VotersAdded;
 use voting_gateway::credentials::PublicList;
 
@@ -33,6 +35,9 @@ use crate::lists::{describe_ignored, print_findings, read_file};
 use crate::naming::managed;
 use crate::output::{fields, pluralize};
 use crate::{journey, state};
+
+/// The code of the finding that names the columns that are not read.
+const COLUMNS_IGNORED: &str = "columns_ignored";
 
 /// Put voters on the roll of an election or a meeting, list them, and invite and remind them.
 #[derive(Debug, clap::Args)]
@@ -53,6 +58,7 @@ enum Command {
     Remind(mail::RemindArgs),
     MailResult(mail::ResultArgs),
     Links(links::LinksArgs),
+    Letters(letters::LettersArgs),
     #[command(hide = true)]
     Import(ImportArgs),
     Credentials(credentials::CredentialsArgs),
@@ -128,6 +134,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Remove(args) => remove::run(args, context).await,
         Command::Late(args) => late::run(args, context).await,
         Command::Links(args) => links::run(args, context).await,
+        Command::Letters(args) => letters::run(args, context).await,
         Command::Import(args) => import(args, context).await,
         Command::Credentials(args) => credentials::run(&args, context),
         Command::Register(args) => register(&args, context).await,
@@ -182,21 +189,26 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
     let (election, file) = args.flag.election_and_path(&args.election, args.file.as_deref());
     let list = VoterList::csv(read_file(&file)?);
     let election = managed(&context.client()?, &election).await?;
-    print_notes(&election, &list, context).await?;
-    print_added(&election.enrol_from_file_full(list).await?, context)?;
+    let corrections = print_notes(&election, &list, context).await?;
+    print_added(&election.enrol_from_file_full(list).await?, &corrections, context)?;
     follow_up(&election, context).await;
     Ok(())
 }
 
-/// Prints what the gateway finds in a list, before it is used.
-async fn print_notes(election: &Election, list: &VoterList, context: &Context) -> Result<()> {
-    match election.review_list(list.clone()).await.map_err(CliError::from) {
-        Ok(review) => print_findings(&review.reading, &context.out),
+/// Prints what the gateway finds in a list, before it is used. Returns the details on the roll that the list would replace.
+async fn print_notes(election: &Election, list: &VoterList, context: &Context) -> Result<Vec<VoterCorrection>> {
+    let mut review = match election.review_list_full(list.clone()).await.map_err(CliError::from) {
+        Ok(review) => review,
         // An older gateway has no preview, but takes the list.
-        Err(error) if error.has_code("no_such_route") => {}
+        Err(error) if error.has_code("no_such_route") => return Ok(Vec::new()),
         Err(error) => return Err(error),
+    };
+    // The outcome of a valid list names these columns.
+    if review.ignored.is_some() && review.preview.problems == 0 {
+        review.reading.findings.retain(|finding| finding.code != COLUMNS_IGNORED);
     }
-    Ok(())
+    print_findings(&review.reading, &context.out);
+    Ok(review.preview.corrections)
 }
 
 /// Warns if the roll's weights may reveal sealed votes, and names the next step. A failure is ignored, because announcing warns
@@ -210,12 +222,17 @@ async fn follow_up(election: &Election, context: &Context) {
 }
 
 /// Prints the outcome of an upload.
-fn print_added(response: &VotersAdded, context: &Context) -> Result<()> {
+fn print_added(response: &VotersAdded, corrections: &[VoterCorrection], context: &Context) -> Result<()> {
     context.out.result(response, || {
         let voters = |number| pluralize(number, "voter", "voters");
         let mut rows = vec![("added", voters(response.added)), ("already there", voters(response.already))];
         rows.extend(response.corrected.filter(|corrected| *corrected > 0).map(|corrected| ("corrected", voters(corrected))));
         rows.push(("on the roll", voters(response.total)));
-        fields(&rows) + &describe_ignored(response.ignored.as_ref())
-    })
+        let corrected = add::describe_corrections(corrections, response.corrected.unwrap_or_default());
+        fields(&rows) + &corrected + &describe_ignored(response.ignored.as_ref())
+    })?;
+    if response.ignored.iter().flat_map(|ignored| &ignored.columns).any(|column| column.reason == "unrecognised") {
+        context.out.note("groups, such as a club's sections, come from the member list: see `voting members import --help`");
+    }
+    Ok(())
 }

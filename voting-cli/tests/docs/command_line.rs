@@ -57,6 +57,13 @@ fn a_mailed_election_from_the_shell_alone() {
             "voting voters add Chair members.csv" => {
                 secretary.line("voters invite Chair").exits(3).says("has not been announced yet").says("voting elections announce");
             }
+            "voting elections announce Chair" => {
+                secretary.line("voters remind Chair").exits(3).says("is not open for voting yet");
+                secretary.line("voters remind Chair --dry-run").exits(0).says("cannot be sent now").says("not been emailed yet");
+            }
+            "voting elections close Chair" => {
+                secretary.line("voters remind Chair").exits(3).says("once the result is published");
+            }
             "voting voters invite Chair --text invitation.txt --test" => assert_eq!(counts(&post), ""),
             "voting voters invite Chair --text invitation.txt" => {
                 secretary.line("voters list Chair --bounced").exits(0).says("Dora Ek").says("no such mailbox").says("1 voter");
@@ -80,4 +87,7 @@ fn a_mailed_election_from_the_shell_alone() {
     assert_eq!(counts(&post), "ann 2, ben 2, cem 3, dora 3", "everybody gets the result");
     assert!(std::fs::read_to_string(home.path().join("letters.csv")).unwrap().contains("5,Emil Roth,"));
     secretary.line("voters remind Chair").exits(3).says("is over");
+    let minutes = home.path().join("minutes.pdf").display().to_string();
+    secretary.run(&["verify", &minutes]).exits(5).says("is a PDF, not a bundle");
+    secretary.run(&["export", "Chair", "-o", &minutes, "--force"]).exits(0).says("will hold the bundle").says("--format pdf");
 }

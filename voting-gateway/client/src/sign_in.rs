@@ -8,8 +8,8 @@ use http::Method;
 use tokio::time::Instant;
 use url::Url;
 use voting_api::{
-    AccessCodeModel, DeviceCodes, DevicePoll, DeviceProgress, FactorRequest, IdentityProof, Login, PasswordChange, SecondFactor,
-    SignInStep, User,
+    AccessCodeModel, DeviceCodes, DevicePoll, DeviceProgress, FactorRequest, IdentityProof, Login, NewPassword, PasswordChange,
+    SecondFactor, SignInStep, User,
 };
 
 use crate::client::{Auth, Client, Response};
@@ -73,6 +73,14 @@ impl Client {
             return Err(LinkError::HoldsKey.into());
         }
         self.start_session("/auth/link", &AccessCodeModel { code: code.to_owned(), election_id: election.map(str::to_owned) }).await
+    }
+
+    /// Sets an account's password with `token`, the part of its setup link after the `#`, and signs in.
+    ///
+    /// If the account has a second factor, the password is set, but the error `second_factor_required` asks to sign in with both.
+    pub async fn set_password(&self, token: &str, password: &str) -> Result<User> {
+        let body = NewPassword { token: token.to_owned(), password: password.to_owned(), client: Some(WITHOUT_COOKIES.to_owned()) };
+        self.start_session("/auth/password", &body).await
     }
 
     /// Starts signing in as the person who approves in a browser.

@@ -158,10 +158,10 @@ impl fmt::Display for Issue {
             }
             Kind::Nobody => {
                 let who = if value.is_empty() { "the row".to_owned() } else { format!("`{value}`") };
-                write!(f, "{who} has neither a member number nor a mail address: fill in one, or leave out the row")
+                write!(f, "{who} has neither a member number nor an email address: fill in one, or leave out the row")
             }
             Kind::Address => write!(f, "`{value}` is not an email address"),
-            Kind::SeveralAddresses => write!(f, "`{value}` has several mail addresses: keep one"),
+            Kind::SeveralAddresses => write!(f, "`{value}` has several email addresses: keep one"),
             Kind::Twice => write!(f, "`{value}` appears twice, first in line {other}: keep one of the two lines"),
             Kind::AddressTwice => write!(
                 f,

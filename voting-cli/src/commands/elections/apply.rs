@@ -69,10 +69,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
             format!("Nothing to change: the draft `{}` is as the file says.", election.full.title)
         }
         (_, Some(election)) => {
-            format!(
-                "Nothing to change: `{}` is as the file says. It is no draft any more, but {}.",
-                election.full.title, election.phase
-            )
+            format!("Nothing to change: `{}` is as the file says. It is no longer a draft.", election.full.title)
         }
     };
     context.out.result(&Report { effect, changes: &changes, election: election.map(|election| &election.full) }, || text)

@@ -6,6 +6,7 @@ mod create;
 mod draft;
 mod erase;
 mod files;
+mod helpers;
 mod practise;
 mod replace;
 mod result;
@@ -120,6 +121,7 @@ Examples:
     Results(ElectionArg),
     RunOff(run_off::Args),
     Visibility(visibility::Args),
+    Helpers(helpers::Args),
     Erase(erase::EraseArgs),
     Hold(erase::HoldArgs),
     Retention(erase::RetentionArgs),
@@ -180,6 +182,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::List => list(&client, context).await,
         Command::Show(which) => show::run(context, &which).await,
         Command::Visibility(args) => visibility::run(&client, context, &args).await,
+        Command::Helpers(args) => helpers::run(&client, context, &args).await,
         Command::Files(args) => files::run(&client, context, &args).await,
         Command::Create(args) => create::run(&client, context, *args).await,
         Command::Draft(args) => draft::run(&client, context, &args).await,

@@ -20,6 +20,7 @@ use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
 use crate::output::sanitize;
+use crate::requests::warn_of_unanswered;
 
 /// The arguments that all steps share.
 #[derive(Debug, clap::Args)]
@@ -166,6 +167,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             let cancels = *note == ReplacementNote::StillRunning;
             context.out.warn(if cancels { "Announcing this election cancels the earlier one." } else { note.message() });
         }
+    }
+    if matches!(step, Step::Close { .. }) && before.as_ref().is_none_or(|shown| shown.election.phase == Phase::Open) {
+        warn_of_unanswered(&handle, &context.out).await;
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;

@@ -1,5 +1,6 @@
 //! `voting elections withdraw`: excludes an option from the count after publication.
 
+use voting_core::election::Phase;
 use voting_gateway::api::WithdrawalRequest;
 
 use super::ElectionArg;
@@ -9,6 +10,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::{find_listed_option, managed};
 use crate::output::{sanitize, table};
+use crate::requests::{describe_state, note_who_can_agree};
 
 /// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
@@ -59,7 +61,8 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
         let requests = election.withdrawals().await?;
-        return context.out.result(&requests, || describe(&requests.requests));
+        let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed);
+        return context.out.result(&requests, || describe(&requests.requests, is_too_late));
     };
     let (id, contests) = (election.id(), election.show().await?.election.contests);
     let contest = match (args.question, contests.len()) {
@@ -80,10 +83,12 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
             sanitize(&request.name),
             request.number
         )
-    })
+    })?;
+    note_who_can_agree(id, &context.out);
+    Ok(())
 }
 
-fn describe(requests: &[WithdrawalRequest]) -> String {
+fn describe(requests: &[WithdrawalRequest], is_too_late: bool) -> String {
     if requests.is_empty() {
         return "Nobody has asked to leave anybody out of the count.\n".to_owned();
     }
@@ -91,7 +96,7 @@ fn describe(requests: &[WithdrawalRequest]) -> String {
         let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         let question = (u32::from(request.contest) + 1).to_string();
         let (name, reason, asked) = (sanitize(&request.name), sanitize(&request.reason), sanitize(&request.asked_by));
-        [request.number.to_string(), question, name, reason, asked, request.state.clone(), by]
+        [request.number.to_string(), question, name, reason, asked, describe_state(&request.state, is_too_late), by]
     });
     table(["number", "question", "left out", "reason", "asked by", "state", "answered by"], rows) + "\n"
 }

@@ -170,7 +170,7 @@ pub(super) fn next_steps(meeting: &Meeting) -> String {
              voting meetings announce {id}\n  or, to begin at once: voting meetings open {id}"
         ),
         Ok(Phase::Ready) => format!("each trustee: voting trustee ceremony {id} --key FILE\n  then run this command again"),
-        Ok(Phase::Scheduled) => format!("to mail the notice: voting meetings mail {id} --notice\n  voting meetings open {id}"),
+        Ok(Phase::Scheduled) => format!("to mail the notice: voting voters invite {id}\n  voting meetings open {id}"),
         Ok(Phase::Open) if meeting.is_adjourned() => format!("to resume it: voting meetings open {id}"),
         Ok(Phase::Open) => format!("voting meetings check-in {id} MEMBER\n  voting meetings ask {id} --title TITLE --motion"),
         Ok(Phase::Closed) if meeting.votes.iter().any(|vote| vote.phase() == Ok(Phase::Tallied)) => {

@@ -139,7 +139,7 @@ fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     selection.check(contest).map_err(|error| {
         CliError::usage(
             format!("{}: {}", contest.title, describe_error(contest, error)),
-            "`voting elections show` says what a ballot may say",
+            "`voting elections show` has the rules of each question",
         )
     })?;
     Ok(selection)
@@ -192,7 +192,7 @@ pub(super) fn no_choice(questions: &[OwnQuestion], order_seed: Digest) -> CliErr
         }
         _ => "--question N:NAME for each question".to_owned(),
     };
-    CliError::usage("no choice is given", format!("say what you vote for: {how}; or --blank"))
+    CliError::usage("you have not given a choice", format!("say what you vote for: {how}; or --blank"))
 }
 
 pub(super) fn parse_contest_choice(text: &str) -> Result<(usize, String), String> {

@@ -256,9 +256,7 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         Plan::Resend(signed) => {
             out.note("sending the ballot signed earlier again, byte for byte");
             if signed.is_earlier_seal() {
-                out.warn(
-                    "the earlier ballot is sent as it was sealed; if you chose differently this time, that choice is not cast",
-                );
+                out.warn("the earlier ballot is sent unchanged; if you chose differently this time, that choice is not cast");
             }
             *signed
         }
@@ -366,7 +364,7 @@ async fn confirm(
     }
     let (mut marked, mut tests) = (new.mark().await?, args.test_seal);
     while let Some(code) = marked.sealed_hash().map(|hash| hash.code()) {
-        out.note(format!("sealed; the code of this ballot is {code}"));
+        out.note(format!("encrypted; the code of this ballot is {code}"));
         let answer = match tests {
             0 if args.consent.needs_prompt(out) => {
                 out.ask("Cast it (y), test its seal first (t), or stop (n)? ").unwrap_or_default()
@@ -424,7 +422,7 @@ impl VoteSummary {
         let heading = match (self.new, self.choice_not_cast) {
             (true, false) => "Your vote is recorded.",
             (true, true) => {
-                "Your vote is recorded, as you sealed it earlier. If you chose differently this time, that choice was not cast."
+                "Your vote is recorded, as you filled it in earlier. If you chose differently this time, that choice was not cast."
             }
             (false, false) => "Your vote was already recorded.",
             (false, true) => "Your vote was already recorded. The choice that you gave now was not cast: the first ballot counts.",

@@ -1,11 +1,11 @@
 //! `voting voters add`: uploads a membership list.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use voting_gateway::api::full::ListReview;
-use voting_gateway::api::{FactCorrection, ImportProgress};
+use voting_gateway::api::{FactCorrection, ImportProgress, VoterCorrection};
 
-use super::{follow_up, print_added, print_notes, read_file};
+use super::{COLUMNS_IGNORED, follow_up, print_added, print_notes, read_file};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::lists::{ListArgs, describe_finding, describe_ignored};
@@ -47,7 +47,15 @@ pub(super) struct AddArgs {
 }
 
 pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
-    let list = args.reading.list(read_file(&args.file)?);
+    let bytes = read_file(&args.file).map_err(|error| {
+        let is_swapped = !args.file.exists() && Path::new(&args.election).is_file();
+        if is_swapped {
+            CliError { next: "name the election first: voting voters add ELECTION FILE".to_owned(), ..error }
+        } else {
+            error
+        }
+    })?;
+    let list = args.reading.list(bytes);
     let election = managed(&context.client()?, &args.election).await?;
     let arguments = format!("{} {}", election.id(), args.reading.typed_with(&args.file));
     if args.dry_run {
@@ -68,7 +76,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
             }
         };
     }
-    print_notes(&election, &list, context).await?;
+    let corrections = print_notes(&election, &list, context).await?;
     let bar = context.out.progress(1, "importing the list {bar:40} {percent} %");
     let show = move |ImportProgress { done, of }| {
         bar.set_length(of.max(1));
@@ -81,7 +89,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
         }
         error => error,
     })?;
-    print_added(&added, context)?;
+    print_added(&added, &corrections, context)?;
     follow_up(&election, context).await;
     Ok(())
 }
@@ -102,31 +110,38 @@ fn describe(ListReview { preview, reading, ignored, .. }: &ListReview) -> String
         ("corrected", voters(preview.corrected)),
         ("as on the roll", voters(preview.already)),
     ]);
-    let mut list = |title: &str, lines: Vec<String>, all: u64| {
-        if lines.is_empty() {
-            return;
-        }
-        text += &format!("\n{title}\n{}\n", lines.join("\n"));
-        if all > lines.len() as u64 {
-            text += &format!("  and {} more\n", all - lines.len() as u64);
-        }
-    };
     for (title, is_warning) in [("warnings", true), ("notes", false)] {
         let findings = reading.findings.iter().filter(|finding| finding.is_warning == is_warning);
-        list(title, findings.map(|finding| format!("  {}", describe_finding(finding, reading))).collect(), 0);
+        let findings = findings.filter(|finding| ignored.is_none() || finding.code != COLUMNS_IGNORED);
+        text += &paragraph(title, findings.map(|finding| describe_finding(finding, reading)), 0);
     }
     // An older gateway sends notes, but no findings.
-    list("notes", preview.notes.iter().skip(reading.findings.len()).map(|note| format!("  {}", note.message)).collect(), 0);
-    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, quote(&fact.old), quote(&fact.new));
-    let corrections = preview.corrections.iter().take(LISTED_MAX).map(|voter| {
-        let facts: Vec<String> = voter.facts.iter().map(fact).collect();
-        format!("  {}: {}", sanitize(&voter.label), facts.join("; "))
-    });
-    list("corrected", corrections.collect(), preview.corrected);
+    text += &paragraph("notes", preview.notes.iter().skip(reading.findings.len()).map(|note| note.message.clone()), 0);
+    text += &describe_corrections(&preview.corrections, preview.corrected);
     let problems =
-        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("  line {}: {}", problem.line, sanitize(&problem.message)));
-    list("invalid", problems.collect(), preview.problems);
-    text + &describe_ignored(ignored.as_ref())
+        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("line {}: {}", problem.line, sanitize(&problem.message)));
+    text + &paragraph("invalid", problems, preview.problems) + &describe_ignored(ignored.as_ref())
+}
+
+/// Returns a paragraph on the details that a list replaces on the roll, for the first of `all` voters.
+pub(super) fn describe_corrections(corrections: &[VoterCorrection], all: u64) -> String {
+    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, quote(&fact.old), quote(&fact.new));
+    let lines = corrections.iter().take(LISTED_MAX).map(|voter| {
+        let facts: Vec<String> = voter.facts.iter().map(fact).collect();
+        format!("{}: {}", format!("{} {}", voter.label, voter.name).trim_end(), facts.join("; "))
+    });
+    paragraph("corrected", lines, all)
+}
+
+/// Returns the lines under their title, and how many of `all` are left out. It is empty if there are no lines.
+fn paragraph(title: &str, lines: impl Iterator<Item = String>, all: u64) -> String {
+    let mut lines: Vec<String> = lines.collect();
+    if lines.is_empty() {
+        return String::new();
+    }
+    let rest = all.saturating_sub(lines.len() as u64);
+    lines.extend((rest > 0).then(|| format!("and {rest} more")));
+    format!("\n{title}\n  {}\n", lines.join("\n  "))
 }
 
 fn quote(value: &str) -> String {

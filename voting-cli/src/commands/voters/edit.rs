@@ -1,12 +1,15 @@
 //! `voting voters edit`: corrects one voter's details on a roll.
 
 use serde_json::json;
+use voting_client::office::Election;
+use voting_core::election::Phase;
 use voting_gateway::api::VoterFacts;
 
 use crate::context::Context;
 use crate::exit::Result;
+use crate::lists::quoted;
 use crate::naming::managed;
-use crate::output::fields;
+use crate::output::{Output, fields};
 
 /// Correct one voter's name, addresses or language, even after the announcement (organisers).
 ///
@@ -39,7 +42,9 @@ pub(super) struct EditArgs {
 pub(super) async fn run(args: EditArgs, context: &Context) -> Result<()> {
     let EditArgs { election, voter, name, email, postal, language } = args;
     let election = managed(&context.client()?, &election).await?;
+    let address = email.as_deref().map(|address| address.trim().to_owned());
     let now = election.correct_voter(&voter, &VoterFacts { name, email, language, postal, ..VoterFacts::default() }).await?;
+    let label = now.label.clone();
     let shown = json!({ "label": now.label, "name": now.name, "email": now.email, "postal": now.postal, "language": now.language });
     context.out.result(&shown, || {
         let mut rows = vec![
@@ -51,5 +56,36 @@ pub(super) async fn run(args: EditArgs, context: &Context) -> Result<()> {
         ];
         rows.retain(|(_, value)| !value.is_empty());
         fields(&rows)
-    })
+    })?;
+    if let Some(address) = address {
+        warn_if_shared(&election, &label, &address, &context.out).await;
+        explain_link(&election, &label, &address, &context.out).await;
+    }
+    Ok(())
+}
+
+/// A family may share an address, but it may also be a slip that hands one voter the link of another.
+async fn warn_if_shared(election: &Election, label: &str, address: &str, out: &Output) {
+    if address.is_empty() {
+        return;
+    }
+    let is_same = |other: &str| other.eq_ignore_ascii_case(address);
+    let voters = election.voters(Some(address)).await.unwrap_or_default();
+    if let Some(other) = voters.iter().find(|voter| voter.label != label && voter.email.as_deref().is_some_and(is_same)) {
+        out.warn(format!("voter {} has this address too, so whoever reads its mail gets both links", other.label));
+    }
+}
+
+/// Says that the link in the old mailbox still works, if it may have been sent.
+async fn explain_link(election: &Election, label: &str, address: &str, out: &Output) {
+    if !election.show().await.is_ok_and(|shown| matches!(shown.election.phase, Phase::Scheduled | Phase::Open)) {
+        return;
+    }
+    let (id, label) = (election.id(), quoted(label));
+    out.note(format!(
+        "their link has not changed; if somebody else may have it, replace it: voting members send {label} --election {id} --new-link"
+    ));
+    if !address.is_empty() {
+        out.next(&[format!("send their link to the new address: voting voters invite {id}")]);
+    }
 }

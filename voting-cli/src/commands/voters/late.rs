@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use voting_core::election::Phase;
 use voting_gateway::api::{LateRequest, VoterItem};
 
 use super::{print_notes, read_file};
@@ -10,11 +11,14 @@ use crate::exit::Result;
 use crate::lists::{ListArgs, describe_ignored};
 use crate::naming::managed;
 use crate::output::{pluralize, sanitize, table};
+use crate::requests::{describe_state, note_who_can_agree};
 
 /// Add forgotten voters after the election was announced.
 ///
 /// This takes two organisers: one makes the request with a list and a reason, and another agrees. The number of voters, the time
 /// and the reason are then public, so the reason should name nobody. Without a list, the command shows the requests.
+///
+/// Both must run the election: see `voting elections helpers`. A request lapses when voting closes.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -49,14 +53,19 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         (None, None) => None,
     };
     if let Some(request) = answered {
-        return context.out.result(&request, || match request.state.as_str() {
+        context.out.result(&request, || match request.state.as_str() {
             "declined" => "Nobody was added.\n".to_owned(),
             _ => format!("On the roll now: {}.\n", names(&request.voters)),
-        });
+        })?;
+        if request.state != "declined" {
+            context.out.next(&[format!("send them their links: voting voters invite {}", election.id())]);
+        }
+        return Ok(());
     }
     let Some(bytes) = list else {
         let requests = election.late_voters().await?;
-        return context.out.result(&requests, || describe(&requests.requests));
+        let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Open);
+        return context.out.result(&requests, || describe(&requests.requests, is_too_late));
     };
     let list = args.reading.list(bytes);
     print_notes(&election, &list, context).await?;
@@ -69,7 +78,9 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
             names(&request.voters),
             describe_ignored(request.ignored.as_ref()),
         )
-    })
+    })?;
+    note_who_can_agree(election.id(), &context.out);
+    Ok(())
 }
 
 fn names(voters: &[VoterItem]) -> String {
@@ -77,7 +88,7 @@ fn names(voters: &[VoterItem]) -> String {
     voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
-fn describe(requests: &[LateRequest]) -> String {
+fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
     if requests.is_empty() {
         return "Nobody has asked to add voters.\n".to_owned();
     }
@@ -88,7 +99,7 @@ fn describe(requests: &[LateRequest]) -> String {
             names(&request.voters),
             sanitize(&request.reason),
             sanitize(&request.asked_by),
-            request.state.clone(),
+            describe_state(&request.state, is_too_late),
             by,
         ]
     });

@@ -59,9 +59,13 @@ pub(super) async fn run(args: LinksArgs, context: &Context) -> Result<()> {
         context.out.note("Keep these links secret: anyone who has one can vote in that voter's place.");
     }
     match &args.csv {
-        Some(path) => save(&invitations, path, args.force, context),
-        None => print(&invitations, context),
+        Some(path) => save(&invitations, path, args.force, context)?,
+        None => print(&invitations, context)?,
     }
+    if args.not_invited && !invitations.is_empty() {
+        context.out.next(&[format!("once their letters are out, say so: voting voters letters {} --sent", election.id())]);
+    }
+    Ok(())
 }
 
 /// Returns the labels of the voters whom no invitation has reached.

@@ -8,7 +8,7 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 use serde_json::json;
 use voting_client::api::full::MailingModel;
-use voting_client::api::{MailLanguage, ParsedElection};
+use voting_client::api::{MailKind, MailLanguage, ParsedElection};
 use voting_client::office::{Delivery, Election, Mailing};
 use voting_core::election::Phase;
 
@@ -44,7 +44,7 @@ pub(super) struct InviteArgs {
 
 /// Email the link again to those who have not voted (organisers).
 ///
-/// Within twelve hours of the last reminder, it writes only to those whom that one missed. Later, it sends a new one.
+/// An election must be open. Within twelve hours of the last reminder, it writes only to those whom that one missed. Later, it sends a new one.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -115,16 +115,33 @@ impl Purpose {
         }
     }
 
+    /// Returns the subcommand of `voting voters` that sends it.
+    const fn command(self) -> &'static str {
+        match self {
+            Self::Invitation => "invite",
+            Self::Reminder => "remind",
+            Self::Result => "mail-result",
+        }
+    }
+
     /// Refuses a phase that does not suit the email, so that nobody is asked to confirm what cannot be done.
     fn check(self, election: &ParsedElection) -> Result<()> {
+        let is_meeting = journey::is_meeting(election);
         let (first, last, too_early) = match self {
-            Self::Result if journey::is_meeting(election) => (Phase::Closed, Phase::Published, "is not over yet"),
+            Self::Result if is_meeting => (Phase::Closed, Phase::Published, "is not over yet"),
             Self::Result => (Phase::Published, Phase::Published, "has no published result yet"),
+            Self::Reminder if !is_meeting => (Phase::Open, Phase::Open, "is not open for voting yet"),
             Self::Invitation | Self::Reminder => (Phase::Scheduled, Phase::Open, "has not been announced yet"),
         };
         let (what, next) = match election.phase {
+            phase if phase < first && is_meeting && self == Self::Result => {
+                (too_early, "email the result after the meeting".to_owned())
+            }
             phase if phase < first => (too_early, journey::missing_step(election)),
             Phase::Cancelled => ("was cancelled", format!("see why: voting elections show {}", election.id)),
+            Phase::Closed | Phase::Tallied if !is_meeting => {
+                ("is over", format!("once the result is published, you can email it: voting voters mail-result {}", election.id))
+            }
             phase if phase > last => {
                 ("is over", format!("you can still email the result: voting voters mail-result {}", election.id))
             }
@@ -166,8 +183,12 @@ pub(super) async fn run(args: &MailArgs, purpose: Purpose, context: &Context) ->
         let to = handle.send_test_mail(&mailing).await?.to;
         return out.result(&json!({ "test_sent_to": to }), || format!("sent a test to {to}, and nothing to the voters"));
     }
-    if !args.dry_run {
-        purpose.check(&election)?;
+    match purpose.check(&election) {
+        Err(error) if args.dry_run => out.warn(format!("{error}, so this cannot be sent now")),
+        checked => checked?,
+    }
+    if purpose == Purpose::Reminder && !all.mailings.iter().any(|earlier| earlier.kind == MailKind::Invitation) {
+        out.warn(format!("the invitation has not been emailed yet: voting voters invite {}", handle.id()));
     }
     let earlier = mailing.continues(&all);
     if let Some(earlier) = earlier {
@@ -217,7 +238,10 @@ async fn send(handle: &Election, mailing: Mailing, earlier: Option<&MailingModel
     bar.finish_and_clear();
     let delivery = delivery?;
     let outcome = Outcome::of(queued.number, handle.mailed_voters(queued.number).await?, &known, &delivery);
-    out.result(&outcome, || outcome.describe(handle.id(), purpose != Purpose::Result))?;
+    out.result(&outcome, || outcome.describe())?;
+    if outcome.has_unreached() {
+        note_remedies(handle, purpose, out);
+    }
     if delivery.is_complete() {
         return Ok(());
     }
@@ -226,6 +250,16 @@ async fn send(handle: &Election, mailing: Mailing, earlier: Option<&MailingModel
     let next = "unless the mailing was stopped, the server keeps trying. Run the command again later, without --again: it emails \
                 nobody twice. An administrator sees more with `voting mail status`";
     Err(CliError::new(Exit::Unknown, what, next))
+}
+
+/// Says how to reach those whom an email has missed.
+fn note_remedies(handle: &Election, purpose: Purpose, out: &Output) {
+    let id = handle.id();
+    out.note(format!("to add or correct an address: voting voters edit {id} VOTER --email ADDRESS"));
+    out.note(format!("to email them afterwards: voting voters {} {id}", purpose.command()));
+    if purpose != Purpose::Result {
+        out.note(format!("to hand out their links instead: voting voters links {id} --not-invited"));
+    }
 }
 
 /// Keeps the progress bar up to date.
@@ -262,7 +296,7 @@ fn describe_count(count: u64, election: &ParsedElection, purpose: Purpose) -> St
 
 fn note_repetition(earlier: &MailingModel, purpose: Purpose, has_text: bool, out: &Output) {
     let (noun, time) = (purpose.noun(), format_field(Some(earlier.created_at.as_str())));
-    out.note(format!("{noun} now goes only to those who have not had it; it was first sent on {time}"));
+    out.note(format!("{noun} was first sent on {time}, so this run skips those who have had it"));
     if has_text {
         out.warn(format!("{noun} keeps the text that it was first sent with; --again sends this text to everybody"));
     }

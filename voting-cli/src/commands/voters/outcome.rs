@@ -5,7 +5,6 @@ use std::collections::HashSet;
 use serde::Serialize;
 use voting_client::api::MailedVoter;
 use voting_client::office::Delivery;
-use voting_core::ElectionId;
 
 use crate::output::{fields, pluralize};
 
@@ -57,8 +56,11 @@ impl Outcome {
         outcome
     }
 
-    /// `has_link` says that the email carries a voting link, which those who were not reached still need.
-    pub(super) fn describe(&self, election: ElectionId, has_link: bool) -> String {
+    pub(super) fn has_unreached(&self) -> bool {
+        !self.unreached.is_empty()
+    }
+
+    pub(super) fn describe(&self) -> String {
         let others = [
             ("had it before", self.before),
             ("have voted", self.voted),
@@ -71,14 +73,6 @@ impl Outcome {
         let mut lines: Vec<String> = self.unreached.iter().take(LISTED_MAX).map(Unreached::describe).collect();
         if self.unreached.len() > LISTED_MAX {
             lines.push(format!("  and {} more; --output json lists them all", self.unreached.len() - LISTED_MAX));
-        }
-        if !self.unreached.is_empty() {
-            lines.push(format!(
-                "Correct an address, and run this command again: voting voters edit {election} VOTER --email ADDRESS"
-            ));
-            if has_link {
-                lines.push(format!("Or hand out their links: voting voters links {election} --not-invited"));
-            }
         }
         fields(&rows) + &lines.join("\n")
     }

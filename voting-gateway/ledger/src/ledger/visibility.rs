@@ -26,12 +26,13 @@ pub fn is_listed(election: &ElectionState) -> bool {
     !election.is_meeting() && election.meeting_id().is_none()
 }
 
-/// Returns the problem for an election that does not exist, or that the caller may not see.
+/// Returns the problem for an election that does not exist, or that the caller may not see or run.
 ///
-/// It repeats only what is no id, so that the response is the same for both.
+/// It repeats only what is no id, so that the response is the same in each case.
 pub fn unknown_election(id: &str) -> Problem {
     if id.parse::<ElectionId>().is_ok() {
-        return Problem::new(Code::UnknownElection, "there is no election with this id, or it is for members only");
+        let detail = "there is no election with this id, or it is for members only, or you do not run it";
+        return Problem::new(Code::UnknownElection, detail);
     }
     Problem::new(Code::UnknownElection, format!("there is no election `{}`", id.chars().take(64).collect::<String>()))
 }

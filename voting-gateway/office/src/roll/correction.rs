@@ -55,8 +55,8 @@ impl Correction {
             let address = match email.trim() {
                 "" => None,
                 email => {
-                    let reason = || format!("address `{}` is not an email address", email.chars().take(80).collect::<String>());
-                    Some(normalized_address(email).ok_or_else(|| wrong("mail", reason()))?)
+                    let reason = || format!("`{}` is not an email address", email.chars().take(80).collect::<String>());
+                    Some(normalized_address(email).ok_or_else(|| Problem::new(Code::InvalidVoter, reason()))?)
                 }
             };
             if address.as_deref() != stored.mail_address() {

@@ -185,7 +185,7 @@ impl fmt::Display for Finding {
             }
             Kind::AddressColumn => write!(f, "mail goes to the addresses in the column `{other}`, but `{value}` has addresses too"),
             Kind::Garbled => write!(f, "{voters} {have} a name with garbled letters, as from a wrong encoding: {other}"),
-            Kind::PostalIncomplete => write!(f, "{voters} without a mail address {have} an incomplete postal address: {other}"),
+            Kind::PostalIncomplete => write!(f, "{voters} without an email address {have} an incomplete postal address: {other}"),
             Kind::PostalCodeShort => write!(f, "{voters} {have} a postal code that may have lost a leading zero: {other}"),
             Kind::SheetsIgnored => write!(f, "only the sheet {other} is read, and not {value}"),
             Kind::TotalRows => write!(f, "{rows} {look} like a total, and {are} left out: {other}"),
@@ -200,7 +200,7 @@ impl fmt::Display for Finding {
             Kind::EncodingAssumed => {
                 write!(f, "the file does not state its encoding, and was read as {other}: check that `{value}` looks right")
             }
-            Kind::WithoutAddress => write!(f, "voters on this list without a mail address: {count}; they need a letter"),
+            Kind::WithoutAddress => write!(f, "{voters} {have} no email address and will need a letter"),
         }
     }
 }
