@@ -2,6 +2,7 @@
 
 use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
+use voting_core::election::Contest;
 
 use crate::local_time::localize_times;
 
@@ -22,6 +23,23 @@ pub(crate) fn corrected_name(corrections: &[CorrectionModel], question: usize, o
             && made.option.map(usize::from) == Some(option)
     });
     newest.map(|made| made.corrected.as_str())
+}
+
+/// Puts the newest correction before an option's name, as the minutes do.
+pub(crate) fn mark_name(name: &mut String, corrections: &[CorrectionModel], question: usize, option: usize) {
+    if let Some(corrected) = corrected_name(corrections, question, option).filter(|corrected| *corrected != name.as_str()) {
+        *name = format!("{corrected} (corrected from {name})");
+    }
+}
+
+/// Marks the corrected names in questions, which come with their indexes. They are then only fit to be shown.
+pub(crate) fn marked(mut questions: Vec<(usize, Contest)>, corrections: &[CorrectionModel]) -> Vec<(usize, Contest)> {
+    for (at, contest) in &mut questions {
+        for (index, option) in contest.options.iter_mut().enumerate() {
+            mark_name(&mut option.name, corrections, *at, index);
+        }
+    }
+    questions
 }
 
 /// Names a text of an election. `question` counts from 0.

@@ -2,7 +2,9 @@
 
 use voting_core::election::{BallotForm, CountMethodId, Phase};
 use voting_gateway::api::full::{ContestResult, ElectionResult, MeetingVote};
-use voting_gateway::api::{OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel};
+use voting_gateway::api::{
+    CorrectionModel, OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel,
+};
 
 use crate::client::Client;
 use crate::decision::Wording;
@@ -17,21 +19,32 @@ use crate::{mistakes, restores, units};
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
-    let mut accounts = result.accounts.clone();
-    for account in &mut accounts {
-        let question = usize::from(account.contest);
-        for option in &mut account.options {
-            let corrected = mistakes::corrected_name(&election.full.corrections, question, usize::from(option.option));
-            if let Some(name) = corrected.filter(|name| *name != option.name) {
-                option.name = format!("{name} (corrected from {})", option.name);
-            }
-        }
-    }
-    let text = result_text(&result, &accounts, &reasons, &Outlook::of(client, election).await)
+    let shown = with_corrections(result.clone(), &election.full.corrections);
+    let text = result_text(&shown, &shown.accounts, &reasons, &Outlook::of(client, election).await)
         + units::doubt(result.units)
         + &restores::describe(&election.full.restores)
         + &mistakes::describe(&election.full);
     Ok((result, text))
+}
+
+/// Marks the corrected names wherever a result has names.
+fn with_corrections(mut result: ElectionResult, corrections: &[CorrectionModel]) -> ElectionResult {
+    let mark =
+        |name: &mut String, question: u16, option: u16| mistakes::mark_name(name, corrections, question.into(), option.into());
+    for (contest, account) in result.contests.iter_mut().zip(&mut result.accounts) {
+        for option in &mut account.options {
+            mark(&mut option.name, account.contest, option.option);
+        }
+        for option in &mut contest.options {
+            if let Some(index) = option.index() {
+                mark(&mut option.name, account.contest, index);
+            }
+        }
+    }
+    for withdrawal in &mut result.withdrawals {
+        mark(&mut withdrawal.name, withdrawal.contest, withdrawal.option);
+    }
+    result
 }
 
 /// What a meeting has yet to do that bears on the result of one of its votes. Only a hint: the result stands without it.
@@ -195,6 +208,13 @@ mod tests {
         assert!(text.contains("66.7 %") && text.contains("4 ballots, 1 of them blank"), "{text}");
         assert!(text.contains("still open") && !text.contains("elected"), "nobody is elected before the close");
         assert!(!text.contains("by lot"), "no seat depends on it: {text}");
+        let mut typo = CorrectionModel::new(voting_core::entry::Wording::Option { question: 0, option: 1 });
+        typo.corrected = "Rob".to_owned();
+        let mut accounted = result.clone();
+        accounted.accounts =
+            ResultAccount::of_reported(&definition(1, &["Ada", "Bob"]).contests, &Election::default(), &result, &[]);
+        let corrected = with_corrections(accounted, &[typo]);
+        assert_eq!(names(&corrected.contests[0], &[0, 1]), ["Ada", "Rob (corrected from Bob)"], "as the rounds name them");
         result.is_final = true;
         result.contests[0].options[1].votes = 2;
         let text = text_of(&result);

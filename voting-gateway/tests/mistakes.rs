@@ -116,6 +116,8 @@ async fn a_correction_stands_beside_the_original_words_in_pages_mails_and_minute
     let minutes = pdf_text(&desk.gateway, &format!("/elections/{id}/minutes.pdf"), None).await;
     assert_has(&minutes, &told);
     assert_has(&minutes, &["Grace Hopper (corrected"]);
+    let result = desk.post(&id, "/mailings/preview", json!({"kind": "result"})).await;
+    assert_has(&text(&result["text"]), &["Grace Hopper (corrected from Grace): "]);
     assert_eq!(desk.refusal(&id, "/replacement", json!({"reason": "We lost."})).await, "wrong_phase");
     desk.gateway.stop().await;
 }

@@ -134,8 +134,8 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     if !election.full.description.is_empty() {
         text.push_str(&format!("\n{}\n", election.full.description));
     }
-    for (at, contest) in election.rules()?.iter().enumerate() {
-        text.push_str(&format!("\n{}", question::describe(at, contest, terms.question(at), 0..contest.options.len())));
+    for (at, contest) in mistakes::marked(election.rules()?.into_iter().enumerate().collect(), &election.full.corrections) {
+        text.push_str(&format!("\n{}", question::describe(at, &contest, terms.question(at), 0..contest.options.len())));
         let drawn = (contest.order() == Order::Drawn).then(|| "each voter sees the names in random order".to_owned());
         let audience = election.full.contests.get(at).and_then(|question| question.audience.as_ref());
         text.push_str(&indented(drawn.into_iter().chain(audience.map(|group| describe_audience(&group.name, group.voters)))));

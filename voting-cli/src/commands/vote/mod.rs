@@ -237,7 +237,7 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
     };
     let plan = match booth.plan(wanted).await {
         Err(Error::Vote(VoteError::NoChoice)) => {
-            let questions = questions?;
+            let questions = mistakes::marked(questions?, &election.full.corrections);
             // Otherwise the error names all that the ballot has.
             if questions.len() > 1 || !terms.questions().is_empty() {
                 out.note(ballot_paper(&questions, &terms, order_seed));
@@ -261,7 +261,7 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
             *signed
         }
         Plan::Sign(new) => {
-            let questions = questions?;
+            let questions = mistakes::marked(questions?, &election.full.corrections);
             out.note(filled_in(&new, &questions, &terms).trim_end());
             introduce(&election, &questions, &terms, votes, out);
             if weights_may_reveal {

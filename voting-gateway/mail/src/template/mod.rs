@@ -32,7 +32,7 @@ pub(super) use html::{LOGO_PLACE, logo_row};
 pub use language::Language;
 pub use notice::{Extent, NoticeStyle, NoticeText};
 pub use period::{Period, Sitting};
-pub use results::{Caption, Results};
+pub use results::{Caption, Results, marked_name};
 pub use time::format_time;
 
 /// Longest subject in bytes.

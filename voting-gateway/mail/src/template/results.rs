@@ -2,6 +2,7 @@
 
 use voting_api::{ResultAccount, Scale};
 use voting_core::election::Phase;
+use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
 use super::Language;
@@ -68,7 +69,11 @@ impl Results {
         for (account, texts) in ResultAccount::of_election(election, self.scale).iter().zip(&definition.contests) {
             let casting = casting.iter().find(|casting| casting.contest == account.contest);
             let Caption { is_amendment, awaits_casting_vote, .. } = caption;
-            let question = Question { account, texts, language, casting, is_amendment, awaits_casting_vote };
+            let mut texts = texts.clone();
+            for (option, named) in (0..=u16::MAX).zip(&mut texts.options) {
+                named.name = marked_name(&named.name, Wording::Option { question: account.contest, option }, election, language);
+            }
+            let question = Question { account, texts: &texts, language, casting, is_amendment, awaits_casting_vote };
             let mut figures = if is_published { question.figures(self.rows_left.min(MAX_ROWS)) } else { question.outcome_only() };
             if election.vote().is_some() {
                 figures.title = heading(&definition.title, &texts.title, definition.contests.len());
@@ -115,6 +120,16 @@ impl Results {
             figures.note = format!("{} {remark}", figures.note).trim_start().to_owned();
         }
         self.all.push(figures);
+    }
+}
+
+/// Returns an option's name with its newest correction. A translation stays as it is, because only the original is corrected.
+pub fn marked_name(name: &str, place: Wording, election: &ElectionState, language: Language) -> String {
+    match election.wording(&place) {
+        Some(new) if new != name && election.original_wording(&place) == Some(name) => {
+            language.say("result-correction-name", &[("new", new), ("old", name)])
+        }
+        _ => name.to_owned(),
     }
 }
 

@@ -28,13 +28,19 @@ pub(super) fn of(
     let rounds = if kind == Kind::Lists { &[][..] } else { outcome.rounds.as_slice() };
     let has_totals = rule.unit == Unit::FirstPreferences && account.figure != DecidingFigure::FirstPreferences;
     let order: Vec<u16> = account.options.iter().map(|option| option.option).collect();
+    let words = template::Language::of(language.tag()).unwrap_or_default();
     let choice = |option: &OptionAccount| {
         let at = usize::from(option.option);
         let preferences =
             outcome.pairs.as_ref().and_then(|pairs| pairs.preferences.chunks(order.len()).nth(at)).unwrap_or_default();
         let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
         Choice {
-            name: marked(name, Wording::Option { question: account.contest, option: option.option }, election, language),
+            name: template::marked_name(
+                name,
+                Wording::Option { question: account.contest, option: option.option },
+                election,
+                words,
+            ),
             votes: option.votes,
             share: option.share.clone(),
             total: has_totals.then(|| option.deciding.clone()),
@@ -76,18 +82,6 @@ pub(super) fn of(
         question.wording = format!("{}{gap}{}", question.wording, language.unopened(ballots, effect));
     }
     Some(question)
-}
-
-/// Returns an option's name with its newest correction. A translation stays as it is, because only the original is corrected.
-fn marked(name: &str, place: Wording, election: &ElectionState, language: Language) -> String {
-    let newest = election.corrections().iter().rfind(|made| *made.correction.place() == place);
-    match newest.map(|made| made.correction.corrected()) {
-        Some(new) if new != name && election.original_wording(&place) == Some(name) => {
-            let words = template::Language::of(language.tag()).unwrap_or_default();
-            words.say("result-correction-name", &[("new", new), ("old", name)])
-        }
-        _ => name.to_owned(),
-    }
 }
 
 const fn kind(kind: QuestionKind) -> Kind {

@@ -206,10 +206,10 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
         PlainVerdict::Withheld => "There is no result.",
         other => unreachable!("no story ends as {other:?}"),
     };
-    let winners: Vec<_> = account.winners().map(|option| option.name.as_str()).collect();
+    let winners: Vec<_> = account.winners().map(|option| marked(&option.name, correction)).collect();
     let names = match winners.split_last().filter(|_| account.kind == QuestionKind::Candidates) {
         None => String::new(),
-        Some((only, [])) => (*only).to_owned(),
+        Some((only, [])) => only.clone(),
         Some((last, others)) => format!("{} and {last}", others.join(", ")),
     };
     let turnout = format!("{}: {}", if record == "minutes" { "Ballots" } else { "Ballots cast" }, account.ballots);
@@ -218,25 +218,30 @@ fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Op
     let turnout = [turnout].into_iter().chain((account.kind == QuestionKind::Motion && account.blank > 0).then_some(abstentions));
     let turnout = turnout.filter(|_| account.verdict != PlainVerdict::Withheld);
     let withdrawn = account.withdrawals.iter().filter(|_| record == "mail" && account.verdict != PlainVerdict::Withheld);
-    let withdrawn = withdrawn.map(|withdrawal| format!("Withdrawn: {}.", withdrawal.name));
+    let withdrawn = withdrawn.map(|withdrawal| format!("Withdrawn: {}.", marked(&withdrawal.name, correction)));
     [format!("{verdict}{names}")].into_iter().chain(turnout).chain(withdrawn).chain(figures(record, account, correction)).collect()
+}
+
+/// An option's name, as mail and minutes have it.
+fn marked(name: &str, correction: Option<&Corrected>) -> String {
+    match correction.filter(|made| made.old == name) {
+        Some(made) => format!("{} (corrected from {name})", made.new),
+        None => name.to_owned(),
+    }
 }
 
 /// Each option with its figure, as the roll has it. The minutes begin with the sum from the ballots, and a mail has what decided.
 fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>) -> Vec<String> {
     let has_figures = account.verdict != PlainVerdict::Withheld;
     let standing = account.options.iter().filter(|option| has_figures && option.mark != Some(OptionMark::Withdrawn));
-    let minuted = |name: &str| match correction.filter(|made| made.old == name) {
-        Some(made) => format!("{} (corrected from {name})", made.new),
-        None => name.to_owned(),
-    };
+    let name = |option: &voting_client::api::OptionAccount| marked(&option.name, correction);
     let figure = |option: &voting_client::api::OptionAccount| match record {
-        "minutes" => format!("{} {} ", minuted(&option.name), decimal(option.votes, account.decimals)),
-        _ if option.mark == Some(OptionMark::Excluded) => format!("{}: ", option.name),
+        "minutes" => format!("{} {} ", name(option), decimal(option.votes, account.decimals)),
+        _ if option.mark == Some(OptionMark::Excluded) => format!("{}: ", name(option)),
         _ if option.deciding.contains('.') => {
-            format!("{}: {} ", option.name, option.deciding.trim_end_matches('0').trim_end_matches('.'))
+            format!("{}: {} ", name(option), option.deciding.trim_end_matches('0').trim_end_matches('.'))
         }
-        _ => format!("{}: {} ", option.name, option.deciding),
+        _ => format!("{}: {} ", name(option), option.deciding),
     };
     standing.map(figure).collect()
 }
