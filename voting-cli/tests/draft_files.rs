@@ -64,6 +64,17 @@ fn the_manuals_example_is_applied_edited_and_becomes_a_template() {
 
     let starter = admin.write("starter.toml", admin.run(&["elections", "draft"]).exits(0).stdout);
     apply(&starter).exits(0).says("Created a new draft");
+
+    let dated = admin.write("dated.toml", "title = 'Dated'\ncandidates = ['Ada', 'Bob']\nend_date = '+2d'\n");
+    admin.run(&["elections", "apply", &dated, "--dry-run"]).exits(0).says("only when you apply the file");
+    let fixed = apply(&dated).exits(0);
+    assert!(!fixed.stdout.contains("elections open") && !fixed.stderr.contains("has passed"), "{fixed:?}");
+    edit(&dated, "end_date", "# end_date");
+    let by_hand = apply(&dated).exits(0).says("You now open and close voting yourself.").stdout;
+    assert!(!by_hand.contains("start_date"), "{by_hand}");
+    edit(&dated, "# end_date", "start_date = '2020-01-10 09:00'\nend_date");
+    let warned = apply(&dated).exits(0).says("opens and closes by itself").stderr;
+    assert!(warned.contains("the start, 2020-01-10 09:00, has passed"), "{warned}");
 }
 
 #[test]

@@ -24,6 +24,11 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     assert!(shown.contains("`Borad` should read `Board`") && shown.contains("Correction to a choice in question 1"), "{shown}");
     let voted = secretary.run(&["vote", link, "--choice", "Bob"]).exits(0).stderr;
     assert!(voted.contains("`Bbo` should read `Bob`. Voting had already begun."), "{voted}");
+    assert!(voted.contains(": Bob (corrected from Bbo)"), "{voted}");
+    let template = secretary.run(&["elections", "draft", &old]).exits(0).stdout;
+    assert!(template.contains("title = \"Board\"") && template.contains("[\"Ada\", \"Bob\"]"), "{template}");
+    let mended = secretary.write("board.toml", format!("id = \"{old}\"\n{template}"));
+    secretary.run(&["elections", "apply", &mended]).exits(0).says("Nothing to change");
 
     let replace = ["elections", "replace", old.as_str(), "--reason", "Cyd was missing.", "--output", "json"];
     let draft = secretary.run(&replace).exits(0);

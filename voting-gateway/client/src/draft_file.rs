@@ -23,11 +23,13 @@
 
 mod apply;
 mod changes;
+mod corrections;
 mod describe;
 mod error;
 mod local_files;
 mod place;
 mod read;
+mod refusal;
 mod setup;
 mod snapshot;
 mod source;
@@ -113,9 +115,9 @@ impl DraftFile {
         })
     }
 
-    /// Finds the line that an error of a [watching](Self::watching) client is about.
+    /// Finds the line that an error of a [watching](Self::watching) client is about, and says a refusal in the file's terms.
     #[must_use]
-    pub fn explain(&self, error: Error) -> DraftError {
+    pub fn explain(&self, mut error: Error) -> DraftError {
         let request = &self.reading.setup.request;
         let field = self.refused_field.lock().take();
         let field = field.or_else(|| match error.problem()?.code()? {
@@ -126,6 +128,9 @@ impl DraftFile {
             Code::SecrecyUnsaid | Code::NominationsOpen => Some("contests".to_owned()),
             _ => None,
         });
+        if let Error::Refused(problem) = &mut error {
+            problem.body.detail = refusal::reworded(&problem.body.detail, &self.reading);
+        }
         DraftError::from(error).at(field.and_then(|field| self.source.place_of_field(&field, request)))
     }
 

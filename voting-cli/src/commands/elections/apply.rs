@@ -7,12 +7,14 @@ use voting_client::draft_file::{Applied, Change, Effect, Mode};
 use voting_core::election::Phase;
 use voting_gateway::api::full::Election;
 
-use super::create::describe_new;
+use super::create::{describe_new, warn_of_past_start};
 use crate::client::Client;
 use crate::context::Context;
 use crate::draft_files;
 use crate::exit::Result;
 use crate::local_time::localize_times;
+
+const UNCHECKED: &str = "The server checks the dates and the rules only when you apply the file.";
 
 /// Create or change a draft from a file (organisers).
 ///
@@ -43,6 +45,15 @@ struct Report<'a> {
     election: Option<&'a Election>,
 }
 
+/// Says who opens and closes voting, if that has changed. Adding or removing a date is enough for that.
+fn new_timing(changes: &[Change]) -> &'static str {
+    match changes.iter().find(|change| change.path == ["timing"]).and_then(|change| change.after.as_ref()?.as_str()) {
+        Some("fixed") => "\nVoting now opens and closes by itself.",
+        Some(_) => "\nYou now open and close voting yourself.",
+        None => "",
+    }
+}
+
 pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Result<()> {
     let file = draft_files::read(&args.file, &context.out)?;
     client.signed_in().await?;
@@ -54,16 +65,18 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
     let Applied { effect, changes, shown, .. } = file.apply(client, mode).await?;
     let election = shown.as_ref().map(|shown| &shown.election);
     let text = match (effect, election) {
-        (_, None) => "This would create a new draft.".to_owned(),
+        (_, None) => format!("This would create a new draft.\n{UNCHECKED}"),
         (Effect::Created, Some(election)) => format!("Created a new draft.\n\n{}", describe_new(election, &context.out)?),
         (Effect::Changed, Some(election)) => {
             let lines = changes.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n  ");
             let lines = if context.out.is_for_terminal() { localize_times(&lines) } else { lines };
-            format!(
-                "{} the draft `{}`:\n  {lines}",
-                if args.dry_run { "This would change" } else { "Changed" },
-                election.full.title
-            )
+            let title = &election.full.title;
+            if args.dry_run {
+                format!("This would change the draft `{title}`:\n  {lines}\n{UNCHECKED}")
+            } else {
+                warn_of_past_start(election, &context.out);
+                format!("Changed the draft `{title}`:\n  {lines}{}", new_timing(&changes))
+            }
         }
         (_, Some(election)) if matches!(election.phase, Phase::Draft | Phase::Ready) => {
             format!("Nothing to change: the draft `{}` is as the file says.", election.full.title)

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use voting_core::Timestamp;
-use voting_core::election::{ResultVisibility, RevoteRule, Timing};
+use voting_core::election::{Phase, ResultVisibility, RevoteRule, Timing};
 use voting_gateway::api::full::NewElection;
 use voting_gateway::api::{NO_END, NO_START, NewTerms, ParsedElection, Scale, SecrecyRule};
 
@@ -11,7 +11,7 @@ use super::show::{describe, note_single_votes};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::Result;
-use crate::local_time::parse_time;
+use crate::local_time::{format_compact, parse_time};
 use crate::naming::resolve;
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
@@ -20,6 +20,9 @@ use crate::session::now;
 
 /// The default of --closes, from now.
 const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
+
+/// A start that has passed by less than this was meant as "now".
+const STILL_NOW: Duration = Duration::from_secs(3_600);
 
 /// The options that an election file replaces, beside those of the question.
 const IN_FILE: [&str; 9] = ["opens", "closes", "timing", "revote", "results", "open", "secret", "trustees", "proxies"];
@@ -175,6 +178,7 @@ pub(super) fn describe_new(election: &ParsedElection, out: &Output) -> Result<St
     if election.closes_at != NO_END && election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Officer) {
         out.note("you open and close this election yourself, so voters are not shown its times; --timing fixed makes them binding");
     }
+    warn_of_past_start(election, out);
     note_single_votes(election, out);
     let id = election.id;
     let is_nominated = election.full.contests.iter().any(|contest| contest.nominated == Some(true));
@@ -183,7 +187,21 @@ pub(super) fn describe_new(election: &ParsedElection, out: &Output) -> Result<St
     } else {
         String::new()
     };
-    Ok(format!(
-        "{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections announce {id}\n  voting elections open {id}\n"
-    ))
+    let open = if is_fixed(election) { String::new() } else { format!("  voting elections open {id}\n") };
+    Ok(format!("{text}\nNext:\n  voting voters add {id} FILE\n{nominate}  voting elections announce {id}\n{open}"))
+}
+
+/// Points out a draft whose start has passed, as it has in a copy of last year's file.
+pub(super) fn warn_of_past_start(election: &ParsedElection, out: &Output) {
+    let is_draft = matches!(election.phase, Phase::Draft | Phase::Ready);
+    if is_draft && is_fixed(election) && election.opens_at.saturating_add(STILL_NOW) < now() {
+        out.warn(format!(
+            "the start, {}, has passed: voting opens as soon as the election is announced, and its record keeps that date",
+            format_compact(election.opens_at)
+        ));
+    }
+}
+
+fn is_fixed(election: &ParsedElection) -> bool {
+    election.definition.as_ref().is_some_and(|definition| definition.timing == Timing::Fixed)
 }

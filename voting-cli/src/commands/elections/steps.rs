@@ -162,6 +162,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if let Some(draft) = before.as_ref().filter(|_| matches!(step, Step::Announce(_))) {
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
+        super::create::warn_of_past_start(&draft.election, &context.out);
         super::show::note_single_votes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
             let cancels = *note == ReplacementNote::StillRunning;

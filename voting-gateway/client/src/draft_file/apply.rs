@@ -10,12 +10,12 @@ use voting_api::{NewTerms, SecrecyRule};
 use voting_core::election::Phase;
 use voting_core::{Digest, ElectionId};
 
-use super::DraftFile;
 use super::changes::{Change, changes};
 use super::describe::describe;
 use super::error::{DraftError, Fault};
 use super::setup::{DATES, Fields, Setup};
 use super::snapshot::{Snapshot, is_draft, version_of};
+use super::{DraftFile, corrections};
 use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::Error;
@@ -99,13 +99,18 @@ impl DraftFile {
             };
             return Ok(Applied { effect: Effect::Created, changes: Vec::new(), shown });
         };
-        let wanted = self.prepared(client).await?;
+        let mut wanted = self.prepared(client).await?;
+        corrections::undo(&mut wanted.request, &before.setup.request, &before.shown.election.full.corrections);
         let (asked, (baseline, is_known)) = (self.asked(&wanted), self.baseline(client, &before));
         if asked == baseline {
             self.remember(client, &before, Some(asked));
             return Ok(Applied { effect: Effect::Unchanged, changes: Vec::new(), shown: Some(before.shown) });
         }
-        let planned = changes(&baseline, &asked);
+        // A start that only followed from the end goes with it, unmentioned.
+        let had_usual_start = baseline.get("start_date").is_some_and(|typed| typed == "now");
+        let is_implied = |change: &Change| had_usual_start && change.path == ["start_date"] && change.after.is_none();
+        let mut planned = changes(&baseline, &asked);
+        planned.retain(|change| !is_implied(change));
         self.check_may_change(&before, &planned, is_known, mode)?;
         if mode == Mode::DryRun {
             return Ok(Applied { effect: Effect::Changed, changes: planned, shown: Some(before.shown) });
@@ -113,6 +118,7 @@ impl DraftFile {
         let after = self.replace(client, &before, wanted, &baseline, asked).await?;
         // The gateway has the last word on what a request means. Only a shared key is missing from its description.
         let mut found = changes(&describe(&before.setup), &describe(&after.setup));
+        found.retain(|change| !is_implied(change));
         if found.is_empty() && before.shown.election.context != after.shown.election.context {
             found = planned;
         }

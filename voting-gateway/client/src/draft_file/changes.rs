@@ -6,7 +6,7 @@ use std::fmt;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::setup::{Fields, below};
+use super::setup::{DATES, Fields, below};
 
 /// The most characters of a value that a line shows.
 const MAX_SHOWN: usize = 60;
@@ -45,8 +45,16 @@ fn shown(value: Option<&Value>) -> String {
 
 pub(super) fn changes(before: &Fields, after: &Fields) -> Vec<Change> {
     let mut found = Vec::new();
-    compare_tables(&[], before, after, &mut found);
+    compare_tables(&[], &with_timing(before), &with_timing(after), &mut found);
     found
+}
+
+/// Spells out the timing, whose default depends on the dates.
+fn with_timing(described: &Fields) -> Fields {
+    let usual = if DATES.iter().any(|key| described.contains_key(*key)) { "fixed" } else { "officer" };
+    let mut fields = described.clone();
+    fields.entry("timing").or_insert_with(|| json!(usual));
+    fields
 }
 
 fn compare_tables(path: &[String], before: &Fields, after: &Fields, found: &mut Vec<Change>) {

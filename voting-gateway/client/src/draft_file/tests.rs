@@ -5,14 +5,15 @@ use std::path::Path;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use voting_api::full::{self, NewContest, NewElection};
+use voting_api::{CorrectionModel, ProxyRulesModel, TranslatedContest, TranslationModel};
 use voting_api::{LanguagesModel, NewAudience, NewSealing, NewTerms, NewTrustee, OptionModel, PresentationModel};
-use voting_api::{ProxyRulesModel, TranslatedContest, TranslationModel};
+use voting_core::entry::Wording;
 
 use super::changes::changes;
 use super::describe::describe;
 use super::read::keys_of;
 use super::setup::{Fields, Setup};
-use super::{DraftFile, DraftText, Fault, MAX_BYTES, snapshot, write};
+use super::{DraftFile, DraftText, Fault, MAX_BYTES, corrections, refusal, snapshot, write};
 use crate::json_body;
 
 fn parse(text: &str) -> DraftFile {
@@ -163,6 +164,9 @@ fn a_mistake_is_named_with_its_line_and_column() {
         (asked("seats = 70000"), "4:9", "a smaller number"),
         (asked("method = \"aproval\""), "4:10", "did you mean \"approval\"?"),
         (asked("method = plurality"), "4:10", "needs quotation marks"),
+        (asked("method = \"ranking\""), "4:10", "instant-runoff"),
+        (asked("motion = yes"), "4:10", "write true or false"),
+        (top("end_date = 2040-01-15"), "2:12", "needs the time of day"),
         (asked("majority = \"most\""), "4:12", "like \"3/4\""),
         (asked("reopen = \"Bobb\""), "4:10", "did you mean \"Bob\"?"),
         (asked("audience.groups = [\"Youth\"]"), "4:20", "COLUMN=VALUE"),
@@ -265,6 +269,48 @@ fn changes_name_questions_and_options() {
         "members_only: (default) → true",
     ];
     assert_eq!(lines, expected);
+}
+
+#[test]
+fn a_refusal_is_said_in_the_terms_of_the_file() {
+    let said =
+        |line: &str, detail: &str| refusal::reworded(detail, &parse(&format!("title = 'A'\ncandidates = ['B']\n{line}")).reading);
+    let (opens_at, closes_at) = (voting_api::NO_END, voting_api::NO_START);
+    let order = voting_core::election::DefinitionError::Times { opens_at, closes_at }.to_string();
+    assert_eq!(said("end_date = 2020-01-15T18:00:00Z", &order), "end_date 2020-01-15T18:00:00Z has passed");
+    assert!(said("start_date = '+9d'", &order).ends_with("later than start_date; by default, it is seven days from now"));
+    assert_eq!(said("", "contests[0] has two options"), "the question `A` has two options");
+    assert_eq!(said("", "contests[0].text is too long"), "the question `A`: text is too long");
+    assert_eq!(said("", "contests[1] is unknown"), "contests[1] is unknown");
+    assert!(said("", voting_core::election::Misfit::SeveralSeats.reason()).ends_with("method = \"scottish-stv\""));
+}
+
+#[test]
+fn corrections_are_made_and_undone_in_every_place() {
+    let file = |word: &str| {
+        let own = "title = '@1'\ndescription = '@2'\n[[contests]]\ntitle = '@3'\ntext = '@4'\n\
+            options = ['Ada', { name = '@5', description = '@6' }]\ntie_order = ['Ada', '@5']";
+        parse(&own.replace('@', word)).reading.setup
+    };
+    let (question, option) = (0, 1);
+    let places = [
+        Wording::Title,
+        Wording::Description,
+        Wording::Question { question },
+        Wording::QuestionText { question },
+        Wording::Option { question, option },
+        Wording::OptionDescription { question, option },
+    ];
+    let correction = |(number, place): (u8, Wording)| {
+        let mut made = CorrectionModel::new(place);
+        made.corrected = format!("new{number}");
+        made
+    };
+    let (all, mut setup) = ((1..).zip(places).map(correction).collect::<Vec<_>>(), file("old"));
+    corrections::correct(&mut setup.request, &all);
+    assert_eq!(describe(&setup), describe(&file("new")));
+    corrections::undo(&mut setup.request, &file("old").request, &all);
+    assert_eq!(describe(&setup), describe(&file("old")));
 }
 
 fn words() -> impl Strategy<Value = String> {

@@ -8,7 +8,7 @@ use super::error::DraftError;
 use super::setup::{DATES, Fields};
 use super::snapshot::{Snapshot, version_of};
 use super::time::localized;
-use super::{syntax, write};
+use super::{corrections, syntax, write};
 use crate::client::Client;
 
 const STARTER: &str = include_str!("starter.toml");
@@ -36,7 +36,8 @@ impl DraftText {
 
     /// Describes an election. The file of a draft changes that draft, and that of any other election is a template for a new one.
     pub async fn of(client: &Client, election: ElectionId) -> Result<Self, DraftError> {
-        let snapshot = Snapshot::of(client, client.election(election).await?).await?;
+        let mut snapshot = Snapshot::of(client, client.election(election).await?).await?;
+        corrections::correct(&mut snapshot.setup.request, &snapshot.shown.election.full.corrections);
         let mut fields = describe(&snapshot.setup);
         if snapshot.is_draft() {
             let version = version_of(&fields);
@@ -82,7 +83,7 @@ fn notes(snapshot: &Snapshot) -> Vec<&'static str> {
     let has_keys = request.sealing.iter().flat_map(|sealing| &sealing.trustees).any(|trustee| trustee.key.is_some());
     let mut audiences = request.contests.iter().flatten().filter_map(|contest| contest.audience.as_ref());
     let notes = [
-        (!shown.corrections.is_empty(), "Typos were corrected after the announcement. This file has the wording from before."),
+        (!shown.corrections.is_empty(), "Typos were corrected after the announcement. This file has the corrected wording."),
         (!shown.withdrawals.is_empty(), "Candidates withdrew after the announcement. This file still lists them."),
         (
             has_keys && !snapshot.is_draft(),

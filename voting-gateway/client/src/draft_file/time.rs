@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use chrono::{Local, NaiveDateTime, SecondsFormat, TimeZone as _};
+use chrono::{Local, NaiveDate, NaiveDateTime, SecondsFormat, TimeZone as _};
 use voting_core::Timestamp;
 
 use crate::system::now;
@@ -16,6 +16,9 @@ pub enum TimeError {
     /// It has no known form.
     #[error("`{0:.60}` is not a time: write it like \"2040-05-01 18:00\", 2040-05-01T18:00:00Z or +7d")]
     Form(String),
+    /// It is a day without a time.
+    #[error("`{0:.60}` needs the time of day: write it like \"{0:.60} 18:00\"")]
+    DayAlone(String),
     /// It only begins like an offset from now.
     #[error("`{0:.60}` is not a time from now: write it like +90m, +2h or +7d")]
     Offset(String),
@@ -37,6 +40,7 @@ pub fn parse_time(text: &str) -> Result<Timestamp, TimeError> {
             let moment = Local.from_local_datetime(&local).single().ok_or_else(|| TimeError::ClocksChange(text.to_owned()))?;
             u64::try_from(moment.timestamp_millis()).ok().and_then(Timestamp::from_millis)
         }
+        None if NaiveDate::parse_from_str(text, "%Y-%m-%d").is_ok() => return Err(TimeError::DayAlone(text.to_owned())),
         None => text.parse().ok(),
     };
     time.ok_or_else(|| TimeError::Form(text.to_owned()))

@@ -83,10 +83,10 @@ pub(super) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
     scored.filter(|(likeness, _)| *likeness >= LEAST_LIKENESS).max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, word)| word)
 }
 
-/// Suggests the nearest of some values, or else lists them.
+/// Lists some values, after the nearest one. That may be alike only in its spelling.
 pub(super) fn choices(typed: &str, known: &[&str]) -> String {
     match nearest(typed, known) {
-        Some(word) => format!("did you mean \"{}\"?", cut(word)),
+        Some(word) => format!("did you mean \"{}\"? If not, choose one of: {}", cut(word), known.join(", ")),
         None => format!("choose one of: {}", known.join(", ")),
     }
 }

@@ -17,16 +17,27 @@ const BARE_WORDS: [&str; 5] =
     ["string values must be quoted", "invalid boolean", "invalid float", "invalid integer", "missing opening"];
 
 pub(in crate::draft_file) fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
-    let root =
-        DeTable::parse(text).map_err(|error| Flaw::new(text, error.span().unwrap_or_default(), reworded(error.message())))?;
+    let root = DeTable::parse(text).map_err(|error| {
+        let span = error.span().unwrap_or_default();
+        let message = reworded(error.message(), is_yes_or_no(text, span.start));
+        Flaw::new(text, span, message)
+    })?;
     table(text, root.get_ref(), 0..0, 0)
 }
 
-fn reworded(message: &str) -> &str {
+/// Whether the word around this byte is one that people write for `true` or `false`.
+fn is_yes_or_no(text: &str, at: usize) -> bool {
+    let (before, _) = text.split_at(text.floor_char_boundary(at));
+    let (_, rest) = text.split_at(before.trim_end_matches(char::is_alphabetic).len());
+    let word = rest.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default();
+    ["yes", "no", "on", "off", "true", "false"].iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
+fn reworded(message: &str, is_switch: bool) -> &str {
+    let is_bare = BARE_WORDS.iter().any(|start| message.starts_with(start));
     match message {
-        _ if BARE_WORDS.iter().any(|start| message.starts_with(start)) => {
-            "a text needs quotation marks around it; only numbers, true and false stand without"
-        }
+        _ if is_bare && is_switch => "write true or false, in small letters; if this is a text, put it in quotation marks",
+        _ if is_bare => "a text needs quotation marks around it",
         _ if message.starts_with("unexpected leading zero") => "a number that begins with 0 needs quotation marks around it",
         _ if message.starts_with("invalid basic string") || message.starts_with("invalid literal string") => {
             "this text lacks its closing quotation mark; a text of several lines begins and ends with \"\"\""

@@ -1,0 +1,52 @@
+//! The typos that were corrected after an election was announced. The election itself keeps its original words.
+
+use voting_api::full::NewElection;
+use voting_api::{CorrectionModel, WordingPlace};
+
+/// Gives a request the corrected words. `corrections` has the oldest first.
+pub(super) fn correct(request: &mut NewElection, corrections: &[CorrectionModel]) {
+    for made in corrections {
+        reword(request, made, &made.corrected);
+    }
+}
+
+/// Puts the `original` words back wherever a request has corrected ones, so that a file may have either.
+pub(super) fn undo(request: &mut NewElection, original: &NewElection, corrections: &[CorrectionModel]) {
+    let mut original = original.clone();
+    for made in corrections {
+        if text_at(request, made).is_some_and(|text| *text == made.corrected)
+            && let Some(words) = text_at(&mut original, made)
+        {
+            reword(request, made, words);
+        }
+    }
+}
+
+fn reword(request: &mut NewElection, made: &CorrectionModel, words: &str) {
+    let Some(text) = text_at(request, made) else { return };
+    let before = std::mem::replace(text, words.to_owned());
+    // Of all rules, only this one refers to options by name.
+    let question = made.question.filter(|_| made.place == WordingPlace::Option);
+    let contest = question.and_then(|at| request.contests.as_mut()?.get_mut(usize::from(at)));
+    for name in contest.and_then(|contest| contest.tie_order.as_mut()).into_iter().flatten() {
+        if *name == before {
+            words.clone_into(name);
+        }
+    }
+}
+
+fn text_at<'a>(request: &'a mut NewElection, made: &CorrectionModel) -> Option<&'a mut String> {
+    match made.place {
+        WordingPlace::Title => return Some(&mut request.title),
+        WordingPlace::Description => return Some(&mut request.description),
+        _ => {}
+    }
+    let contest = request.contests.as_mut()?.get_mut(usize::from(made.question?))?;
+    match made.place {
+        WordingPlace::Question => Some(&mut contest.title),
+        WordingPlace::QuestionText => Some(contest.text.get_or_insert_default()),
+        WordingPlace::Option => Some(&mut contest.options.get_mut(usize::from(made.option?))?.name),
+        WordingPlace::OptionDescription => Some(&mut contest.options.get_mut(usize::from(made.option?))?.description),
+        _ => None,
+    }
+}
