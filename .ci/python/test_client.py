@@ -38,12 +38,14 @@ START = datetime(2099, 5, 1, 8, tzinfo=UTC)
 
 
 class GeneratedClient(unittest.TestCase):
-    def test_the_example_holds_an_election_with_a_program_token(self) -> None:
+    def test_the_example_holds_an_election_with_a_program_token_and_can_be_run_again(self) -> None:
         request = models.NewToken(name="Example", scopes=list(models.TokenScope), days=1)
         os.environ["VOTING_TOKEN"] = expect(models.TokenInfo, create_token.sync(client=ADMIN, body=request)).token or ""
         with contextlib.redirect_stdout(io.StringIO()) as printed:
-            hold_election.main(URL)
-        self.assertIn("Build a new boathouse: rejected, with 3 ballots", printed.getvalue())
+            for _ in range(2):
+                hold_election.main(URL, port=0)
+        self.assertEqual(printed.getvalue().count("Boathouse opened"), 1)
+        self.assertEqual(printed.getvalue().count("Build a new boathouse: rejected, with 3 ballots"), 2)
         self.assertEqual(Path("minutes.pdf").read_bytes()[:5], b"%PDF-")
 
     def test_programs_for_released_clients_keep_their_classes_and_text_dates(self) -> None:

@@ -16,13 +16,14 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::{Html, IntoResponse as _, Redirect, Response};
 use axum::routing::{get, post};
 use tokio::sync::{Notify, watch};
-use voting_client::office::{Election, Member};
+use voting_client::office::{Election, Member, Office};
 use voting_client::webhook::Secret;
 use voting_client::{Client, Digest, Draft, Phase, Question, ResultAccount, RollSource};
 
 // Voting
 
 struct Voting {
+    office: Office,
     election: Election,
     secret: Secret,
     status: watch::Sender<Status>,
@@ -55,13 +56,21 @@ async fn start_voting(people: &[Person], site: &str) -> anyhow::Result<Voting> {
     }
 
     let secret = office.webhooks().add(format!("{site}/webhook")).await?.secret.parse()?;
-    Ok(Voting { election, secret, status: watch::Sender::new(Status::Unknown), news: Notify::new() })
+    Ok(Voting { office, election, secret, status: watch::Sender::new(Status::Unknown), news: Notify::new() })
+}
+
+/// Organisers can replace an election that has a mistake. The members then vote in the replacement.
+async fn current(voting: &Voting) -> voting_client::Result<Election> {
+    let shown = voting.election.show().await?;
+    let replacement = shown.election.full.replaced_by.as_ref().and_then(|id| id.parse().ok());
+    Ok(voting.office.election(replacement.unwrap_or(voting.election.id())))
 }
 
 async fn vote(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
     // Whoever gets the link votes as this member, so the number must come from the session.
     let Some(person) = pretend_sign_in::user(&app, &headers) else { return Redirect::to("/").into_response() };
-    match app.voting.election.short_link(&person.number, Some(&app.site)).await {
+    let short_link = async { current(&app.voting).await?.short_link(&person.number, Some(&app.site)).await };
+    match short_link.await {
         Ok(short) => Redirect::to(&short.link).into_response(),
         Err(error) if error.has_code("unknown_voter") => {
             (StatusCode::FORBIDDEN, "You are not on this election's list of voters.").into_response()
@@ -75,23 +84,24 @@ async fn vote(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
 
 /// Answers at once. An event only wakes [`follow`], so one that comes twice or late does no harm.
 async fn webhook(State(app): State<Arc<App>>, headers: HeaderMap, body: Bytes) -> StatusCode {
-    let Ok(event) = app.voting.secret.verify(&headers, &body) else { return StatusCode::UNAUTHORIZED };
-    if event.election == app.voting.election.id() {
-        app.voting.news.notify_one();
+    if app.voting.secret.verify(&headers, &body).is_err() {
+        return StatusCode::UNAUTHORIZED;
     }
+    app.voting.news.notify_one();
     StatusCode::NO_CONTENT
 }
 
-/// Looks at the election at the start, after each of its events, and once a minute in case one is delayed.
+/// Looks at the election at the start, after each event, and once a minute in case one is delayed.
 async fn follow(voting: &Voting) {
-    while !matches!(*voting.status.borrow(), Status::Verified(_) | Status::NoResult(Phase::Cancelled)) {
-        let status = look(&voting.election).await.inspect_err(|error| eprintln!("cannot check the election: {error}"));
+    while !matches!(*voting.status.borrow(), Status::Verified(_)) {
+        let status = look(voting).await.inspect_err(|error| eprintln!("cannot check the election: {error}"));
         voting.status.send_replace(status.unwrap_or(Status::Unknown));
         let _ = tokio::time::timeout(Duration::from_secs(60), voting.news.notified()).await;
     }
 }
 
-async fn look(election: &Election) -> voting_client::Result<Status> {
+async fn look(voting: &Voting) -> voting_client::Result<Status> {
+    let election = current(voting).await?;
     Ok(match election.show().await?.election.phase {
         // This token could also read a result that is held back, which members must not see.
         Phase::Published => Status::Verified(election.verdicts().await?),

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use axum::http::Method;
-use voting_client::api::{NewToken, TokenScope, WebhookDeliveryState};
+use voting_client::api::{NewReplacement, NewToken, TokenScope, WebhookDeliveryState};
 use voting_client::sign_in::SignIn;
 use voting_client::webhook::Secret;
 use voting_client::{Auth, Choice, Client, Draft, Link, Outcome, Question};
@@ -269,7 +269,11 @@ async fn a_membership_application_holds_an_election_across_a_restart() {
     let page = club.page_with("Vote for the board").await;
     assert!(page.contains("Hello, Ann &lt;b&gt;Lee&lt;/b&gt;.") && !page.contains("<b>"), "{page}");
     assert_eq!(header(&club.request("GET /vote", "", ""), "location"), "/");
+    let first = vote(&club, "1", "Bob").await;
+    let replacement = server.office().election(first).replace(&NewReplacement::new("A mistake")).await.unwrap();
+    replacement.open().await.unwrap();
     let id = vote(&club, "1", "Ada").await;
+    assert_eq!(id, replacement.id());
 
     // Dee leaves and Eve joins while the application is down.
     drop(club);

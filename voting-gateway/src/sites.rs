@@ -59,17 +59,19 @@ impl ReturnUrls {
         if self.0.iter().any(|listed| is_within(&url, listed)) {
             return Ok(url.into());
         }
-        Err(refuse(&format!(
-            "is not covered by the server's setting `return_urls`; its site is {}",
-            url.origin().ascii_serialization()
-        )))
+        let reason = if self.0.iter().any(|listed| listed.origin() == url.origin()) {
+            format!("is on an allowed site, but the server's setting `return_urls` does not cover the path {}", url.path())
+        } else {
+            format!("is on the site {}, which is not in the server's setting `return_urls`", url.origin().ascii_serialization())
+        };
+        Err(refuse(&reason))
     }
 }
 
 /// Parses a web address, and refuses what different programs read differently.
 fn plain_url(text: &str) -> Result<Url, &'static str> {
     let url = Url::parse(text).ok().filter(|url| matches!(url.scheme(), "https" | "http"));
-    let url = url.ok_or("must be a whole address, such as https://club.example/members")?;
+    let url = url.ok_or("must be a complete address, such as https://club.example/members")?;
     if text.contains(|letter: char| letter == '\\' || letter.is_whitespace() || letter.is_control()) {
         return Err("must not have spaces or backslashes");
     }
@@ -130,6 +132,7 @@ mod tests {
             assert!(urls.admit(refused).unwrap_err().is(Code::ReturnUrlNotAllowed), "{refused}");
         }
         assert!(ReturnUrls::default().admit("https://club.example/").unwrap_err().detail().contains("`return_urls`"));
+        assert!(urls.admit("https://club.example/members-only").unwrap_err().detail().ends_with("the path /members-only"));
     }
 
     #[test]

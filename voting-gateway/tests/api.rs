@@ -470,6 +470,9 @@ async fn pages_health_and_metrics() {
         for answer in [preflight, answer] {
             let granted = answer.headers().get("access-control-allow-origin").map(|value| value.to_str().unwrap());
             assert_eq!(granted, allowed.then_some(origin));
+            if answer.status() == 405 {
+                assert!(answer.text().await.unwrap().contains("`allowed_origins`"));
+            }
         }
     }
     gateway.stop().await;

@@ -142,8 +142,8 @@ async fn steps_that_nobody_delivered_arrive_after_a_restart_but_only_where_they_
     let webhooks = server.office().webhooks();
     let again = webhooks.add(&receiver.url).await.unwrap();
     assert!(!again.is_new && again.webhook.id == id && again.secret != first.secret);
-    assert_eq!(webhooks.retry(id, 1).await.unwrap().state, WebhookDeliveryState::Delivered);
     tried(&webhooks, id, 2, 1).await;
+    assert_eq!(webhooks.retry(id, 1).await.unwrap().state, WebhookDeliveryState::Delivered);
     let deliveries = webhooks.deliveries(id).await.unwrap();
     assert_eq!(
         deliveries.iter().map(|one| one.payload.kind.as_str()).collect::<Vec<_>>(),

@@ -8,7 +8,7 @@ use serde::Serialize;
 use voting_client::transport::{root_cause, with_tls};
 use voting_cluster::deploy::{
     BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, RedisSettings, ServeSettings,
-    SmtpSettings, read_key,
+    ShortLinkSettings, SmtpSettings, WebhookSettings, read_key,
 };
 use voting_cluster::redis::Redis;
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
@@ -29,6 +29,22 @@ pub(crate) enum Settings {
     Serve(Box<ServeSettings>),
     Gateway(Box<GatewaySettings>),
     Node(Box<NodeSettings>),
+}
+
+/// The settings at the top of a server's or a gateway's file that have types of their own.
+#[derive(Serialize)]
+pub(crate) struct Integration {
+    #[serde(flatten)]
+    short_links: ShortLinkSettings,
+    #[serde(flatten)]
+    webhooks: WebhookSettings,
+}
+
+impl Integration {
+    pub(crate) fn load(path: &Path) -> Result<Self, ConfigError> {
+        let overrides = Overrides::default();
+        Ok(Self { short_links: ShortLinkSettings::load(path, &overrides)?, webhooks: WebhookSettings::load(path, &overrides)? })
+    }
 }
 
 impl Settings {

@@ -6,7 +6,7 @@ use voting_client::Client;
 use voting_cluster::deploy::survey::SurveyError;
 use voting_cluster::membership::Build;
 
-use crate::configured::Settings;
+use crate::configured::{Integration, Settings};
 use crate::finding::Finding;
 use crate::frontend::{Frontend, Plain};
 use crate::network::Processes;
@@ -34,6 +34,8 @@ pub struct Diagnosis {
     /// The server's address, if nothing answers there.
     pub unreachable: Option<String>,
     pub(crate) settings: Option<Settings>,
+    /// An authority has none.
+    pub(crate) integration: Option<Integration>,
     pub(crate) processes: Processes,
     /// The server, if it answers.
     pub(crate) client: Option<Client>,
@@ -52,7 +54,7 @@ impl<'a> Doctor<'a> {
         let writable = self.frontend.finding("state directory", wallet::check_writable(self.wallet));
         let findings = std::iter::once(writable).chain(wallet::check_permissions(self.wallet)).collect();
         let processes = Processes::new(self.build.clone());
-        let mut diagnosis = Diagnosis { findings, settings: None, processes, client: None, unreachable: None };
+        let mut diagnosis = Diagnosis { findings, settings: None, integration: None, processes, client: None, unreachable: None };
         if let Some(path) = self.config {
             diagnosis.configuration(path, self.frontend).await;
         }
@@ -70,8 +72,11 @@ impl<'a> Doctor<'a> {
 
 impl Diagnosis {
     async fn configuration(&mut self, path: &Path, frontend: &dyn Frontend) {
-        let settings = match Settings::load(path) {
-            Ok(settings) => self.settings.insert(settings),
+        let settings = match Settings::load(path).and_then(|settings| Integration::load(path).map(|more| (settings, more))) {
+            Ok((settings, more)) => {
+                self.integration = settings.url().is_some().then_some(more);
+                self.settings.insert(settings)
+            }
             Err(error) => {
                 let fix = "correct the file: docs/reference/configuration.md has every setting";
                 return self.findings.push(Finding::bad("settings", error.to_string(), fix));

@@ -298,9 +298,10 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
     text
 }
 
-const fn describe_roll(election: &ElectionState) -> &'static str {
+fn describe_roll(election: &ElectionState) -> &'static str {
     match election.frozen_roll() {
         Some(_) => "frozen: no further voter can get a key",
+        None if election.phase() >= Phase::Closed => "not frozen: the server could certify voters' keys until the close",
         None => "not frozen: the server can certify voters' keys until the close",
     }
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
-use voting_config::{ConfigError, Overrides, layered, load, parse, resolve};
+use voting_config::{ConfigError, Overrides, explain_unknown, layered, load, parse, resolve};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
 use voting_core::epoch::Genesis;
@@ -155,7 +155,7 @@ impl NodeSettings {
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let mut table = layered(path, overrides, &[])?;
         table.remove("chains"); // another type reads it
-        let mut settings: Self = parse(path, table)?;
+        let mut settings: Self = parse(path, table).map_err(|error| explain_unknown::<Self>(error, &[("", &["chains"])]))?;
         resolve(path, &mut [&mut settings.genesis, &mut settings.key, &mut settings.data]);
         // Released versions looked for it in the working directory: a file that is only there is still found.
         if let Some(next_key) = settings.next_key.as_mut().filter(|key| !key.exists() || path.with_file_name(key).exists()) {

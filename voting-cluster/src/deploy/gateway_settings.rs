@@ -7,11 +7,11 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use voting_config::{ConfigError, Overrides, layered, parse, resolve};
+use voting_config::{ConfigError, Overrides, explain_unknown, layered, parse, resolve};
 use voting_core::board::VerifierKey;
 use voting_gateway_settings::defaults::functions as defaults;
 use voting_gateway_settings::{
-    BackupSettings, LISTS, MailAccountSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
+    BackupSettings, LISTS, MailAccountSettings, READ_APART, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
     check_and_resolve,
 };
 
@@ -104,6 +104,12 @@ impl GatewaySettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
+        let mut others = READ_APART.to_vec();
+        others.push(("", &["chains"]));
+        Self::read(path, overrides).map_err(|error| explain_unknown::<Self>(error, &others))
+    }
+
+    fn read(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let mut table = layered(path, overrides, &LISTS)?;
         table.retain(|key, _| key != "sign_in" && key != "chains"); // other types read these
         table.remove(ShortLinkSettings::RETURN_URLS);

@@ -1,7 +1,7 @@
 //! Error responses: `application/problem+json` (RFC 9457) with a stable [`Code`].
 
 mod field;
-mod repeated;
+mod phases;
 #[cfg(feature = "openapi")]
 mod response;
 
@@ -15,8 +15,9 @@ use voting_core::state::Refusal;
 
 use self::field::Field;
 pub use self::field::describe_fields;
+pub use self::phases::standing;
 #[cfg(feature = "openapi")]
-pub use self::response::{error_response, is_schema_mismatch};
+pub use self::response::{error_response, is_schema_mismatch, unknown_field};
 use crate::audit;
 use crate::codes::Code;
 
@@ -53,7 +54,7 @@ fn title(status: u16) -> &'static str {
         404 => "Not found",
         405 => "Method not allowed",
         408 => "Too slow",
-        409 => "Conflicts with what is there",
+        409 => "Conflicts with the current state",
         412 => "Changed meanwhile",
         413 => "Too large",
         415 => "Unsupported content",
@@ -79,8 +80,7 @@ impl Problem {
     pub fn refused(code: &str, reason: String) -> Self {
         let known = Code::parse(code);
         debug_assert!(known.is_some(), "`{code}` is missing in codes.rs");
-        let repeated = if code == Code::WrongPhase.as_str() { repeated::reworded(&reason) } else { None };
-        Self::build(known.map_or(422, Code::status), code, repeated.map_or(reason, str::to_owned))
+        Self::build(known.map_or(422, Code::status), code, phases::reworded(&reason).unwrap_or(reason))
     }
 
     /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.

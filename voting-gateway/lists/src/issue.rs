@@ -234,6 +234,21 @@ pub fn refused_list(issues: &[Issue]) -> Problem {
     Problem::new(Code::InvalidVoters, detail).with_lines(issues.iter().map(LineError::from).collect())
 }
 
+/// Like [`refused_list`], for people who were sent as data. They are entries, not lines or rows.
+pub(crate) fn refused_entries(issues: &[Issue]) -> Problem {
+    let entry = |issue: &Issue| {
+        let message = match issue.kind {
+            Kind::Nobody => "this entry needs `number` or `email`".to_owned(),
+            Kind::Twice | Kind::AddressTwice => format!("`{}` appears twice, first in entry {}", issue.value, issue.other),
+            _ => issue.to_string(),
+        };
+        LineError { line: issue.line, message }
+    };
+    let entries = if issues.len() == 1 { "entry is" } else { "entries are" };
+    let detail = format!("{} {entries} invalid; nothing was added", issues.len());
+    Problem::new(Code::InvalidVoters, detail).with_lines(issues.iter().map(entry).collect())
+}
+
 /// Checks that a name or member number is one line of acceptable length.
 pub fn check_text(text: &str) -> Result<(), String> {
     // Joiners are part of Persian and Indian names, and of emoji.

@@ -69,7 +69,6 @@ pub(crate) use compare::differences;
 pub use compare::{Difference, compare};
 pub use correction::Correction;
 pub use holders::Representative;
-pub use issue::refused_list;
 pub use late::LateVoters;
 pub use letters::{LETTERS_PATH, Reach};
 pub use lineage::Lineage;

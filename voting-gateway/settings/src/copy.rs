@@ -8,7 +8,7 @@ use voting_config::{ConfigError, invalid, parse, resolve};
 
 /// The section, and the settings in it that belong to the copy.
 const SECTION: &str = "backup";
-const KEYS: [&str; 6] = ["to", "wait", "endpoint", "region", "access_key_id", "secret_key_file"];
+pub(crate) const KEYS: [&str; 6] = ["to", "wait", "endpoint", "region", "access_key_id", "secret_key_file"];
 const BUCKET_SCHEME: &str = "s3://";
 
 /// Where the continuous copy goes.

@@ -25,7 +25,7 @@ pub use mail_providers::{MAIL_PROVIDERS, MailProvider};
 pub use mailing::MailingSettings;
 pub use public_url::check_public_url;
 pub use serve::ServeSettings;
-pub use shared::{LISTS, check_and_resolve};
+pub use shared::{LISTS, READ_APART, check_and_resolve};
 pub use short_links::ShortLinkSettings;
 pub use sign_in::{ProviderKind, ProviderSettings, SignInSettings};
 pub use trustees::TrusteesSettings;

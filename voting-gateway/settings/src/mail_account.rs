@@ -10,7 +10,7 @@ use crate::mail::Security;
 use crate::mail_providers::{MAIL_PROVIDERS, MailProvider};
 
 const SECTION: &str = "mail";
-const KEYS: [&str; 4] = ["provider", "per_day", "imap", "oauth"];
+pub(crate) const KEYS: [&str; 4] = ["provider", "per_day", "imap", "oauth"];
 
 /// What `[mail]` says besides [`SmtpSettings`](crate::SmtpSettings).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -17,7 +17,7 @@ pub fn check_public_url(url: &str) -> Result<(), String> {
                  For a hall without internet, see docs/operating/https.md"
             ));
         }
-        _ => return Err(format!("is `{url}`; give the whole address, {example}")),
+        _ => return Err(format!("is `{url}`; give the complete address, {example}")),
     };
     let place = place.strip_suffix('/').unwrap_or(place);
     let (host, path) = place.split_once('/').map_or((place, None), |(host, path)| (host, Some(path)));
@@ -67,7 +67,7 @@ mod tests {
         let cases = [
             ("http://vote.example.org", "secure pages only"),
             ("http://localhost.example.org", "secure pages only"),
-            ("vote.example.org", "whole address"),
+            ("vote.example.org", "complete address"),
             ("http://example.org/localhost", "secure pages only"),
             ("https://vote.example.org?x", "plain path"),
             ("https://example.org/voting?x", "plain path"),

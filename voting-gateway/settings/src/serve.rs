@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use voting_config::{ConfigError, Overrides, layered, parse, resolve};
+use voting_config::{ConfigError, Overrides, explain_unknown, layered, parse, resolve};
 use voting_core::board::VerifierKey;
 
 use crate::backup::BackupSettings;
@@ -13,7 +13,7 @@ use crate::defaults::functions as defaults;
 use crate::https::HttpsSettings;
 use crate::mail::SmtpSettings;
 use crate::mail_account::MailAccountSettings;
-use crate::shared::{LISTS, check_and_resolve};
+use crate::shared::{LISTS, READ_APART, check_and_resolve};
 use crate::short_links::ShortLinkSettings;
 use crate::trustees::TrusteesSettings;
 use crate::webhooks::WebhookSettings;
@@ -72,6 +72,17 @@ impl ServeSettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
+        Self::read(path, overrides).map_err(Self::explain)
+    }
+
+    /// Completes an error about an unknown setting in a server's file.
+    pub(crate) fn explain(error: ConfigError) -> ConfigError {
+        let mut others = READ_APART.to_vec();
+        others.push((CopySettings::SECTION, &crate::copy::KEYS));
+        explain_unknown::<Self>(error, &others)
+    }
+
+    fn read(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
         let mut table = layered(path, overrides, &LISTS)?;
         table.remove("sign_in");
         table.remove(ShortLinkSettings::RETURN_URLS);
@@ -92,5 +103,31 @@ impl ServeSettings {
     #[must_use]
     pub fn is_secure(&self) -> bool {
         self.public_url.starts_with("https://")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sign_in::SignInSettings;
+
+    #[test]
+    fn an_unknown_setting_is_answered_with_all_that_the_file_takes_there() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("voting.toml");
+        let top = "organisation = 'Club'\npublic_url = 'https://vote.example.org'\nlisten = '127.0.0.1:0'\ndata = 'data'\n";
+        for (more, words) in [
+            ("return_url = []", ["`listen`", "`return_urls`", "`private_webhooks`"]),
+            ("[backup]\nfolder = 'b'\nwaits = true", ["`waits`", "`keep`", "`wait`"]),
+            ("[mail]\nserver = 'a'\nsender = 'b'\nperday = 1", ["`perday`", "`per_minute`", "`per_day`"]),
+            ("[backup]\nfolder = 'b'\nprivate_webhooks = true", ["`private_webhooks`", "`backup`", "move it to the top"]),
+            ("[backup]\nfolder = 'b'\nsockets = 5", ["`sockets`", "`backup`", "move it to the top"]),
+            ("[sign_in]\nreturn_urls = []", ["`return_urls`", "`sign_in`", "move it to the top"]),
+        ] {
+            std::fs::write(&path, format!("{top}{more}\n")).unwrap();
+            let none = Overrides::default();
+            let error = ServeSettings::load(&path, &none).and_then(|_| SignInSettings::load(&path, &none)).unwrap_err().to_string();
+            assert!(words.iter().all(|word| error.contains(*word)), "{error}");
+        }
     }
 }

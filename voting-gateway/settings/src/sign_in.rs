@@ -97,7 +97,7 @@ impl SignInSettings {
             sign_in: SignInSettings,
         }
 
-        let Section { mut sign_in } = load(path, overrides)?;
+        let Section { mut sign_in } = load(path, overrides).map_err(crate::ServeSettings::explain)?;
         let files = sign_in.providers.values_mut().flat_map(|provider| [&mut provider.client_secret_file, &mut provider.ca_file]);
         resolve(path, &mut files.flatten().collect::<Vec<_>>());
         Ok(sign_in)

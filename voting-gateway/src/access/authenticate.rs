@@ -28,7 +28,14 @@ impl Access {
         if !headers.contains_key(AUTHORIZATION) {
             return Ok(None);
         }
-        let caller = self.authenticate_token(bearer_token(headers).ok_or(Code::SessionEnded)?).await?.ok_or(Code::SessionEnded)?;
+        let not_valid = || {
+            Problem::new(
+                Code::SessionEnded,
+                "the token is wrong or no longer valid; sign in again, or give the program a new token",
+            )
+        };
+        let token = bearer_token(headers).ok_or_else(not_valid)?;
+        let caller = self.authenticate_token(token).await?.ok_or_else(not_valid)?;
         audit::note_caller(caller.audit_id());
         Ok(Some(caller))
     }

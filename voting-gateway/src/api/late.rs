@@ -12,7 +12,7 @@ use super::voters::voter_model;
 use crate::accounts::Account;
 use crate::problem::Problem;
 use crate::proposals::Request;
-use crate::roll::{LateVoters, refused_list};
+use crate::roll::LateVoters;
 use crate::state::GatewayState;
 
 pub(crate) struct LateApi(pub(super) GatewayState);
@@ -38,7 +38,7 @@ impl LateApi {
         let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {
-            return Err(refused_list(&reading.issues));
+            return Err(reading.refusal());
         }
         let request = self
             .0

@@ -444,7 +444,7 @@ fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Resu
         return Ok(());
     }
     let detail = match (kind, phase) {
-        _ if !election.is_meeting() => format!("the election is {phase}; this is sent {when}"),
+        _ if !election.is_meeting() => format!("{}; this is sent {when}", crate::problem::standing(phase)),
         (_, Phase::Cancelled) => "the meeting was cancelled".to_owned(),
         (Kind::Result, Phase::Closed) => "some of the meeting's votes have not been counted yet".to_owned(),
         (Kind::Result, _) => "close the meeting before you mail its results".to_owned(),

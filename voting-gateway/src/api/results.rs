@@ -197,7 +197,8 @@ impl ResultsApi {
             return Err(Problem::cancelled(election.cancel_reason()));
         }
         if Disclosure::of(&election).is_some() {
-            let reason = "this result would reveal how individuals voted: an organiser must review it before it is published";
+            // The cause stays private: it could be that all have voted alike.
+            let reason = "an organiser must review this result before it is published, in case it shows how individuals voted";
             return Err(Problem::new(Code::ResultsHidden, reason));
         }
         if election.definition().secrecy.trustees().is_some() && !is_counted(election.phase()) {

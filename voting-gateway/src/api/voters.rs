@@ -21,7 +21,7 @@ use crate::ledger::members::{own_key, roll_id};
 use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{Weight, display_address};
-use crate::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late, refused_list};
+use crate::roll::{self, ImportSummary, ListedVoter, Voter, or_too_late};
 use crate::state::GatewayState;
 
 pub(crate) struct VotersApi(pub(super) GatewayState);
@@ -62,7 +62,7 @@ impl VotersApi {
         self.0.ledgers.check_not_erased(election.id()).map_err(refusal)?;
         let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await.map_err(refusal)?;
         if !reading.issues.is_empty() {
-            return Err(refusal(refused_list(&reading.issues)));
+            return Err(refusal(reading.refusal()));
         }
         let (ignored, reading) = blocking(move || (reading.ignored(), reading)).await?;
         let ImportSummary { added, corrected, already, total } =

@@ -102,6 +102,10 @@ impl Pipeline {
         } else {
             REQUEST_ID.scope(id.clone(), pin!(self.handle(request, &id))).await
         };
+        if is_preflight && response.status() == StatusCode::METHOD_NOT_ALLOWED {
+            let detail = "this site's pages may not call the API: the server's setting `allowed_origins` does not list it";
+            response = REQUEST_ID.sync_scope(id.clone(), || Problem::new(Code::MethodNotAllowed, detail).into_response());
+        }
         headers::add_common(&mut response, config, self.state.sites.get(), &id, origin);
         if response.status() == StatusCode::METHOD_NOT_ALLOWED {
             response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(uri.path()));
@@ -233,11 +237,19 @@ impl Pipeline {
                 }
                 response
             }
-            Err(error) => match problem::is_schema_mismatch(&error).then(|| self.schemas.fault(method.as_str(), path, &body)) {
-                Some(Some(fault)) => Problem::new(Code::InvalidRequest, fault).into_response(),
-                _ => Box::pin(problem::error_response(error)).await,
+            Err(error) => match self.fault_in_body(&error, method.as_str(), path, &body) {
+                Some(problem) => problem.into_response(),
+                None => Box::pin(problem::error_response(error)).await,
             },
         }
+    }
+
+    /// Names the field for which the framework has refused a body.
+    fn fault_in_body(&self, error: &poem::Error, method: &str, path: &str, body: &[u8]) -> Option<Problem> {
+        if problem::is_schema_mismatch(error) {
+            return self.schemas.fault(method, path, body).map(|fault| Problem::new(Code::InvalidRequest, fault));
+        }
+        problem::unknown_field(error).map(|name| Problem::new(Code::UnknownField, self.schemas.unknown(method, path, body, &name)))
     }
 
     fn allowed_methods(&self, path: &str) -> HeaderValue {

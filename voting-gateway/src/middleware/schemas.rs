@@ -92,10 +92,44 @@ impl Schemas {
 
     /// Describes the first field of `body` that does not match the schema, if any.
     pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
+        self.fault_of(self.body_schema(method, path)?, &serde_json::from_slice(body).ok()?, "")
+    }
+
+    /// Describes the unknown field `name`, with its place in `body` if that can be found.
+    pub(crate) fn unknown(&self, method: &str, path: &str, body: &[u8], name: &str) -> String {
+        let value: Value = serde_json::from_slice(body).unwrap_or_default();
+        let place = self.body_schema(method, path).and_then(|schema| self.place_of(name, schema, &value)).unwrap_or_default();
+        match place.trim_start_matches('.') {
+            "" => format!("unknown field `{name}`"),
+            place => format!("{place}: unknown field `{name}`"),
+        }
+    }
+
+    /// Returns the path within `value`, such as `.members[0]`, of the first object that has the field but should not.
+    fn place_of(&self, field: &str, schema: &Value, value: &Value) -> Option<String> {
+        let name = schema["$ref"].as_str().and_then(|name| name.rsplit('/').next());
+        if let Some(schema) = name.and_then(|name| self.description["components"]["schemas"].get(name)) {
+            return self.place_of(field, schema, value);
+        }
+        if let Some(parts) = schema["allOf"].as_array() {
+            return parts.iter().find_map(|part| self.place_of(field, part, value));
+        }
+        if let Value::Array(items) = value {
+            let within = |(at, item): (usize, &Value)| Some(format!("[{at}]{}", self.place_of(field, &schema["items"], item)?));
+            return items.iter().enumerate().find_map(within);
+        }
+        let (fields, known) = (value.as_object()?, schema["properties"].as_object()?);
+        if fields.contains_key(field) && !known.contains_key(field) {
+            return Some(String::new());
+        }
+        fields.iter().find_map(|(name, value)| Some(format!(".{name}{}", self.place_of(field, known.get(name)?, value)?)))
+    }
+
+    fn body_schema(&self, method: &str, path: &str) -> Option<&Value> {
         let operation = self.operations_at(path).find(|operation| operation.method == method)?;
         let content = &self.description["paths"][&operation.described][method.to_lowercase()]["requestBody"]["content"];
         let (_, json) = content.as_object()?.iter().find(|(kind, _)| kind.starts_with("application/json"))?;
-        self.fault_of(&json["schema"], &serde_json::from_slice(body).ok()?, "")
+        json.get("schema")
     }
 
     fn fault_of(&self, schema: &Value, value: &Value, place: &str) -> Option<String> {
@@ -208,5 +242,9 @@ mod tests {
         assert_eq!(election(r#"[{"title": "x", "method": "borda", "options": [], "seats": null}]"#), "");
         assert_eq!(fault("POST", "/elections", "[]").unwrap(), "the body must be an object");
         assert_eq!(fault("POST", "/nowhere", "[]"), None);
+
+        let unknown = |body: &str| schemas.unknown("POST", "/members", body.as_bytes(), "emial");
+        assert_eq!(unknown(r#"{"members": [{"number": "1"}, {"emial": "a"}]}"#), "members[1]: unknown field `emial`");
+        assert_eq!(unknown(r#"{"emial": "a"}"#), "unknown field `emial`");
     }
 }

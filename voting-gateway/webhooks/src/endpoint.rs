@@ -163,6 +163,15 @@ impl Endpoint {
         }
     }
 
+    /// Ends all pauses and starts the attempts afresh, because the receiver has started again. It may not be listening yet, and a
+    /// failure must not lead to an even longer pause.
+    pub(crate) fn restart(&mut self, now: Timestamp) {
+        self.hurry(now);
+        for waiting in &mut self.waiting {
+            waiting.failures = 0;
+        }
+    }
+
     pub(crate) fn forget(&mut self, number: u64) {
         self.waiting.retain(|waiting| waiting.number != number);
     }
@@ -248,5 +257,17 @@ mod tests {
         let endpoint = with_events_of(&["a"; 1_002]);
         assert_eq!((endpoint.oldest(), endpoint.waiting_count(), endpoint.due(start())), (3, 1_000, Some(3)));
         assert!(endpoint.keeps_failing());
+    }
+
+    #[test]
+    fn a_receiver_that_starts_again_gets_its_events_at_once_or_after_the_shortest_pause() {
+        let (mut endpoint, now) = (with_events_of(&["a"]), start());
+        for _ in 0..3 {
+            endpoint.postpone(1, Duration::ZERO, now, 0);
+        }
+        endpoint.restart(now);
+        assert_eq!(endpoint.claim(now), Some(1));
+        endpoint.postpone(1, Duration::ZERO, now, 0);
+        assert_eq!(endpoint.due(now.saturating_add(PAUSES[0])), Some(1));
     }
 }

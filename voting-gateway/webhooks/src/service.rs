@@ -110,7 +110,7 @@ impl Webhooks {
         self.set_secret(id, new_secret()?, None).await
     }
 
-    /// With `marks`, it also switches the endpoint on.
+    /// With `marks`, it also switches the endpoint on, and releases its waiting events.
     async fn set_secret(&self, id: &str, secret: String, marks: Option<&Marks>) -> Result<AddedWebhook, Problem> {
         let replace = |endpoint: &mut Endpoint| {
             let unreadable = || Problem::new(Code::InvalidWebhook, "it was stored with other keys: remove it, and add it again");
@@ -119,6 +119,7 @@ impl Webhooks {
             endpoint.sealed = destination.seal(&self.key, id)?;
             if let Some(marks) = marks {
                 endpoint.enable(marks);
+                endpoint.restart(self.clock.now());
             }
             Ok::<_, Problem>(Vec::new())
         };

@@ -33,7 +33,7 @@ impl Diagnosis {
             },
             "findings": findings,
             "versions": processes.versions,
-            "settings": settings.as_ref().map(settings::allowed),
+            "settings": settings.as_ref().map(|settings| settings::allowed(settings, self.integration.as_ref())),
             "files": settings.as_ref().map(|settings| files::sizes(settings.data())),
             "heartbeats": processes.heartbeats,
             "server": fetch(client.as_ref(), "/version").await,

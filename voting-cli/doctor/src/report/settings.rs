@@ -2,17 +2,21 @@
 
 use serde_json::{Value, json};
 
-use crate::configured::Settings;
+use crate::configured::{Integration, Settings};
 
 /// Settings and sections that contain neither personal data nor secrets.
 const ALLOWED: &str = "name listen public_url data audit_log secure_cookies allowed_origins trusted_proxies proxy_protocol demo \
+    return_urls private_webhooks \
     connections connections_per_address sockets sockets_per_address clock clock_offset_ms redis.namespace redis.patience_ms \
     links.listen links.addresses trustees.threshold trustees.min_ballots backup.folder backup.every_hours backup.keep \
     https.listen https.redirect https.accept_terms mail.port mail.security mail.retry_seconds mail.per_minute mail.time_zone mail.language";
 
 /// Returns the effective settings, with all values outside the allowlist masked.
-pub(super) fn allowed(settings: &Settings) -> Value {
+pub(super) fn allowed(settings: &Settings, integration: Option<&Integration>) -> Value {
     let mut all = serde_json::to_value(settings).unwrap_or_default();
+    if let (Value::Object(all), Value::Object(more)) = (&mut all, json!(integration)) {
+        all.extend(more);
+    }
     leave_out(&mut all, "");
     // Hosts and ports only, without credentials.
     let redis = settings.redis().and_then(|redis| redis.to_config().ok());

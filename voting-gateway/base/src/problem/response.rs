@@ -65,12 +65,21 @@ pub fn is_schema_mismatch(error: &poem::Error) -> bool {
     error.is::<ParseRequestPayloadError>() && !error.to_string().contains("unknown field `")
 }
 
+/// Returns the name of the unknown field for which a request body was refused.
+pub fn unknown_field(error: &poem::Error) -> Option<String> {
+    let text = error.downcast_ref::<ParseRequestPayloadError>()?.to_string();
+    let (_, rest) = text.split_once("unknown field `")?;
+    Some(rest.split('`').next()?.chars().take(100).collect())
+}
+
 /// Converts any error of a router, extractor or handler into a response.
 pub async fn error_response(error: poem::Error) -> Response {
     if error.is_from_response() {
         return error.into_response();
     }
     let text = error.to_string();
+    // The framework goes on to name its own types.
+    let text = text.split(" (occurred while parsing ").next().unwrap_or_default();
     let detail: String = text.trim_start_matches("parse request payload error: ").chars().take(500).collect();
     Problem::from_status(error.status(), detail).into_response()
 }

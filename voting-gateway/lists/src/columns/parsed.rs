@@ -10,7 +10,8 @@ use super::grid::{Column, Grid};
 use super::rows::LeftOut;
 use super::status::Status;
 use crate::List;
-use crate::issue::Issue;
+use crate::issue::{Issue, refused_entries, refused_list};
+use crate::problem::Problem;
 
 /// The voters of a list, and all that was found on the way.
 #[derive(Debug, Clone, Default)]
@@ -67,6 +68,11 @@ impl ParsedList {
     /// Whether it came as typed members.
     pub const fn is_typed(&self) -> bool {
         self.typed.is_some()
+    }
+
+    /// Returns the problem for its issues.
+    pub fn refusal(&self) -> Problem {
+        if self.is_typed() { refused_entries(&self.issues) } else { refused_list(&self.issues) }
     }
 
     /// Returns the names of the columns that could make groups: all of a file's, or those that typed members name.

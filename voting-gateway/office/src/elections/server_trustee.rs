@@ -11,7 +11,7 @@ use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout_at};
-use tracing::{info, warn};
+use tracing::{debug, info, warn};
 use voting_cluster::shutdown;
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{Phase, Precedence, SecrecyLevel, Timing};
@@ -97,7 +97,12 @@ impl Elections {
             if !self.act_as_trustee(election, key).await? {
                 break;
             }
-            info!(election = %id, ?duty, "the server has done its part as a trustee");
+            // A ceremony has many steps, and the ledger shows when it is over.
+            if matches!(duty, Duty::Ceremony) {
+                debug!(election = %id, "the server has taken a step of the key ceremony");
+            } else {
+                info!(election = %id, ?duty, "the server has done its part as a trustee");
+            }
         }
         Ok(())
     }

@@ -46,7 +46,7 @@ impl Withdrawal {
             }
             Phase::Scheduled | Phase::Open | Phase::Closed => {}
             phase => {
-                let detail = format!("the election is {phase}: nobody can be left out of its count any more");
+                let detail = format!("{}: nobody can be left out of its count any more", crate::problem::standing(phase));
                 return Err(Problem::new(Code::WrongPhase, detail));
             }
         }

@@ -22,7 +22,8 @@ impl Helpdesk {
                 Err(Problem::new(Code::InvalidVoter, "this voter has no email address: add one, or print their letter"))
             }
             _ => {
-                let detail = format!("the election is {}; links are mailed from its announcement to its end", election.phase());
+                let detail =
+                    format!("{}; links are mailed from its announcement to its end", crate::problem::standing(election.phase()));
                 Err(Problem::new(Code::WrongPhase, detail))
             }
         }

@@ -34,7 +34,7 @@ impl Mail {
             return Ok(());
         }
         if !takes_votes(election.phase()) {
-            return Err(Problem::new(Code::WrongPhase, format!("the election is {}", election.phase())));
+            return Err(Problem::new(Code::WrongPhase, crate::problem::standing(election.phase())));
         }
         let has_invited = self.can_send().await? && self.has_mailed_links(election.id()).await?;
         if has_invited { Ok(()) } else { Err(Code::LinksNotMailed.into()) }

@@ -19,7 +19,7 @@ use crate::codes::Code;
 use crate::jobs;
 use crate::problem::Problem;
 use crate::roll::columns::ParsedList;
-use crate::roll::{List, MemberGroups, refused_list, typed_label};
+use crate::roll::{List, MemberGroups, typed_label};
 use crate::secrets::random_bytes;
 
 /// The version of the list while there is none.
@@ -130,7 +130,7 @@ impl Members {
         expected: Option<&str>,
     ) -> Result<MemberChanges, Problem> {
         if !file.issues.is_empty() {
-            return Err(refused_list(&file.issues));
+            return Err(file.refusal());
         }
         let is_typed = file.is_typed();
         if file.list.voters.is_empty() {

@@ -323,7 +323,7 @@ pub(crate) fn check_extendable(election: &ElectionState) -> Result<(), Problem> 
             Code::WrongPhase,
             "the election is not announced yet: add voters to its roll directly, without a second person",
         )),
-        phase => Err(Problem::new(Code::WrongPhase, format!("the election is {phase}: nobody can be added any more"))),
+        phase => Err(Problem::new(Code::WrongPhase, format!("{}: nobody can be added any more", crate::problem::standing(phase)))),
     }
 }
 
@@ -334,7 +334,7 @@ pub fn check_changeable(election: &ElectionState) -> Result<(), Problem> {
         Phase::Draft | Phase::Ready => Ok(()),
         phase => Err(Problem::new(
             Code::WrongPhase,
-            format!("the election is {phase}; its roll is fixed, and nobody was added or removed"),
+            format!("{}; its roll is fixed, and nobody was added or removed", crate::problem::standing(phase)),
         )),
     }
 }

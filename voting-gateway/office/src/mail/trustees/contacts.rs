@@ -123,7 +123,7 @@ impl Mail {
         reply_to: Option<String>,
     ) -> Result<(), Problem> {
         if election.phase().is_finished() {
-            return Err(Problem::new(Code::WrongPhase, format!("the election is {}", election.phase())));
+            return Err(Problem::new(Code::WrongPhase, crate::problem::standing(election.phase())));
         }
         let checked = changes.iter().map(|change| Ok((named(election, &change.name)?, typed_address(change)?, change)));
         let checked = checked.collect::<Result<Vec<_>, Problem>>()?;

@@ -7,7 +7,7 @@ describe('problems', () => {
   it('reads what the gateway says', () => {
     const problem = problemOf(answer(409, { 'x-request-id': 'r1' }), {
       code: 'already_voted',
-      title: 'Conflicts with what is there',
+      title: 'Conflicts with the current state',
       detail: 'a ballot of this voter counts',
       recorded_at: '2030-01-01T00:00:00Z',
       ballot_hash: 'ab',
