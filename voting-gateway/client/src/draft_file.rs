@@ -163,7 +163,7 @@ impl DraftFile {
             _ => return Err(wrong("this can mean several elections: give the id")),
         };
         let earlier = client.election(id).await.map_err(|error| self.error_at("key_of", Fault::Client(error)))?.election;
-        if !earlier.secrecy().is_some_and(|secrecy| secrecy.level() == SecrecyLevel::Guarded) {
+        if earlier.secrecy().is_none_or(|secrecy| secrecy.level() != SecrecyLevel::Guarded) {
             return Err(wrong("that election is not guarded by trustees, so it has no key to share"));
         }
         setup.request.sealing = earlier.full.sealing.as_ref().map(snapshot::sealing_of);
