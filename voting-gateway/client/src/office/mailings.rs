@@ -50,12 +50,10 @@ pub struct Mailing {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Queued {
-    /// The mailing. Its counts include the mails that it had sent before.
+    /// The mailing. Its counts are of voters, and include those whom it had reached before.
     pub mailing: MailingModel,
     /// Whether this call, or an identical one at the same time, started it. If not, it keeps the text that it was started with.
     pub is_new: bool,
-    /// How many mails it had sent before this call.
-    pub sent_before: u64,
 }
 
 /// How far a mailing has come, in numbers of voters.
@@ -168,7 +166,7 @@ impl Election {
             let key = has_key.then(|| format!("mailing-{}-{kind:?}-after-{last:?}", self.id()));
             let request = self.client().request(Method::POST, self.path("/mailings")).with_key(key);
             match request.json(&mailing.new).fetch().await {
-                Ok(started) => return Ok(Queued { mailing: started, is_new: true, sent_before: 0 }),
+                Ok(started) => return Ok(Queued { mailing: started, is_new: true }),
                 // The other attempt has ended, so a second look shows whether it has started one.
                 Err(error) if has_key && KEY_TAKEN.into_iter().any(|code| error.has_code(code)) => has_key = false,
                 Err(error) => return Err(error),
@@ -177,12 +175,12 @@ impl Election {
     }
 
     async fn continue_mailing(&self, earlier: MailingModel) -> Result<Queued> {
-        let (path, sent_before) = (self.path(&format!("/mailings/{}/again", earlier.number)), earlier.counts.sent);
+        let path = self.path(&format!("/mailings/{}/again", earlier.number));
         let continued = match self.client().post(&path, &SendAgain::default()).await {
             Err(error) if error.has_code("wrong_phase") => earlier,
             continued => continued?,
         };
-        Ok(Queued { mailing: continued, is_new: false, sent_before })
+        Ok(Queued { mailing: continued, is_new: false })
     }
 
     /// Waits until the mailing with this number is through, and returns its outcome.

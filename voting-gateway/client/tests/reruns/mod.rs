@@ -165,11 +165,12 @@ async fn a_meeting_that_is_cut_off_after_each_step_is_held_once() {
 }
 
 /// Sends a mailing, and returns whether it is new and how many mails this call has sent.
-async fn sent(election: &Election, mailing: Mailing) -> (bool, u64) {
+async fn sent(election: &Election, mailbox: &Mailbox, mailing: Mailing) -> (bool, usize) {
+    let before = mailbox.0.lock().len();
     let queued = election.send(mailing).await.unwrap();
     let delivery = election.wait_for_mailing(queued.mailing.number).await.unwrap();
     assert!(delivery.is_complete() && delivery.without_address == 1, "{delivery:?}");
-    (queued.is_new, delivery.sent - queued.sent_before)
+    (queued.is_new, mailbox.0.lock().len() - before)
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -179,9 +180,9 @@ async fn a_repeated_mailing_goes_only_to_those_whom_it_has_missed() {
     election.enrol_from_file("Member no;Name\n17;Di Ott\n").await.unwrap();
     election.open().await.unwrap();
     let invitation = Mailing::invitation().text(MailLanguage::En, "Choose our chair", "Please vote: {link}");
-    assert_eq!(sent(&election, invitation.clone()).await, (true, 3));
+    assert_eq!(sent(&election, &mailbox, invitation.clone()).await, (true, 3));
     election.replace_link(MEMBERS[0]).await.unwrap();
-    assert_eq!(sent(&election, invitation).await, (false, 1));
+    assert_eq!(sent(&election, &mailbox, invitation).await, (false, 1));
     assert_eq!(mailbox.0.lock()[0].subject, "Choose our chair");
 
     let ben = server.voter(election.hand_out_link(MEMBERS[1]).await.unwrap()).await.unwrap();
@@ -190,8 +191,8 @@ async fn a_repeated_mailing_goes_only_to_those_whom_it_has_missed() {
     let number = one.unwrap().number;
     assert_eq!(other.unwrap().number, number, "two calls at once start one mailing");
     assert_eq!(election.wait_for_mailing(number).await.unwrap().sent, 2);
-    assert_eq!(sent(&election, Mailing::reminder()).await, (false, 0));
-    assert_eq!(sent(&election, Mailing::reminder().again_after(Duration::ZERO)).await, (true, 2));
+    assert_eq!(sent(&election, &mailbox, Mailing::reminder()).await, (false, 0));
+    assert_eq!(sent(&election, &mailbox, Mailing::reminder().again_after(Duration::ZERO)).await, (true, 2));
 
     election.close_unpublished().await.unwrap();
     assert_eq!(election.with_patience(Duration::ZERO).wait_for_result().await.unwrap(), Ending::Unpublished);
