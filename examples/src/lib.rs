@@ -4,7 +4,7 @@
 //! cargo run -p voting-examples --example count_file examples/data/council.blt
 //! cargo run -p voting-examples --example hold_election
 //! cargo run -p voting-examples --example vote_remote GENESIS_DIGEST WALLET_FOLDER NAME < LINK
-//! cargo run -p voting-examples --example membership_app examples/data/club.txt 3000
+//! cargo run -p voting-examples --example membership_app examples/club.txt 3000
 //! cargo run -p voting-examples --example mount_gateway
 //! cargo run -p voting-examples --example own_seams
 //! cargo run -p voting-examples --example embed_network
