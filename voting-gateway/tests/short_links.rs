@@ -24,14 +24,20 @@ const THANKS: &str = "https://club.example/members/thanks?from=vote";
 /// The system's clock, some minutes ahead.
 struct FastClock(SystemClock, AtomicU64);
 
+impl FastClock {
+    fn lead(&self) -> Duration {
+        Duration::from_mins(self.1.load(Ordering::SeqCst))
+    }
+}
+
 impl Clock for FastClock {
     fn read(&self) -> ClockReading {
-        let lead = Duration::from_mins(self.1.load(Ordering::SeqCst));
-        ClockReading { now: self.0.now().saturating_add(lead), error_bound: Duration::ZERO }
+        ClockReading { now: self.0.now().saturating_add(self.lead()), error_bound: Duration::ZERO }
     }
 
+    /// The authorities' agreed time follows this one.
     fn monotonic(&self) -> Duration {
-        self.0.monotonic()
+        self.0.monotonic() + self.lead()
     }
 }
 

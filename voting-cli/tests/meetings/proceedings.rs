@@ -21,7 +21,7 @@ fn a_meeting_goes_from_its_notice_through_an_adjournment_to_its_minutes_and_its_
     let id = spring(admin, &format!("{rules} --place Hall --starts 2099-05-04T12:00:00Z"));
     prepare_the_agenda(admin);
     admin.line("meetings mail Spring --notice").exits(3).says("announce it first");
-    admin.line("meetings announce Spring").exits(0).says("--notice");
+    admin.line("meetings announce Spring").exits(0).says("to mail the notice: voting voters invite");
     let [ann, ben, _, _, _, fay] = Member::all(&office, &id);
     send_the_notice(admin, &fay);
     for title in ["Boat", "Dues"] {
