@@ -2,7 +2,20 @@
 import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import { session } from '../../src/session';
-import { allByRole, allByText, api, closeElection, emailOf, find, heading, openElection, sees, signOut, visit, votingLink } from './kit';
+import {
+  allByRole,
+  allByText,
+  api,
+  closeElection,
+  emailOf,
+  find,
+  heading,
+  openElection,
+  sees,
+  signOut,
+  visit,
+  votingLink,
+} from './kit';
 
 const THANKS = 'https://club.example/members/thanks';
 const voterIn = (id: string): string => `/elections/${id}/voters/${emailOf('alice')}`;

@@ -20,22 +20,24 @@ export function Deliveries({ id, sending }: { id: string; sending: Sending }): R
     const { number, payload, title } = delivery;
     const cells = [
       <div key="event">
-        <code>{payload.type}</code>
+        <EventName name={payload.type} />
         {title && <p>{title}</p>}
         <p className="small muted">
           <TimeText iso={payload.timestamp} />
         </p>
       </div>,
-      <State key="state" delivery={delivery} />,
-      <Button key="again" aria-label={t('againOf', { number })} busy={sending.isPending} onClick={() => sending.mutate(number)}>
-        {t('again')}
-      </Button>,
+      <div key="state">
+        <State delivery={delivery} />
+        <Button aria-label={t('againOf', { number })} busy={sending.isPending} onClick={() => sending.mutate(number)}>
+          {t('again')}
+        </Button>
+      </div>,
     ];
     return { key: number, cells };
   });
   return (
     <>
-      <Table label={t('title')} columns={[t('event'), t('state'), t('action')]} rows={rows} />
+      <Table label={t('title')} columns={[t('event'), t('state')]} rows={rows} />
       {query.hasNextPage && (
         <div className="row">
           <Button busy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
@@ -44,6 +46,18 @@ export function Deliveries({ id, sending }: { id: string; sending: Sending }): R
         </div>
       )}
     </>
+  );
+}
+
+/** It may break after its dot, so that the table fits a phone. */
+function EventName({ name }: { name: string }): ReactNode {
+  const end = name.indexOf('.') + 1;
+  return (
+    <code>
+      {name.slice(0, end)}
+      <wbr />
+      {name.slice(end)}
+    </code>
   );
 }
 

@@ -40,7 +40,13 @@ export function Endpoint({ webhook, onSecret }: { webhook: Webhook; onSecret: (a
         <Change title={t('replace.title')} action={t('replace.action')} run={() => replaceSecret(id)} onDone={onSecret}>
           <p>{t('replace.body')}</p>
         </Change>
-        <Change title={t('remove.title', { address })} label={t('remove.action')} action={t('remove.action')} run={() => removeWebhook(id)} done={t('remove.done')}>
+        <Change
+          title={t('remove.title', { address })}
+          label={t('remove.action')}
+          action={t('remove.action')}
+          run={() => removeWebhook(id)}
+          done={t('remove.done')}
+        >
           <p>{t('remove.body')}</p>
         </Change>
       </div>

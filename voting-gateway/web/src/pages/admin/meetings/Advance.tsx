@@ -40,7 +40,9 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
   const refresh = useRefresh(id);
   const [isAsking, setIsAsking] = useState(false);
   const leave = (): void => setIsAsking(false);
-  const isPublic = useQuery({ ...visibilityQuery(id), enabled: step === 'announce' }).data?.members_only === false;
+  const visibility = useQuery({ ...visibilityQuery(id), enabled: step === 'announce' }).data;
+  const effect =
+    step === 'announce' ? visibility && t(visibility.members_only ? 'announce.forMembers' : 'announce.body') : t(`${step}.body`);
   const isNext = step !== 'open' || phase === 'scheduled';
   return (
     <>
@@ -57,7 +59,7 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
           onLeave={leave}
         >
           {step === 'open' && <EarlyStart meeting={meeting} />}
-          <p>{step === 'announce' && !isPublic ? t('announce.forMembers') : t(`${step}.body`)}</p>
+          {effect && <p>{effect}</p>}
           {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
         </ActionDialog>
       )}
