@@ -1,1 +1,0 @@
-import{Yt as e,ct as t,gn as n}from"./application-DGAFYQJJ.js";import"./index-sffmWZy-.js";/* empty css              */import{t as r}from"./BackupSetup-6zAyf-sM.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Nt as e,Yt as t,gn as n,nt as r}from"./application-DGAFYQJJ.js";var i=n();function a({at:n}){let a=t(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:e(n,r())})})}export{a as default};

@@ -1,1 +1,0 @@
-import{l as e,n as t,yt as n}from"./ballot-B1VptHW2.js";import{gn as r}from"./application-DGAFYQJJ.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!n(s)&&(0,i.jsx)(t,{contest:r,draft:e(s)},r.title+o.toString())})})}export{a as t};

@@ -1,1 +1,0 @@
-import{Yt as e,ct as t,gn as n}from"./application-DGAFYQJJ.js";import r from"./ShortcutTable-DnijLgOU.js";var i=n();function a(){let n=e(`keyboard`);return(0,i.jsx)(t,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{St as e,Yt as t,ct as n,gn as r}from"./application-DGAFYQJJ.js";import i from"./MissingNotice-DMRncmOn.js";var a=r();function o({ballot:r,onAgain:o}){let s=t();return(0,a.jsxs)(n,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:r}),(0,a.jsx)(`div`,{children:(0,a.jsx)(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

@@ -1,1 +1,0 @@
-import{Bt as e,Yt as t,gn as n,in as r}from"./application-DGAFYQJJ.js";var i=n();function a(){let n=t(`receipt`),{data:a}=r(e);return(0,i.jsx)(`p`,{children:n(a!=null&&a.single_server?`oneOperator`:`someOperators`)})}export{a as t};

@@ -1,1 +1,0 @@
-import{Yt as e,ct as t,gn as n}from"./application-DGAFYQJJ.js";import{t as r}from"./OrganisationForm-BcXkbZoO.js";var i=n();function a(){let n=e();return(0,i.jsx)(t,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

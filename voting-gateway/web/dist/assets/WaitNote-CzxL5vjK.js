@@ -1,1 +1,0 @@
-import{Yt as e,et as t,gn as n}from"./application-DGAFYQJJ.js";var r=n();function i({awaited:n}){let i=e(`paper.wait`);return(0,r.jsx)(t,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(n)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Yt as e,et as t,gn as n}from"./application-DGAFYQJJ.js";import{T as r}from"./ballot-B1VptHW2.js";var i=n();function a({threshold:n,trustees:a}){let o=e(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?(0,i.jsx)(t,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

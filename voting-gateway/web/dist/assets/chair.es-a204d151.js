@@ -1,1 +1,0 @@
-export{default}from"./chair.en-a204d151.js"

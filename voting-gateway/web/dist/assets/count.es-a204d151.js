@@ -1,1 +1,0 @@
-export{default}from"./count.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-a204d151.js"

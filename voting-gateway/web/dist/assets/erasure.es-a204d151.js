@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-a204d151.js"

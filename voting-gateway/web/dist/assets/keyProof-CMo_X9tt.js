@@ -1,1 +1,0 @@
-import{Ft as e,Wt as t,xt as n}from"./ballot-B1VptHW2.js";import{n as r,r as i}from"./strict-D_S6WCSJ.js";async function a(a,o){let s=r(o),c=i(o,t(await n(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${e(s)}.${e(c)}`}export{a as keyProof};

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-723ed8f4.js"

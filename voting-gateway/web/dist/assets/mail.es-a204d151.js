@@ -1,1 +1,0 @@
-export{default}from"./mail.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-a204d151.js"

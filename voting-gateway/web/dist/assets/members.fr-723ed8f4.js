@@ -1,0 +1,1 @@
+export{default}from"./members.en-723ed8f4.js"

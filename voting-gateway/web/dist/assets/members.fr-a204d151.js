@@ -1,1 +1,0 @@
-export{default}from"./members.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-a204d151.js"

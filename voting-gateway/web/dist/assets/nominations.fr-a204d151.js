@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-a204d151.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-a204d151.js"

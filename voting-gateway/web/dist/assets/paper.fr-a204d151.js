@@ -1,1 +1,0 @@
-export{default}from"./paper.en-a204d151.js"

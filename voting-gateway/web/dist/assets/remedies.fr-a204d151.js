@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-a204d151.js"

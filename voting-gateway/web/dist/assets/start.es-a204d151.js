@@ -1,1 +1,0 @@
-export{default}from"./start.en-a204d151.js"

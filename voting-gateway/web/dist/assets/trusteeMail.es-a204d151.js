@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-a204d151.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-723ed8f4.js"
