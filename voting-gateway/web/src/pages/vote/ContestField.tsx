@@ -1,4 +1,4 @@
-import { lazy, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../ui/Field';
 import { optionClass } from '../../ui/option';
@@ -6,6 +6,7 @@ import { RuleLines } from '../elections/RuleLines';
 import { MarkOptions } from './MarkOptions';
 import type { OptionsProps } from './optionsProps';
 import { RankOptions } from './RankOptions';
+import { ScoreOptions } from './ScoreOptions';
 import { formOf } from 'voting-sdk/ballot/form';
 import { EMPTY, numChosen, type Issue } from './selection';
 import { useRule } from './words';
@@ -14,8 +15,6 @@ interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
   issue: Issue | null;
 }
 
-/** Few elections give points. The page waits for the code, so nobody answers before the options are there. */
-const ScoreOptions = lazy(() => import('./ScoreOptions'));
 const OPTIONS = { marks: MarkOptions, scores: ScoreOptions, ranking: RankOptions } as const;
 /** Contests with more options get a search field. */
 const MAX_WITHOUT_SEARCH = 12;

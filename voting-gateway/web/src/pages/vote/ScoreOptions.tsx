@@ -9,7 +9,7 @@ import { placesOf, score } from './selection';
 const MAX_RADIO_SCORE = 10;
 
 /** A score for each option; an option without one is left out, which counts as 0. */
-export default function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
+export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
   const name = useId();
   const scoreOf = (place: number): number | null => draft.scores.find(([option]) => option === place)?.[1] ?? null;
   const change = (place: number, value: number | null): void => onChange(score(contest, draft, place, value));
