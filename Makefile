@@ -88,8 +88,8 @@ test-rest: ## What test-all adds, cheapest first: lints, documentation, the API,
 	$(PLAYWRIGHT) --project=details
 
 .PHONY: test-long
-test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, and the remaining tests of faults and pages
-	$(MAKE) --jobs=1 test-slow-faults lint-lean packages-test
+test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, ten machines, and the remaining tests of faults and pages
+	$(MAKE) --jobs=1 test-slow-faults lint-lean packages-test machines
 	$(PLAYWRIGHT) --project=long
 
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
@@ -97,7 +97,7 @@ test-long: web-tools webkit crowd ## What CI has no time for: the gateway withou
 background-lints:
 	MAKEFLAGS=--no-print-directory nice $(MAKE) lint api
 installations:
-	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk test-python deb-test machines book-test
+	MAKEFLAGS=--no-print-directory $(MAKE) --assume-old=program test-sdk test-python deb-test book-test
 
 .PHONY: test-programs
 test-programs: tools
@@ -107,8 +107,9 @@ test-programs: tools
 one-build: test-programs
 	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
 
-# These run networks of several processes for a minute or more. CI has quicker tests of the same features.
-SLOW_FAULTS := binary_id(voting-cli::it) & test(/^(backup|bench|board|chains|change|standstill)::/)
+# These run networks of several processes, the simulator or the verifier in Python for a minute or more. CI has quicker tests of the same features.
+SLOW_COMMANDS := backup|bench|board|chains|change|lost_server|methods|moving|one_owner|standstill
+SLOW_FAULTS := (binary_id(voting-cli::it) & test(/^($(SLOW_COMMANDS))::|^cli::the_simulator/)) | (binary_id(voting-core::it) & test(/^peer_(sealed|statutes)::/))
 
 .PHONY: test-faults
 test-faults: test-tools test-programs ## The Rust tests that the quick tier leaves out, except for the slowest, and the alerts
@@ -116,7 +117,7 @@ test-faults: test-tools test-programs ## The Rust tests that the quick tier leav
 	VOTING_BIN=target/debug/voting packaging/monitoring/check
 
 .PHONY: test-slow-faults
-test-slow-faults: test-tools test-programs ## The slowest tests of the program, which test-long runs
+test-slow-faults: test-tools test-programs ## The slowest Rust tests, which test-long runs
 	$(NEXTEST) $(WHOLE) --filterset '$(SLOW_FAULTS)'
 
 .PHONY: test-docs
@@ -422,10 +423,11 @@ packages-test: deploy-tools container-tools program ## Elections held with the D
 	packaging/helm/check target/packages-test/voting-image.tar
 	rm -r target/packages-test
 
+# Compressing the program would take longer than the test.
 .PHONY: deb-test
 deb-test: deploy-tools program ## The part of packages-test that holds an election with the Debian package
 	$(call install,$(PACKAGE_TOOLS))
-	packaging/package target/debug/voting target/deb-test
+	DPKG_DEB_COMPRESSOR_TYPE=none packaging/package target/debug/voting target/deb-test
 	packaging/test-package target/deb-test/voting_*.deb
 	rm -r target/deb-test
 
