@@ -176,7 +176,8 @@ async fn home(State(app): State<Arc<App>>, headers: HeaderMap) -> Html<String> {
         Status::Verified(questions) => format!("We have verified this result.{}", questions.iter().map(result).collect::<String>()),
     };
     let sign_in = pretend_sign_in::links(&app);
-    Html(format!(r#"<!doctype html><html lang="en"><title>Our club</title><h1>Our club</h1>{greeting}<p>{election}</p>{sign_in}"#))
+    let head = r#"<meta name="viewport" content="width=device-width"><title>Our club</title>"#;
+    Html(format!(r#"<!doctype html><html lang="en">{head}<h1>Our club</h1>{greeting}<p>{election}</p>{sign_in}"#))
 }
 
 fn result(question: &ResultAccount) -> String {

@@ -95,11 +95,11 @@ export default function Receipt() {
               </div>
             )}
             {toResult}
+            <WayBack isMain={!standing?.proxies_left} />
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
             <Stub receipt={found} election={election} />
             {election && <Remarks of={election} isLater />}
             <MissingBallots election={election} showsReplaced />
-            <WayBack isMain={!standing?.proxies_left} />
             <p className="no-print">
               <Link href="/app/elections">{t('toElections')}</Link>
             </p>

@@ -49,6 +49,8 @@ test('a short link leads to the ballot, and the receipt back to the site', async
   await voted(page);
   const back = page.getByRole('link', { name: `Back to ${new URL(site.url).host}` });
   await back.waitFor();
+  const { y, height } = await back.boundingBox();
+  assert.ok(y + height <= page.viewportSize().height, 'the way back is on the first screen');
   await audit(page, 'receipt');
   await back.click();
   await page.getByRole('heading', { name: 'Rowing Club' }).waitFor();

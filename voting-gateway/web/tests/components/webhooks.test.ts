@@ -33,7 +33,7 @@ it('adds a webhook, shows its secret once, tests it, and removes it', async () =
   await press('Deliveries');
   await sees('webhook.test', 'table');
   status = 204;
-  await press('Send again: delivery 1');
+  await press('Send now: delivery 1');
   await sees('Accepted with status 204', '[role=alert]');
   expect(shownText()).not.toContain('This webhook is switched off');
 
