@@ -448,7 +448,7 @@ FUZZ_TARGETS = $(patsubst fuzz/fuzz_targets/%.rs,%,$(wildcard fuzz/fuzz_targets/
 
 # Failing inputs land in fuzz/artifacts/TARGET/. Commit them with the fix, as fuzz/corpus/TARGET/regression-WHAT.
 # `make test` replays the corpus and deterministic variants of each file; VOTING_FUZZ_VARIANTS=20000 tries more.
-# A new target needs a function, a line in its crate's `TARGETS`, a file in fuzz/fuzz_targets/, an entry in fuzz/Cargo.toml, and a
+# A new target needs a function, a line in its crate's `MORE_TARGETS` (the length of `TARGETS` is released), a file in fuzz/fuzz_targets/, an entry in fuzz/Cargo.toml, and a
 # seed. The crate's tests/fuzz.rs says how to regenerate seeds.
 .PHONY: fuzz
 fuzz: tools ## Every fuzz target for FUZZ_SECONDS each; needs nightly and cargo-fuzz

@@ -18,8 +18,8 @@ use crate::middleware::strict_json;
 use crate::secrets::typed_code;
 use crate::{backup, files, live, roll};
 
-/// Every target of this crate.
-pub const TARGETS: [Target; 9] = [
+/// The first targets of this crate. Their number is part of a released type, so later ones are in [`MORE_TARGETS`].
+pub const TARGETS: [Target; 8] = [
     Target { name: "gateway_json", run: json, variants: 2_000 },
     Target { name: "gateway_live", run: live_frame, variants: 2_000 },
     Target { name: "gateway_backup", run: backup_file, variants: 1_000 },
@@ -28,8 +28,10 @@ pub const TARGETS: [Target; 9] = [
     Target { name: "gateway_sign_in", run: sign_in, variants: 1_000 },
     Target { name: "gateway_upload", run: upload, variants: 1_000 },
     Target { name: "gateway_address", run: postal_address, variants: 300 },
-    Target { name: "gateway_draft_file", run: draft_file, variants: 300 },
 ];
+
+/// The other targets of this crate.
+pub const MORE_TARGETS: &[Target] = &[Target { name: "gateway_draft_file", run: draft_file, variants: 300 }];
 
 /// Checks that strict JSON parses, and is still strict after a round trip.
 pub fn json(data: &[u8]) {
