@@ -1,1 +1,0 @@
-import{Jt as e,Tt as t,zt as n}from"./ballot-CVjXi3Zq.js";import{n as r,r as i}from"./strict-BF0xPMgf.js";async function a(a,o){let s=r(o),c=i(o,e(await t(`voting/key-proof/v1`,e(a),s)));return`key.${a}.${n(s)}.${n(c)}`}export{a as keyProof};

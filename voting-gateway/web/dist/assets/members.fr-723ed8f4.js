@@ -1,1 +1,0 @@
-export{default}from"./members.en-723ed8f4.js"

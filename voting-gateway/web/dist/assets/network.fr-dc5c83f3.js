@@ -1,0 +1,1 @@
+export{default}from"./network.en-dc5c83f3.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-dc5c83f3.js"

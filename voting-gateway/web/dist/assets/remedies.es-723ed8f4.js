@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-723ed8f4.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-dc5c83f3.js"

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-723ed8f4.js"
