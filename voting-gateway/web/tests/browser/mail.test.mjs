@@ -73,7 +73,7 @@ test.describe('mail', () => {
     await page.getByRole('heading', { level: 1, name: 'Vorstand' }).waitFor();
     await page.getByLabel('Art der E-Mail').selectOption('reminder');
     await page.getByLabel('Wann').selectOption('24');
-    await page.getByText('Wortlaut auf Deutsch').click();
+    for (const language of ['Englisch', 'Deutsch']) await page.getByText(`Wortlaut auf ${language}`).click();
     assert.deepEqual(await sticksOut(page), []);
     await button(page, 'Erinnerung senden').click();
     await button(page.getByRole('dialog'), 'Erinnerung senden').click();
