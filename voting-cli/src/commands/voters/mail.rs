@@ -19,7 +19,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::local_time::format_field;
 use crate::naming::managed;
 use crate::output::{Output, pluralize};
-use crate::{journey, state};
+use crate::{files, journey};
 
 /// How often the progress bar moves.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
@@ -314,7 +314,7 @@ fn no_mail_server(handle: &Election, purpose: Purpose) -> CliError {
 
 /// Reads a subject and a message. The server checks their placeholders.
 fn read_text(path: &Path) -> Result<(String, String)> {
-    let text = std::fs::read_to_string(path).map_err(|error| state::io_error("read", path, &error))?;
+    let text = files::read_text(path)?;
     let (subject, message) = text.trim_start_matches('\u{feff}').trim().split_once('\n').ok_or_else(|| {
         CliError::usage(
             format!("{} needs a subject and a text", path.display()),

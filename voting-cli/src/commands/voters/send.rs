@@ -16,11 +16,11 @@ use super::read_file;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::naming::resolve;
 use crate::output::{Output, fields, pluralize, sanitize, table};
 use crate::server::invalid_config;
 use crate::signals::stop_requested;
-use crate::state;
 
 /// Email each voter a link that contains their key (credential authority).
 ///
@@ -200,7 +200,7 @@ fn read_recipients(args: &SendArgs, dir: &Path, folder: &CredentialFolder, out: 
 }
 
 fn read_words(path: &Path) -> Result<CustomTemplate> {
-    let text = std::fs::read_to_string(path).map_err(|error| state::io_error("read", path, &error))?;
+    let text = files::read_text(path)?;
     CustomTemplate::read(&text).map_err(|reason| {
         let next = "write the subject on the first line, and the text with {link} below it";
         CliError::usage(format!("{}: {reason}", path.display()), next)
