@@ -24,6 +24,7 @@
 //! Reading and writing need memory for one frame. [`verify`](mod@crate::verify) checks a bundle.
 
 mod cast;
+mod frames;
 mod path;
 mod read;
 mod write;

@@ -120,11 +120,11 @@ impl<R: io::Read> BundleReader<R> {
     }
 }
 
-fn read_kind(input: &mut impl io::Read, offset: &mut u64) -> Result<u8, ReadBundleError> {
+pub(super) fn read_kind(input: &mut impl io::Read, offset: &mut u64) -> Result<u8, ReadBundleError> {
     take(input, offset, 1)?.first().copied().ok_or(ReadBundleError::Truncated)
 }
 
-fn read_content<T: Canonical>(input: &mut impl io::Read, offset: &mut u64) -> Result<T, ReadBundleError> {
+pub(super) fn read_content<T: Canonical>(input: &mut impl io::Read, offset: &mut u64) -> Result<T, ReadBundleError> {
     let length = take(input, offset, 4)?.try_into().map_err(|_| ReadBundleError::Truncated)?;
     let actual = u32::from_le_bytes(length) as usize;
     if actual > T::MAX_BYTES {

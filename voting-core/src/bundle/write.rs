@@ -4,7 +4,7 @@ use std::io;
 
 use thiserror::Error;
 
-use super::{BundleBlock, BundleItem, Closing, FrameKind, MAGIC, Manifest, Opening, StatePath, version};
+use super::{BundleBlock, BundleItem, Closing, FrameKind, MAGIC, Manifest, Opening, StatePath, frames, version};
 use crate::archive::Anchor;
 use crate::block::{BlockHeader, FinalizedBlock};
 use crate::codec::{Canonical as _, DecodeError};
@@ -123,6 +123,12 @@ impl EncodedBlock {
         let block =
             BundleBlock { header: header.clone(), certificate: finalized.certificate.clone(), tail: finalized.tail.clone(), items };
         Ok(Self { election, header, has_own_entries: own > 0, counts, bytes: block.to_canonical() })
+    }
+
+    /// Returns the block as it stands in a bundle.
+    #[must_use]
+    pub fn to_frame(&self) -> Vec<u8> {
+        frames::frame(FrameKind::Block, &self.bytes)
     }
 }
 
@@ -243,8 +249,7 @@ impl<W: io::Write> BundleWriter<W> {
     }
 
     fn frame(&mut self, kind: FrameKind, bytes: &[u8]) -> Result<(), WriteBundleError> {
-        self.out.write_all(&[kind as u8])?;
-        self.out.write_all(&(bytes.len() as u32).to_le_bytes())?;
+        self.out.write_all(&frames::head(kind, bytes))?;
         self.out.write_all(bytes)?;
         Ok(())
     }

@@ -19,6 +19,7 @@
 
 mod check;
 mod findings;
+mod follower;
 mod recount;
 mod replay;
 mod result;
@@ -35,6 +36,7 @@ use serde::Serialize;
 
 pub use check::{Check, CheckResult, Failure, Location, Outcome};
 pub use findings::Findings;
+pub use follower::Follower;
 
 use crate::bundle::{BundleReader, Manifest, ReadBundleError};
 use crate::election::Phase;

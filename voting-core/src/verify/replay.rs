@@ -51,7 +51,7 @@ pub(super) struct Counters {
 }
 
 /// The verifier's state while it reads the blocks.
-pub(super) struct Replay<'a> {
+pub(super) struct Replay {
     pub(super) opening: Opening,
     pub(super) genesis: Digest,
     pub(super) chain: ChainId,
@@ -69,7 +69,7 @@ pub(super) struct Replay<'a> {
     votes: BTreeMap<ElectionId, VoteHistory>,
     pub(super) first: Option<BlockHeader>,
     pub(super) last: Option<(BlockHeader, bool)>,
-    known: &'a [KnownBlock],
+    known: Vec<KnownBlock>,
     randomness: Option<[u8; 32]>,
     pending: Vec<PendingBlock>,
     pending_signatures: usize,
@@ -78,8 +78,8 @@ pub(super) struct Replay<'a> {
     judged: Vec<JudgedBlock>,
 }
 
-impl<'a> Replay<'a> {
-    pub(super) fn begin(opening: &Opening, options: &'a Options, disk: Option<Disk>) -> Result<Self, Failure> {
+impl Replay {
+    pub(super) fn begin(opening: &Opening, options: &Options, disk: Option<Disk>) -> Result<Self, Failure> {
         let genesis = &opening.genesis;
         let wrong = |reason: String| Failure::new(Check::Genesis, Location::START, reason);
         let digest = genesis.digest();
@@ -107,7 +107,7 @@ impl<'a> Replay<'a> {
             randomness: options.randomness,
             first: None,
             last: None,
-            known: &options.known,
+            known: options.known.clone(),
             pending: Vec::new(),
             pending_signatures: 0,
             pending_bytes: 0,

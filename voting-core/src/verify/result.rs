@@ -22,7 +22,7 @@ const TALLY_BATCH_BALLOTS: usize = 1 << 14;
 
 /// Runs the checks that follow the replay of the last block.
 pub(super) fn finish(
-    mut replay: Replay<'_>,
+    mut replay: Replay,
     (closing, format): (&Closing, u8),
     options: &Options,
     runner: &Runner<'_>,
@@ -68,8 +68,8 @@ pub(super) fn finish(
     Ok(Verified { summary, election: Arc::clone(election), votes: replay.state.votes_of(election).cloned().collect() })
 }
 
-fn check_complete(
-    replay: &Replay<'_>,
+pub(super) fn check_complete(
+    replay: &Replay,
     closing: &Closing,
     election: &ElectionState,
     last: &BlockHeader,
@@ -113,7 +113,7 @@ fn check_extends(
     Ok(())
 }
 
-fn check_counts(replay: &Replay<'_>, closing: &Closing, election: &ElectionState, at: Location) -> Result<(), Failure> {
+fn check_counts(replay: &Replay, closing: &Closing, election: &ElectionState, at: Location) -> Result<(), Failure> {
     let (counts, claimed) = (&replay.counts, &closing.manifest);
     let voted = counts.voted.saturating_sub(election.paper().map_or(0, PaperState::replaced));
     let compared = [
@@ -151,7 +151,7 @@ fn check_counts(replay: &Replay<'_>, closing: &Closing, election: &ElectionState
 /// Tallies each voter's last ballot, unless it was already tallied during the replay.
 fn tally_last_ballots(
     mut counted: Recount,
-    replay: &Replay<'_>,
+    replay: &Replay,
     election: &ElectionState,
     runner: &Runner<'_>,
     at: Location,
@@ -168,7 +168,7 @@ fn tally_last_ballots(
 }
 
 /// Returns each voter's last ballot with its certified weight, unless a paper ballot has replaced it.
-fn counted_ballots(replay: &Replay<'_>, election: &ElectionState) -> impl Iterator<Item = (u64, CountedBallot)> {
+fn counted_ballots(replay: &Replay, election: &ElectionState) -> impl Iterator<Item = (u64, CountedBallot)> {
     let paper = election.paper();
     let online =
         replay.voters.iter().filter(move |(_, voter)| paper.is_none_or(|paper| !paper.has_replaced_ballot(&voter.pseudonym)));
@@ -274,7 +274,7 @@ fn first_difference(claimed: &ElectionReport, recounted: &ElectionReport) -> Str
 }
 
 /// Returns those of `ballots` that count for their voters.
-fn ballots_that_count(replay: &Replay<'_>, election: &ElectionState, ballots: &[BallotHash]) -> BTreeSet<BallotHash> {
+fn ballots_that_count(replay: &Replay, election: &ElectionState, ballots: &[BallotHash]) -> BTreeSet<BallotHash> {
     let wanted: BTreeSet<_> = ballots.iter().copied().collect();
     if wanted.is_empty() {
         return wanted;
@@ -285,7 +285,7 @@ fn ballots_that_count(replay: &Replay<'_>, election: &ElectionState, ballots: &[
 }
 
 fn summary(
-    replay: &Replay<'_>,
+    replay: &Replay,
     election: &ElectionState,
     first: &BlockHeader,
     last: &BlockHeader,
