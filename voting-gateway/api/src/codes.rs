@@ -521,6 +521,19 @@ codes! {
     UnknownWebhook = "unknown_webhook", 404, "no webhook has this id";
     UnknownDelivery = "unknown_delivery", 404, "the webhook has no delivery with this number, or no longer";
 
+    // Partners
+    NoPartner = "no_partner", 409, "this server has no active partner, or the election is not guarded by one";
+    PartnerAway = "partner_away", 409, "the partner is not responding; repeat the request when it is back";
+    PartnerRefuses = "partner_refuses", 409, "the partner will not guard this election; `detail` says why";
+    CannotPair = "cannot_pair", 409, "this server cannot pair now; `detail` says why";
+    InvalidPartnerLink = "invalid_partner_link", 422, "the link is malformed, used, expired or out of reach; `detail` says which";
+    InvalidPairing = "invalid_pairing", 422, "the pairing cannot be changed in this way; `detail` says why";
+    UnknownPairing = "unknown_pairing", 404, "no pairing has this id or this key";
+    UnknownAlarm = "unknown_alarm", 404, "the election has no alarm with this id, or no longer";
+    AlarmIsFinal = "alarm_is_final", 409, "nobody can accept this alarm";
+    UnknownNotice = "unknown_notice", 404, "the link is not that of a notice, or the election was erased";
+    NotConfirmedYet = "not_confirmed_yet", 404, "the partner has not signed a history with this ballot yet";
+
     // Ledger entries
     MalformedEntry = "malformed_entry", 400, "an entry could not be decoded by the authorities";
     InvalidSignature = "invalid_signature", 401, "the signature does not verify with the given key";

@@ -66,6 +66,9 @@ pub struct NewElection {
     /// field keeps its setting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub members_only: Option<bool>,
+    /// Whether this server and its partner each hold half the key. It cannot be combined with other trustees. Default: false.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub partner: Option<bool>,
 }
 
 /// A new meeting, or the new contents of its draft.
@@ -109,6 +112,9 @@ pub struct NewMeeting {
     /// field keeps its setting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub members_only: Option<bool>,
+    /// Whether this server and its partner each hold half the key. It cannot be combined with other trustees. Default: false.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub partner: Option<bool>,
 }
 
 /// A new vote of a meeting.

@@ -1,0 +1,110 @@
+//! What a partner publishes at its own address, from its own history.
+
+use serde::{Deserialize, Serialize};
+
+use super::GuardStanding;
+use crate::models::RollExtensionModel;
+use crate::models::full::ElectionResult;
+
+/// Another organisation's election or meeting that this server guards.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardedElection {
+    /// Its id.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Its phase.
+    pub phase: String,
+    /// Whether it is a meeting.
+    pub is_meeting: bool,
+    /// The organisation that holds it.
+    pub home_name: String,
+    /// That organisation's server.
+    pub home_url: String,
+    /// The digest of that server's genesis, which was pinned at the pairing.
+    pub genesis: String,
+    /// The organisation that operates this server.
+    pub partner_name: String,
+    /// This server's public key as a trustee.
+    pub key: String,
+    /// The time of the newest block that this server has verified.
+    pub followed_until: String,
+    /// The number of voters on the roll.
+    pub roll_size: u64,
+    /// When this server pinned the roll. Since then, it can only be extended in public.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub roll_pinned_at: Option<String>,
+    /// Whether the roll arrived or changed after the first ballot, for example because this server was away.
+    pub is_roll_late: bool,
+    /// Voters who were added after the announcement.
+    pub roll_extensions: Vec<RollExtensionModel>,
+    /// Alarms and objections.
+    pub standing: GuardStanding,
+    /// Present if this server tells the members what is recorded in their name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub telling: Option<GuardedTelling>,
+    /// The election itself, or the votes of the meeting.
+    pub counts: Vec<GuardedCount>,
+    /// Whether the bundle can be downloaded now.
+    pub has_bundle: bool,
+    /// This server's newest signed statement about it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub statement: Option<String>,
+    /// The latest time at which this server erases the roll.
+    pub erase_by: String,
+}
+
+/// How many members a partner can tell.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardedTelling {
+    /// Voters with an address.
+    pub with_address: u64,
+    /// Voters without one, who cannot be told.
+    pub without_address: u64,
+    /// When the scrutineer approved the addresses. Nobody is told before.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approved_at: Option<String>,
+}
+
+/// An election or one vote of a meeting, as its partner has counted it.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardedCount {
+    /// Its id.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Its phase.
+    pub phase: String,
+    /// The number of voters whose online ballot counts.
+    pub voted: u64,
+    /// The recount, once the result is published.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<ElectionResult>,
+}
+
+/// A ballot in a partner's own history.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardedBallot {
+    /// Its code.
+    pub code: String,
+    /// The id of its election, or of its vote in a meeting.
+    pub election: String,
+    /// The title of that.
+    pub title: String,
+    /// When it was recorded.
+    pub recorded_at: String,
+    /// False if a later ballot, or one on paper, has replaced it.
+    pub counts: bool,
+}

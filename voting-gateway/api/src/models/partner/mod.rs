@@ -1,0 +1,13 @@
+//! Two servers that guard an election together. *Home* runs it. Its *partner* holds half the key, and verifies all of it.
+
+mod guarded;
+mod name;
+mod notices;
+mod pairings;
+mod standing;
+
+pub use guarded::*;
+pub use name::*;
+pub use notices::*;
+pub use pairings::*;
+pub use standing::*;

@@ -1,0 +1,156 @@
+//! What a partner says about an election that it guards.
+
+use serde::{Deserialize, Serialize};
+
+use super::PartnerContact;
+
+/// An election's partner, as home shows it. This is home's word: the partner's own is on its page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ElectionPartner {
+    /// The partner.
+    pub partner: PartnerContact,
+    /// The address of its page about the election, with a pass if that needs one.
+    pub page: String,
+    /// What it last reported.
+    pub standing: GuardStanding,
+}
+
+/// How a guarded election or meeting stands with its partner.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardStanding {
+    /// Whether an alarm keeps the partner from signing and decrypting.
+    pub is_stopped: bool,
+    /// What it needs before it decrypts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waits_for: Option<GuardWait>,
+    /// The alarms, the oldest first. Accepted ones stay.
+    pub alarms: Vec<GuardAlarm>,
+    /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objections: Option<u64>,
+    /// When it destroyed its half of the key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub key_destroyed_at: Option<String>,
+    /// When it erased the roll, and any names and addresses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub erased_at: Option<String>,
+}
+
+/// What a partner needs before it decrypts.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum GuardWait {
+    /// Its own continuous copy must work.
+    Copy,
+    /// The deadline must pass by its own clock.
+    Deadline,
+    /// Home must send the roll, or the voters who were added to it.
+    Roll,
+    /// Something that a later version has added.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+/// Something that a partner refuses to go along with.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardAlarm {
+    /// Names it among the alarms of its election.
+    pub id: String,
+    /// What has happened.
+    pub kind: GuardAlarmKind,
+    /// When the partner noticed.
+    pub at: String,
+    /// The same in English sentences, with what can be done.
+    pub detail: String,
+    /// Present if it concerns only this vote of a meeting. The other votes go on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vote: Option<String>,
+    /// What home's history has lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub losses: Option<GuardLosses>,
+    /// Whether the partner's administrator can let it go on.
+    pub can_accept: bool,
+    /// When they did.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub accepted_at: Option<String>,
+}
+
+/// The cause of an alarm.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "kebab-case"))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum GuardAlarmKind {
+    /// Home was restored from a backup or a copy, and has lost entries.
+    Restored,
+    /// Home has lost entries, and records no restore.
+    RolledBack,
+    /// Home has gone back to before a count that the partner has helped to decrypt.
+    SecondHistory,
+    /// A voter has another weight or other groups than on the roll that the partner has pinned.
+    ChangedWeight,
+    /// Somebody who is not on that roll has a key or a paper ballot.
+    UnknownVoter,
+    /// The election is not guarded as agreed: two of two, with the partner's key, and at least three ballots.
+    OtherTerms,
+    /// Voting was closed before its fixed deadline, by the partner's clock.
+    ClosedEarly,
+    /// Fewer than three different people have answered a question.
+    TooFewVoters,
+    /// The history does not verify, or is too large.
+    InvalidHistory,
+    /// Home no longer knows the election.
+    Vanished,
+    /// The partner was restored, and may have forgotten a decryption.
+    PartnerRestored,
+    /// The partner does not have the election's key.
+    KeyMissing,
+    /// Something that a later version has added.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+/// The entries that a partner has verified, and that home's history no longer has.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct GuardLosses {
+    /// The time of the first of them.
+    pub since: String,
+    /// Ballots.
+    pub ballots: u64,
+    /// Voters' keys that were certified or replaced.
+    pub keys: u64,
+    /// Acts of the office, such as a close, a paper mark or an arrival.
+    pub acts: u64,
+    /// Steps of the key ceremony, the mix or the decryption.
+    pub trustee_steps: u64,
+}
+
+/// The proof that a partner has a ballot in its own history.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct PartnerConfirmation {
+    /// The partner's newest statement about the election, as a signed note.
+    pub note: String,
+    /// The ballot's place on the board that the statement covers.
+    pub index: u64,
+    /// The inclusion proof from there to the statement's root, in hexadecimal.
+    pub hashes: Vec<String>,
+}

@@ -1,0 +1,286 @@
+//! The task that follows one election: it reports to home, and takes in what home answers.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::sync::Notify;
+use tokio::time::sleep;
+use tracing::{debug, warn};
+use voting_api::{GuardAlarmKind, GuardWait};
+use voting_core::codec::Canonical as _;
+use voting_core::ids::{Digest, ElectionId};
+
+use super::alarms::Alarm;
+use super::fork::Mark;
+use super::history::{self, History};
+use super::link::{Failure, RETRY_MAX, RETRY_MIN};
+use super::record::{Guarded, HomeRecord};
+use super::remote::Remote;
+use super::roll::Voters;
+use super::service::{Followed, Guard};
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::wire::{self, Blocks, Bytes, Follow, MAX_REQUEST_BYTES, MAX_VOTERS, Roll, Update};
+
+/// The pause after an answer that cannot be used. The next one may mean replaying the whole history.
+const UNUSABLE_PAUSE: Duration = Duration::from_secs(10);
+/// The entries and statements in one request. They leave room for base64 and the rest.
+const SENT_BYTES: usize = MAX_REQUEST_BYTES / 2;
+/// A pass is shown on pages and in mails.
+const MAX_PASS_BYTES: usize = 64;
+
+pub(super) struct Following {
+    pub(super) guard: Arc<Guard>,
+    remote: Arc<Remote>,
+    pub(super) id: ElectionId,
+    wake: Arc<Notify>,
+    /// What home shows now. That is the history which the record names, or a rival of it.
+    pub(super) history: Option<History>,
+    /// While it is a rival, the blocks of the former.
+    pub(super) own_marks: Vec<Mark>,
+    pub(super) voters: Voters,
+    /// A roll that home has sent and that is not taken yet, with its version.
+    pub(super) offered: Option<(Digest, Roll)>,
+    /// The version of home's roll, as of its last answer.
+    pub(super) roll_at_home: Option<Digest>,
+    /// Steps as a trustee that are still to be sent.
+    pub(super) outbox: VecDeque<Bytes>,
+    /// The statements that home has, by the digest of their states.
+    reported: BTreeMap<ElectionId, Digest>,
+    /// Whether home has answered since the task began. It may have news of an election that seemed to be over.
+    has_heard: bool,
+}
+
+enum Next {
+    Again,
+    After(Duration),
+    Done,
+}
+
+impl Following {
+    pub(super) fn new(guard: Arc<Guard>, remote: Arc<Remote>, id: ElectionId) -> Self {
+        let followed = Followed::default();
+        let wake = Arc::clone(&followed.wake);
+        guard.followed.lock().insert(id, followed);
+        Self {
+            guard,
+            remote,
+            id,
+            wake,
+            history: None,
+            own_marks: Vec::new(),
+            voters: Voters::default(),
+            offered: None,
+            roll_at_home: None,
+            outbox: VecDeque::new(),
+            reported: BTreeMap::new(),
+            has_heard: false,
+        }
+    }
+
+    /// Runs until the election is over, and home knows all that there is to say about it.
+    pub(super) async fn run(mut self) {
+        let mut retry = RETRY_MIN;
+        loop {
+            let pause = match self.round().await {
+                Ok(Next::Again) => {
+                    retry = RETRY_MIN;
+                    continue;
+                }
+                Ok(Next::After(pause)) => pause,
+                Ok(Next::Done) => return,
+                Err(Failure::Here(problem)) if problem.is(Code::UnknownElection) || problem.is(Code::UnknownPairing) => return,
+                Err(Failure::Here(problem)) => {
+                    warn!(election = %self.id, ?problem, "a guarded election could not be followed; it will be tried again");
+                    self.history = None;
+                    RETRY_MAX
+                }
+                // The link reports it.
+                Err(Failure::Home(error)) => {
+                    debug!(election = %self.id, %error, "home has not answered");
+                    self.reported.clear();
+                    retry = (retry * 2).min(RETRY_MAX);
+                    retry
+                }
+            };
+            // Steps are worked out anew from what home turns out to have.
+            self.outbox.clear();
+            self.has_heard = false;
+            sleep(pause).await;
+        }
+    }
+
+    async fn round(&mut self) -> Result<Next, Failure> {
+        let record = self.guard.storage.election(self.id).await?;
+        let home = self.guard.storage.home(&record.home).await?;
+        if self.history.is_none()
+            && let Some(branch) = &record.branch
+        {
+            self.voters = Voters::load(&self.guard.storage, self.id, record.roll.stored).await?;
+            self.history = Some(History::load(&self.guard.storage, self.id, home.genesis.digest(), branch).await?);
+        }
+        // After a pause, the history may be long out of date, and alarms about home's answers must not be lifted.
+        let record = if self.has_heard { self.judge(&home, record).await? } else { record };
+        self.note_trouble(&home, &record);
+
+        let request = self.request(&record);
+        let answer: wire::Followed = tokio::select! {
+            answer = self.remote.ask(wire::FOLLOW, &request) => answer?,
+            () = self.wake.notified(), if request.may_hold => return Ok(Next::Again),
+        };
+        let Some(update) = answer else { return Ok(self.mind_absence(&home, &record).await?) };
+        self.has_heard = true;
+        self.reported.extend(request.statements.keys().filter_map(|id| Some((*id, record.statements.get(id)?.of))));
+        let is_last = request.is_done && update.blocks.is_none() && (!update.is_erased || record.erased_at.is_some());
+        if is_last && self.settle(&record).await? {
+            return Ok(Next::Done);
+        }
+        Ok(self.take(&home, &record, update).await?)
+    }
+
+    fn request(&mut self, record: &Guarded) -> Follow {
+        let mut room = SENT_BYTES;
+        let mut fits = |bytes: usize| room.checked_sub(bytes).inspect(|left| room = *left).is_some();
+        let sent = self.outbox.iter().take_while(|entry| fits(entry.0.len())).count();
+        let entries: Vec<_> = self.outbox.drain(..sent).collect();
+        let unreported = record.statements.iter().filter(|(id, statement)| self.reported.get(id) != Some(&statement.of));
+        let statements = unreported.filter(|(_, statement)| fits(statement.note.len()));
+        let digest = self.history.as_ref().and_then(History::digest);
+        let is_done = record.is_over && self.has_heard && digest.is_some();
+        Follow {
+            election: self.id,
+            head: self.history.as_ref().and_then(History::head),
+            digest,
+            roll_version: self.offered.as_ref().map(|(version, _)| *version).or(record.roll.version),
+            may_hold: self.has_heard && !is_done && entries.is_empty(),
+            entries,
+            statements: statements.map(|(id, statement)| (*id, statement.note.clone())).collect(),
+            standing: record.standing(),
+            is_done,
+        }
+    }
+
+    async fn take(&mut self, home: &HomeRecord, record: &Guarded, update: Update) -> Result<Next, Problem> {
+        let Update { blocks, roll_version, roll, pass, units, is_erased, refusal } = update;
+        if is_erased && record.erased_at.is_none() {
+            self.guard.erase(self.id).await?;
+            self.voters = Voters::default();
+        }
+        let pass = pass.map(|pass| pass.chars().filter(char::is_ascii_alphanumeric).take(MAX_PASS_BYTES).collect::<String>());
+        let describe = |record: &mut Guarded| {
+            // A page that was for members only stays so, whatever home has forgotten.
+            record.pass = pass.clone().or_else(|| record.pass.take().filter(|_| record.is_announced));
+            record.units = if units.is_known() { units } else { record.units };
+            Ok(())
+        };
+        self.guard.storage.change(self.id, describe).await?;
+        self.roll_at_home = roll_version;
+        // Late additions may take a roll beyond the size for which a key is made.
+        if let Some(offered) = roll_version.zip(roll).filter(|(_, roll)| roll.voters.len() as u64 <= 2 * MAX_VOTERS) {
+            self.offered = Some(offered);
+        }
+        if let Some(blocks) = blocks
+            && let Err(reason) = self.take_blocks(home, record, blocks).await?
+        {
+            warn!(election = %self.id, reason, "the history of a guarded election does not verify");
+            let cause: String = reason.chars().filter(|letter| !letter.is_control()).take(300).collect();
+            self.raise(Alarm::new(GuardAlarmKind::InvalidHistory, b"", self.guard.clock.now()).because(&cause).passing(true))
+                .await?;
+            return Ok(Next::After(UNUSABLE_PAUSE));
+        }
+        let Some(refusal) = refusal else { return Ok(Next::Again) };
+        debug!(election = %self.id, refusal, "home has not recorded a step");
+        Ok(Next::After(RETRY_MAX / 4))
+    }
+
+    /// Verifies blocks, and stores them. The inner error says why they cannot be taken, and leaves no history in memory.
+    async fn take_blocks(&mut self, home: &HomeRecord, record: &Guarded, blocks: Blocks) -> Result<Result<(), String>, Problem> {
+        let (storage, Blocks { is_from_start, opening, frames, path }) = (self.guard.storage.clone(), blocks);
+        let genesis = home.genesis.digest();
+        let before = match self.history.take() {
+            Some(history) if !is_from_start && history.opening.to_canonical() == opening.0 => Ok(history),
+            // The authorities have changed, and a replay must know of that from its start.
+            Some(history) if !is_from_start => {
+                let stored = Arc::new(storage.parts(self.id, &history::name_of(history.number), Some(history.parts)).await?);
+                match History::begin(self.id, genesis, &opening, history.number) {
+                    Ok(begun) => begun.extend(stored, None).await.map(|again| again.with_parts(history.parts)),
+                    refused => refused,
+                }
+            }
+            former => {
+                self.outbox.clear();
+                if let Some((former, own)) = former.zip(record.branch.as_ref()).filter(|(former, own)| former.number == own.number)
+                {
+                    self.own_marks = former.seen.marks.into_iter().filter(|mark| mark.height <= own.head.height).collect();
+                }
+                let number = record.branch.as_ref().map_or(0, |own| own.number + 1);
+                storage.delete_data(self.id, &format!("{}:", history::name_of(number))).await?;
+                History::begin(self.id, genesis, &opening, number)
+            }
+        };
+        let frames = Arc::new(frames.0);
+        let after = match before {
+            Ok(_) if frames.is_empty() && path.is_none() => Err("an answer has neither blocks nor an end".to_owned()),
+            Ok(before) => before.extend(Arc::clone(&frames), path).await,
+            refused => refused,
+        };
+        let after = match after {
+            Ok(after) => after,
+            Err(reason) => return Ok(Err(reason)),
+        };
+        let parts = storage.put_parts(self.id, &history::name_of(after.number), after.parts, &frames).await?;
+        self.history = Some(after.with_parts(parts));
+        Ok(Ok(()))
+    }
+
+    /// Deals with an election that home does not know, or that no longer names this server.
+    async fn mind_absence(&self, home: &HomeRecord, record: &Guarded) -> Result<Next, Problem> {
+        if !record.is_announced {
+            self.guard.storage.remove_election(self.id).await?;
+            return Ok(Next::Done);
+        }
+        if record.is_over || home.is_ending {
+            return Ok(if self.settle(record).await? { Next::Done } else { Next::Again });
+        }
+        self.raise(Alarm::new(GuardAlarmKind::Vanished, b"", self.guard.clock.now()).passing(true)).await?;
+        Ok(Next::After(UNUSABLE_PAUSE))
+    }
+
+    /// Notes that home has heard the last word. Returns false if the record has changed since it was `reported`.
+    async fn settle(&self, reported: &Guarded) -> Result<bool, Problem> {
+        let settle = |record: &mut Guarded| {
+            record.is_settled = record.standing() == reported.standing();
+            Ok(())
+        };
+        self.guard.to_report.lock().remove(&(reported.home.clone(), self.id));
+        Ok(self.guard.storage.change(self.id, settle).await?.is_settled)
+    }
+
+    async fn raise(&self, alarm: Alarm) -> Result<(), Problem> {
+        let raise = |record: &mut Guarded| {
+            record.alarms.raise(&alarm);
+            Ok(())
+        };
+        self.guard.storage.change(self.id, raise).await.map(drop)
+    }
+
+    fn note_trouble(&self, home: &HomeRecord, record: &Guarded) {
+        let waits = "The count waits until the continuous copy of this server works again.";
+        let detail = record.alarms.stopping().map(|alarm| alarm.detail.as_str());
+        let detail = detail.or_else(|| (record.waits_for == Some(GuardWait::Copy)).then_some(waits));
+        if let Some(followed) = self.guard.followed.lock().get_mut(&self.id) {
+            followed.trouble = detail.map(|detail| format!("This server guards “{}” for {}. {detail}", record.title, home.name));
+        }
+    }
+}
+
+impl Drop for Following {
+    fn drop(&mut self) {
+        let ended = self.guard.followed.lock().remove(&self.id);
+        // Most people look at a result soon after it is out.
+        if let Some(replayed) = ended.and_then(|followed| followed.replayed) {
+            self.guard.recent.keep(replayed);
+        }
+    }
+}

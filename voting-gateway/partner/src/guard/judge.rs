@@ -1,0 +1,225 @@
+//! Examines a complete history: whether it continues the partner's, keeps to the roll, and may be signed.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tracing::warn;
+use voting_api::{GuardAlarmKind, GuardWait, PartnerName, PartnerStatement};
+use voting_core::board::BoardTree;
+use voting_core::election::{Phase, Timing, Trustees};
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use super::alarms::Alarm;
+use super::follow::Following;
+use super::fork::{self, Rival};
+use super::history::{self, Seen};
+use super::record::{Guarded, HomeRecord, Statement};
+use super::replayed::Replayed;
+use super::roll::{self, Verdict, Voters};
+use super::trustee::too_few_voters;
+use crate::problem::Problem;
+
+/// Two clocks may differ by this much. A close that is less early only waits for the deadline.
+const CLOCK_TOLERANCE: Duration = Duration::from_mins(5);
+
+impl Following {
+    /// Brings the record up to date with the history, and works out the steps that are due.
+    pub(super) async fn judge(&mut self, home: &HomeRecord, record: Guarded) -> Result<Guarded, Problem> {
+        let Some(replayed) = self.history.as_ref().and_then(history::History::complete).map(Arc::new) else { return Ok(record) };
+        let now = self.guard.clock.now();
+        let is_rival = record.branch.as_ref().is_some_and(|own| own.number != replayed.branch.number);
+        let loss = if is_rival { self.loss_in(&replayed, &record, now) } else { None };
+        let record = match loss {
+            Some(alarm) if !record.alarms.is_accepted(&alarm) => return self.conclude(&record, &replayed, &[alarm], None).await,
+            loss => self.stand_by(&replayed, is_rival, loss.is_some()).await?,
+        };
+        let record = self.take_roll(home, record, &replayed).await?;
+
+        let verdict = match (record.roll.pinned_at, self.seen()) {
+            (Some(_), Some(seen)) if record.roll.stored.is_some() => self.voters.judge(&seen.claims, replayed.election.roll_size()),
+            _ => Verdict::Incomplete,
+        };
+        let mut found = self.objections_to(home, &record, &replayed, now);
+        if let Verdict::Broken(kind) = verdict {
+            found.push(Alarm::new(kind, b"", now));
+        }
+        let mut alarms = record.alarms.clone();
+        alarms.update(&found);
+        let mut waits_for = None;
+        if alarms.stopping().is_none() {
+            if verdict == Verdict::Kept || replayed.election.phase() < Phase::Open {
+                self.sign(home, &record, &replayed).await?;
+            }
+            waits_for = self.attend(&record, &replayed, verdict == Verdict::Kept, &mut found).await?;
+        } else {
+            self.outbox.clear();
+        }
+        let record = self.conclude(&record, &replayed, &found, waits_for).await?;
+        self.guard.wake_notices(self.id);
+        Ok(record)
+    }
+
+    fn seen(&self) -> Option<&Seen> {
+        self.history.as_ref().map(|history| &history.seen)
+    }
+
+    fn loss_in(&self, rival: &Replayed, record: &Guarded, now: Timestamp) -> Option<Alarm> {
+        let restored_at = rival.all().flat_map(|one| one.restores()).map(|restore| restore.position.height).max();
+        let marks = self.seen().map_or(&[][..], |seen| &seen.marks);
+        fork::compare(&self.own_marks, &Rival { marks, height: rival.last.height, restored_at }, &record.decrypted, now)
+    }
+
+    /// Makes a history the one that this server stands by.
+    async fn stand_by(&mut self, replayed: &Arc<Replayed>, was_rival: bool, has_losses: bool) -> Result<Guarded, Problem> {
+        let (now, election) = (self.guard.clock.now(), &replayed.election);
+        let advance = |record: &mut Guarded| {
+            if has_losses {
+                record.lost = record.branch.clone();
+                // What was added to the roll may be lost too, or home may be back before the opening.
+                (record.roll.version, record.roll.pinned_at) = (None, None);
+                record.statements.retain(|id, statement| replayed.all().any(|one| one.id() == *id && one.digest() == statement.of));
+            }
+            if record.branch.as_ref() != Some(&replayed.branch) {
+                (record.branch, record.grown_at, record.is_settled) = (Some(replayed.branch.clone()), now, false);
+            }
+            record.title.clone_from(&election.definition().title);
+            record.phase = election.phase();
+            record.is_announced |= election.was_announced();
+            Ok(())
+        };
+        let record = self.guard.storage.change(self.id, advance).await?;
+        if let Some(followed) = self.guard.followed.lock().get_mut(&self.id) {
+            followed.replayed = Some(Arc::clone(replayed));
+        }
+        if was_rival {
+            self.own_marks = Vec::new();
+            let kept: Vec<_> = record.branch.iter().chain(&record.lost).map(|branch| history::name_of(branch.number)).collect();
+            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &kept).await?;
+        }
+        Ok(record)
+    }
+
+    /// Takes the roll that home has offered, as far as it may still change, and pins it once voting has opened.
+    async fn take_roll(&mut self, home: &HomeRecord, record: Guarded, replayed: &Replayed) -> Result<Guarded, Problem> {
+        let (storage, election, mut taken) = (self.guard.storage.clone(), &replayed.election, record.roll.clone());
+        if record.erased_at.is_some() {
+            taken.version = self.offered.take().map(|(version, _)| version).or(taken.version);
+        }
+        let voters = self.offered.as_ref().and_then(|(_, offered)| match taken.pinned_at {
+            // The act that makes room for new voters may be in the next block. The offer is kept for then.
+            Some(_) => self.voters.extended(&offered.voters, election.roll_size()),
+            None => Some(Voters(offered.voters.clone())),
+        });
+        if let Some(voters) = voters
+            && let Some((version, offered)) = self.offered.take()
+        {
+            taken.is_late |= !self.voters.is_part_of(&voters) && replayed.all().any(|one| one.ballots() > 0);
+            if taken.stored.is_none() || voters != self.voters {
+                taken.stored = Some(voters.store(&storage, self.id).await?);
+            }
+            if let Some(mut contacts) = offered.contacts.filter(|_| home.scrutineer.is_some()) {
+                contacts.retain(|contact| voters.0.contains_key(&contact.pseudonym));
+                self.guard.take_contacts(home, &record, contacts).await?;
+            }
+            (self.voters, taken.version) = (voters, Some(version));
+        }
+        let has_opened = election.acts().iter().any(|act| act.phase == Phase::Open);
+        if has_opened && taken.stored.is_some() && taken.version.is_some() && taken.version == self.roll_at_home {
+            taken.pinned_at.get_or_insert_with(|| self.guard.clock.now());
+        }
+        if taken == record.roll {
+            return Ok(record);
+        }
+        let note = |record: &mut Guarded| {
+            record.roll.clone_from(&taken);
+            Ok(())
+        };
+        let after = storage.change(self.id, note).await?;
+        if let Some(stored) = taken.stored.filter(|_| taken.stored != record.roll.stored) {
+            storage.delete_data_except(self.id, roll::NAME_PREFIX, &[roll::name_of(stored)]).await?;
+        }
+        Ok(after)
+    }
+
+    /// Returns the alarms that follow from the state and this server's own circumstances.
+    fn objections_to(&self, home: &HomeRecord, record: &Guarded, replayed: &Replayed, now: Timestamp) -> Vec<Alarm> {
+        let (election, mut found) = (&replayed.election, Vec::new());
+        if election.phase() == Phase::Draft || election.phase() == Phase::Cancelled {
+            return found;
+        }
+        if record.key.is_none() {
+            found.push(Alarm::new(GuardAlarmKind::KeyMissing, b"", now).passing(true));
+        } else if !has_agreed_terms(election, &home.own(), record) {
+            found.push(Alarm::new(GuardAlarmKind::OtherTerms, b"", now).passing(!election.was_announced()));
+        }
+        let is_fixed = election.definition().timing == Timing::Fixed;
+        if is_fixed && election.closed_height().is_some() && now.saturating_add(CLOCK_TOLERANCE) < election.closes_at() {
+            found.push(Alarm::new(GuardAlarmKind::ClosedEarly, b"", now));
+        }
+        if let Some(restored) = self.guard.own_restore().filter(|restored| Some(*restored) > record.known_restore)
+            && record.sealed_key.is_some()
+            && !replayed.is_over()
+        {
+            found.push(Alarm::new(GuardAlarmKind::PartnerRestored, &restored.as_millis().to_le_bytes(), now));
+        }
+        for one in replayed.all().filter(|one| too_few_voters(one)) {
+            let vote = one.meeting_id().map(|_| one.id());
+            found.push(Alarm::new(GuardAlarmKind::TooFewVoters, &one.id().0, now).in_vote(vote).passing(true));
+        }
+        found
+    }
+
+    /// Signs a statement about each election or vote whose state has changed.
+    async fn sign(&self, home: &HomeRecord, record: &Guarded, replayed: &Replayed) -> Result<(), Problem> {
+        let Some((key, seen)) = self.guard.key_of(record).zip(self.seen()) else { return Ok(()) };
+        let is_new = |one: &&Arc<ElectionState>| record.statements.get(&one.id()).is_none_or(|last| last.of != one.digest());
+        let (empty, mut signed) = (BoardTree::new(), Vec::new());
+        for one in replayed.all().filter(|one| one.was_announced()).filter(is_new) {
+            let board = seen.boards.get(&one.id()).unwrap_or(&empty);
+            let statement = PartnerStatement::of(home.genesis.digest(), &replayed.last, one, board);
+            let note = statement.sign(&home.own(), self.guard.clock.now(), &key).map_err(Problem::internal)?;
+            signed.push((one.id(), Statement { of: one.digest(), note }));
+        }
+        let add = |record: &mut Guarded| {
+            record.statements.extend(signed.iter().cloned());
+            Ok(())
+        };
+        self.guard.storage.change(self.id, add).await.map(drop)
+    }
+
+    /// Stores what the examination has found. The key is destroyed as soon as nothing is left to decrypt.
+    async fn conclude(
+        &self,
+        before: &Guarded,
+        replayed: &Replayed,
+        found: &[Alarm],
+        waits_for: Option<GuardWait>,
+    ) -> Result<Guarded, Problem> {
+        let now = self.guard.clock.now();
+        let conclude = |record: &mut Guarded| {
+            record.alarms.update(found);
+            record.waits_for = waits_for;
+            record.is_over = replayed.is_over();
+            record.is_settled &= record.is_over;
+            if record.is_over {
+                record.destroy_key(now);
+            }
+            Ok(())
+        };
+        let after = self.guard.storage.change(self.id, conclude).await?;
+        if let Some(alarm) = after.alarms.stopping().filter(|alarm| before.alarms.stopping() != Some(alarm)) {
+            warn!(election = %self.id, kind = ?alarm.kind, detail = alarm.detail, "this server has stopped guarding an election");
+        }
+        Ok(after)
+    }
+}
+
+/// Whether an election names this server and its key as one of two trustees, and makes a key of its own.
+fn has_agreed_terms(election: &ElectionState, own: &PartnerName, record: &Guarded) -> bool {
+    let definition = election.definition();
+    PartnerName::of(definition).is_some_and(|(name, key)| name == *own && Some(key) == record.key)
+        && definition.secrecy.trustees().is_some_and(|trustees| trustees.min_ballots >= Trustees::DEFAULT_MIN_BALLOTS)
+        && election.terms().key_record().is_none()
+        && election.meeting_id().is_none()
+}

@@ -1,0 +1,94 @@
+//! The partner's keys. Each is random, so deleting its record destroys it, and none is used before the continuous copy has it.
+
+use tracing::info;
+use voting_core::crypto::SigningKey;
+use voting_core::ids::ElectionId;
+use zeroize::Zeroizing;
+
+use super::record::{Guarded, HomeRecord};
+use super::service::Guard;
+use crate::problem::Problem;
+use crate::secrets::{decrypt, encrypt, random_bytes};
+use crate::wire::{KeyAnswer, MAX_VOTERS};
+
+/// The unfinished elections and meetings of one home. Each holds a connection, and its state in memory.
+pub(super) const MAX_RUNNING: usize = 30;
+/// The stored histories of one home, beyond which it gets no further key.
+const MAX_STORED_BYTES: u64 = 2 << 30;
+/// Ended elections cost little, but a home must not add them without end.
+const MAX_ELECTIONS: usize = 2_000;
+const NO_COPY: &str = "its continuous copy is not working, and it guards nothing without one";
+
+impl Guard {
+    pub(super) fn new_key() -> Result<SigningKey, Problem> {
+        Ok(SigningKey::from_seed(random_bytes().map_err(Problem::internal)?))
+    }
+
+    /// Encrypts a key for the record of a pairing or an election, which `owner` names.
+    pub(super) fn seal_key(&self, owner: &str, key: &SigningKey) -> Result<String, Problem> {
+        encrypt(&self.secret, &purpose(owner), Zeroizing::new(key.to_seed()).as_slice()).map_err(Problem::internal)
+    }
+
+    pub(super) fn open_key(&self, owner: &str, sealed: &str) -> Option<SigningKey> {
+        let seed = Zeroizing::new(decrypt(&self.secret, &purpose(owner), sealed)?);
+        seed.as_slice().try_into().ok().map(SigningKey::from_seed)
+    }
+
+    pub(super) fn key_of(&self, record: &Guarded) -> Option<SigningKey> {
+        self.open_key(&record.id.to_string(), record.sealed_key.as_ref()?)
+    }
+
+    /// Answers home's request for a key. Asking again gives the same one.
+    pub(super) async fn answer_for_key(&self, home: &HomeRecord, id: ElectionId, voters: u64) -> Result<KeyAnswer, Problem> {
+        let refused = |reason: &str| Ok(KeyAnswer::Refused(reason.to_owned()));
+        if !home.is_confirmed || home.is_ending {
+            return refused("its administrator has not confirmed the pairing, or is ending it");
+        }
+        if voters > MAX_VOTERS {
+            return refused(&format!("it guards elections of at most {MAX_VOTERS} voters"));
+        }
+        if !self.has_copy() {
+            return refused(NO_COPY);
+        }
+        let record = match self.storage.find(id).await? {
+            Some(record) if record.home != home.id => return refused("it guards an election with this id for another pairing"),
+            Some(record) => record,
+            None => match self.lack_of_room(home).await? {
+                Some(reason) => return refused(&reason),
+                None => self.make_key(home, id).await?,
+            },
+        };
+        match self.key_of(&record) {
+            None => refused("it no longer has a key for this election; make a copy of the draft, and announce that"),
+            Some(key) if self.secure().await => Ok(KeyAnswer::Key(key.public())),
+            Some(_) => refused(NO_COPY),
+        }
+    }
+
+    /// Returns why this server takes on no further election of a home.
+    pub(super) async fn lack_of_room(&self, home: &HomeRecord) -> Result<Option<String>, Problem> {
+        let all = self.storage.elections(|record| record.home == home.id).await?;
+        let stored: u64 = all.iter().flat_map(|record| record.branch.iter().chain(&record.lost)).map(|branch| branch.bytes).sum();
+        Ok(if all.iter().filter(|record| !record.is_over).count() >= MAX_RUNNING {
+            Some(format!("it already guards {MAX_RUNNING} unfinished elections of this server; finish or cancel one"))
+        } else if stored >= MAX_STORED_BYTES || all.len() >= MAX_ELECTIONS {
+            Some("it has no room for more of this server's elections; end the pairing, and pair again".to_owned())
+        } else {
+            None
+        })
+    }
+
+    async fn make_key(&self, home: &HomeRecord, id: ElectionId) -> Result<Guarded, Problem> {
+        let key = Self::new_key()?;
+        let sealed_key = Some(self.seal_key(&id.to_string(), &key)?);
+        let record =
+            Guarded { key: Some(key.public()), sealed_key, ..Guarded::new(id, &home.id, self.clock.now(), self.own_restore()) };
+        self.storage.insert_election(&record).await?;
+        info!(election = %id, pairing = home.id, "made half the key of another server's election");
+        Ok(record)
+    }
+}
+
+fn purpose(owner: &str) -> String {
+    format!("partner key {owner}")
+}

@@ -1,0 +1,120 @@
+//! The verified state of a guarded election, for those who show it.
+//!
+//! A running election's is at hand. A finished one is replayed from the store when somebody asks, and soon forgotten again. So the
+//! partner's memory does not grow with the elections that it has guarded.
+
+use std::collections::VecDeque;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::StreamExt as _;
+use futures_util::stream::{self, BoxStream};
+use parking_lot::Mutex;
+use tokio::sync::Semaphore;
+use tokio::time::Instant;
+use voting_core::block::BlockHeader;
+use voting_core::bundle::{Closing, Opening};
+use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::history::{History, name_of};
+use super::notices::Deeds;
+use super::record::{Branch, Guarded};
+use super::service::Guard;
+use crate::problem::Problem;
+
+/// Finished elections that stay in memory, and for how long.
+const MAX_RECENT: usize = 2;
+const KEEP_RECENT: Duration = Duration::from_mins(5);
+
+/// An election or a meeting after a complete history.
+pub struct Replayed {
+    pub election: Arc<ElectionState>,
+    /// A meeting's votes.
+    pub votes: Vec<Arc<ElectionState>>,
+    pub last: BlockHeader,
+    pub opening: Opening,
+    pub(super) closing: Closing,
+    pub(super) branch: Branch,
+    pub(super) deeds: Deeds,
+}
+
+impl Replayed {
+    /// The election or meeting, and then its votes.
+    pub fn all(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
+        std::iter::once(&self.election).chain(&self.votes)
+    }
+
+    /// Whether nothing is left to decrypt. A meeting stays closed for as long as the figures of one vote are held.
+    pub(super) fn is_over(&self) -> bool {
+        let is_counted = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
+        let phase = self.election.phase();
+        phase.is_finished() || (self.election.is_meeting() && phase == Phase::Closed && self.votes.iter().all(is_counted))
+    }
+}
+
+pub(super) struct Recent {
+    kept: Mutex<VecDeque<(Arc<Replayed>, Instant)>>,
+    /// Anybody can ask for a replay, so it takes turns with the others.
+    replays: Semaphore,
+}
+
+impl Default for Recent {
+    fn default() -> Self {
+        Self { kept: Mutex::default(), replays: Semaphore::new(1) }
+    }
+}
+
+impl Recent {
+    fn find(&self, id: ElectionId, branch: &Branch) -> Option<Arc<Replayed>> {
+        let kept = self.kept.lock();
+        kept.iter().map(|(kept, _)| kept).find(|kept| kept.election.id() == id && kept.branch == *branch).cloned()
+    }
+
+    pub(super) fn keep(&self, replayed: Arc<Replayed>) {
+        let mut kept = self.kept.lock();
+        kept.retain(|(other, _)| other.election.id() != replayed.election.id());
+        kept.push_front((replayed, Instant::now()));
+        kept.truncate(MAX_RECENT);
+    }
+
+    pub(super) fn forget_old(&self) {
+        self.kept.lock().retain(|(_, since)| since.elapsed() < KEEP_RECENT);
+    }
+}
+
+impl Guard {
+    /// Returns the state of the history that this server stands by.
+    pub(super) async fn replayed(&self, record: &Guarded) -> Result<Arc<Replayed>, Problem> {
+        let branch = record.branch.as_ref().ok_or_else(|| Problem::no_election(record.id))?;
+        let at_hand = || {
+            let followed = self.followed.lock().get(&record.id).and_then(|followed| followed.replayed.clone());
+            followed.or_else(|| self.recent.find(record.id, branch))
+        };
+        if let Some(replayed) = at_hand() {
+            return Ok(replayed);
+        }
+        let _turn = self.recent.replays.acquire().await.map_err(Problem::internal)?;
+        if let Some(replayed) = at_hand() {
+            return Ok(replayed);
+        }
+        let genesis = self.storage.home(&record.home).await?.genesis.digest();
+        let history = History::load(&self.storage, record.id, genesis, branch).await?;
+        let replayed = Arc::new(history.complete().ok_or_else(|| Problem::internal("a stored history is incomplete"))?);
+        self.recent.keep(Arc::clone(&replayed));
+        Ok(replayed)
+    }
+
+    /// Streams the bundle that ends at this state.
+    pub(super) fn bundle_of(&self, replayed: &Replayed) -> BoxStream<'static, io::Result<Vec<u8>>> {
+        let (storage, id, name) = (self.storage.clone(), replayed.election.id(), name_of(replayed.branch.number));
+        let parts = stream::iter(0..replayed.branch.parts).then(move |number| {
+            let (storage, name) = (storage.clone(), name.clone());
+            async move { storage.part(id, &name, number).await.map_err(io::Error::other) }
+        });
+        let (opening, closing) = (replayed.opening.to_frame(replayed.election.format()), replayed.closing.to_frame());
+        stream::iter([Ok(opening)]).chain(parts).chain(stream::iter([Ok(closing)])).boxed()
+    }
+}

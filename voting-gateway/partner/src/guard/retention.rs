@@ -1,0 +1,56 @@
+//! Erases what a partner knows about people. An election's history stays, because it names nobody.
+
+use std::time::Duration;
+
+use tracing::info;
+use voting_core::ids::ElectionId;
+
+use super::record::{Guarded, RollRecord};
+use super::roll;
+use super::service::Guard;
+use crate::problem::Problem;
+
+/// How long a key waits for its election's ceremony. A later announcement gets a new one.
+const UNUSED_KEY: Duration = Duration::from_hours(30 * 24);
+
+impl Guard {
+    /// Destroys an election's key, and erases its roll, names and addresses. It is safe to repeat, and must be after a failure.
+    pub(super) async fn erase(&self, id: ElectionId) -> Result<Guarded, Problem> {
+        let now = self.clock.now();
+        let forget = |record: &mut Guarded| {
+            record.destroy_key(now);
+            record.roll = RollRecord { stored: None, version: None, ..record.roll.clone() };
+            record.is_over = true;
+            Ok(())
+        };
+        self.storage.change(id, forget).await?;
+        self.storage.delete_data(id, roll::NAME_PREFIX).await?;
+        self.erase_notices(id).await?;
+        self.storage.0.purge().await?;
+        info!(election = %id, "erased the personal data of a guarded election");
+        let mark = |record: &mut Guarded| {
+            record.erased_at.get_or_insert(now);
+            Ok(())
+        };
+        self.storage.change(id, mark).await
+    }
+
+    /// Erases what has reached its deadline.
+    pub(super) async fn tidy(&self) -> Result<(), Problem> {
+        if self.ledgers.ignores_date() {
+            return Ok(());
+        }
+        let now = self.ledgers.earliest_now();
+        let is_unused = |record: &Guarded| record.branch.is_none() && now.since(record.created_at) > UNUSED_KEY;
+        let is_due = |record: &Guarded| is_unused(record) || (record.erased_at.is_none() && record.erase_by() <= now);
+        for record in self.storage.elections(is_due).await? {
+            if is_unused(&record) {
+                self.storage.remove_election(record.id).await?;
+            } else {
+                self.erase(record.id).await?;
+                self.report_again(record.id).await?;
+            }
+        }
+        Ok(())
+    }
+}

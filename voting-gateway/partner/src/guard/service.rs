@@ -1,0 +1,206 @@
+//! The service that guards other servers' elections, and the task that keeps its links running.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::sync::{Notify, Semaphore, watch};
+use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep};
+use tracing::{info, warn};
+use voting_api::GuardStanding;
+use voting_cluster::shutdown;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Clock, Store};
+use voting_core::time::Timestamp;
+
+use super::link::Contact;
+use super::notices::Notices;
+use super::replayed::{Recent, Replayed};
+use super::storage::Storage;
+use crate::ledger::{Ledgers, restores};
+use crate::mail::Mail;
+use crate::organisation::Organisation;
+use crate::problem::Problem;
+use crate::troubles::{Trouble, Troubles};
+
+/// How often troubles are reported, and links that have failed are started again.
+const LOOK_EVERY: Duration = Duration::from_secs(2);
+const TIDY_EVERY: Duration = Duration::from_hours(1);
+/// How long a key or a count waits for the continuous copy, before home is told that it does.
+const COPY_PATIENCE: Duration = Duration::from_secs(8);
+
+/// What a [`Guard`] is made of.
+pub struct GuardParts {
+    pub store: Arc<dyn Store>,
+    pub clock: Arc<dyn Clock>,
+    /// The gateways' secret.
+    pub secret: [u8; 32],
+    /// This server's own ledgers, which know its restores and its continuous copy.
+    pub ledgers: Arc<Ledgers>,
+    pub mail: Arc<Mail>,
+    pub organisation: Arc<Organisation>,
+    pub troubles: Arc<Troubles>,
+    /// This server's name, unless its organisation's profile has one.
+    pub office: String,
+    pub public_url: Option<String>,
+}
+
+/// This server as the partner of others.
+pub struct Guard {
+    pub(super) storage: Storage,
+    pub(super) clock: Arc<dyn Clock>,
+    pub(super) secret: [u8; 32],
+    pub(super) ledgers: Arc<Ledgers>,
+    pub(super) mail: Arc<Mail>,
+    pub(super) organisation: Arc<Organisation>,
+    troubles: Arc<Troubles>,
+    pub(super) office: String,
+    pub(super) public_url: Option<String>,
+    pub(super) notices: Notices,
+    /// Tells the links that a pairing has changed, or that an election has something to report.
+    pub(super) changed: watch::Sender<()>,
+    /// By the id of the pairing.
+    pub(super) contacts: Mutex<BTreeMap<String, Contact>>,
+    pub(super) followed: Mutex<BTreeMap<ElectionId, Followed>>,
+    /// Finished elections with news for their homes.
+    pub(super) to_report: Mutex<BTreeSet<(String, ElectionId)>>,
+    pub(super) recent: Recent,
+    /// Limits the mixes and decryptions at a time, so that this server's own elections keep a core.
+    pub(super) counts: Arc<Semaphore>,
+    allows_private: AtomicBool,
+    needs_no_copy: AtomicBool,
+}
+
+/// An election that a task is following.
+#[derive(Default)]
+pub(super) struct Followed {
+    /// Ends the wait for home, so that the task looks at its record again.
+    pub(super) wake: Arc<Notify>,
+    pub(super) replayed: Option<Arc<Replayed>>,
+    /// What the administrator must know.
+    pub(super) trouble: Option<String>,
+}
+
+impl Guard {
+    pub fn new(parts: GuardParts) -> Self {
+        let GuardParts { store, clock, secret, ledgers, mail, organisation, troubles, office, public_url } = parts;
+        Self {
+            storage: Storage(store),
+            clock,
+            secret,
+            ledgers,
+            mail,
+            organisation,
+            troubles,
+            office,
+            public_url,
+            notices: Notices::default(),
+            changed: watch::Sender::new(()),
+            contacts: Mutex::default(),
+            followed: Mutex::default(),
+            to_report: Mutex::default(),
+            recent: Recent::default(),
+            counts: Arc::new(Semaphore::new(2)),
+            allows_private: AtomicBool::new(false),
+            needs_no_copy: AtomicBool::new(false),
+        }
+    }
+
+    /// Lets homes have addresses that the internet does not reach.
+    pub fn allow_private(&self) {
+        self.allows_private.store(true, Ordering::Relaxed);
+    }
+
+    pub(super) fn allows_private(&self) -> bool {
+        self.allows_private.load(Ordering::Relaxed)
+    }
+
+    /// Lets a demonstration guard elections without a continuous copy.
+    pub fn do_without_copy(&self) {
+        self.needs_no_copy.store(true, Ordering::Relaxed);
+    }
+
+    /// Whether the continuous copy works.
+    pub fn has_copy(&self) -> bool {
+        self.needs_no_copy.load(Ordering::Relaxed)
+            || self.ledgers.copy_report().is_some_and(|copy| copy.is_current && copy.error.is_none())
+    }
+
+    /// Waits until the continuous copy has everything that is stored now. Returns false if it does not get there.
+    pub(super) async fn secure(&self) -> bool {
+        self.needs_no_copy.load(Ordering::Relaxed) || self.ledgers.secure_store(COPY_PATIENCE).await
+    }
+
+    /// Returns the time of this server's own newest restore.
+    pub(super) fn own_restore(&self) -> Option<Timestamp> {
+        restores::all(self.ledgers.chains().snapshot().states()).iter().map(|restore| restore.timestamp).max()
+    }
+
+    /// Lets an election go on despite one of its alarms. The alarm stays public.
+    pub async fn accept_alarm(&self, id: ElectionId, alarm: &str) -> Result<GuardStanding, Problem> {
+        let now = self.clock.now();
+        self.storage.change(id, |record| record.alarms.accept(alarm, now)).await?;
+        info!(election = %id, alarm, "an administrator has accepted an alarm");
+        self.report_again(id).await
+    }
+
+    /// Has home told of a change to an election's record, even if the election is over.
+    pub(super) async fn report_again(&self, id: ElectionId) -> Result<GuardStanding, Problem> {
+        let unsettle = |record: &mut super::record::Guarded| {
+            record.is_settled = false;
+            Ok(())
+        };
+        let record = self.storage.change(id, unsettle).await?;
+        // The task may be about to end, so the link is told as well.
+        self.to_report.lock().insert((record.home.clone(), id));
+        match self.followed.lock().get(&id) {
+            Some(followed) => followed.wake.notify_one(),
+            None => self.changed.send_replace(()),
+        }
+        Ok(record.standing())
+    }
+
+    /// Follows all homes and tells their members, until `stop` becomes true.
+    pub async fn run(self: Arc<Self>, mut stop: watch::Receiver<bool>) {
+        tokio::select! {
+            () = self.keep_links() => {}
+            () = self.keep_telling() => {}
+            () = shutdown::requested(&mut stop) => {}
+        }
+    }
+
+    async fn keep_links(self: &Arc<Self>) {
+        let (mut links, mut running, mut changed) = (JoinSet::new(), BTreeMap::new(), self.changed.subscribe());
+        let mut tidy_at = Instant::now();
+        loop {
+            changed.mark_unchanged();
+            while links.try_join_next().is_some() {}
+            running.retain(|_, link: &mut tokio::task::AbortHandle| !link.is_finished());
+            let homes = self.storage.homes().await;
+            for home in homes.iter().flatten().filter(|home| home.ended_at.is_none()) {
+                running.entry(home.id.clone()).or_insert_with(|| links.spawn(Arc::clone(self).keep_link(home.id.clone())));
+            }
+            self.troubles.set(Trouble::Guarding, self.trouble());
+            self.recent.forget_old();
+            let guards_nobody = homes.is_ok_and(|homes| homes.is_empty());
+            if !guards_nobody && Instant::now() >= tidy_at {
+                tidy_at = Instant::now() + TIDY_EVERY;
+                if let Err(problem) = self.tidy().await {
+                    warn!(?problem, "the data of guarded elections could not be tidied; it will be tried again");
+                }
+            }
+            tokio::select! {
+                _ = changed.changed() => {}
+                () = sleep(LOOK_EVERY), if !guards_nobody => {}
+            }
+        }
+    }
+
+    fn trouble(&self) -> Option<String> {
+        let of_election = self.followed.lock().values().find_map(|followed| followed.trouble.clone());
+        of_election.or_else(|| self.contacts.lock().values().find_map(Contact::trouble))
+    }
+}

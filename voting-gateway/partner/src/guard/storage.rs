@@ -1,0 +1,193 @@
+//! A partner's records in the store. The continuous copy has all of them.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+
+use super::record::{Guarded, HomeRecord};
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::store::{Pager, delete_all, delete_where, from_json, to_json};
+
+pub const TAG: &str = "guard";
+const HOME_PREFIX: &str = "home:";
+const ELECTION_PREFIX: &str = "election:";
+/// Whatever else belongs to an election: `data:ELECTION:NAME`.
+const DATA_PREFIX: &str = "data:";
+/// The size of the parts of a large value.
+const PART_BYTES: usize = 256 * 1024;
+/// Parts that are written or read at a time.
+const PARTS_AT_ONCE: usize = 16;
+/// Attempts at a write that conflicts with others.
+const MAX_ATTEMPTS: u32 = 20;
+
+/// Whether a path with the tag belongs in a backup.
+pub fn is_record(path: &str) -> bool {
+    [HOME_PREFIX, ELECTION_PREFIX, DATA_PREFIX].iter().any(|prefix| path.starts_with(prefix))
+}
+
+fn key(path: String) -> Result<StoreKey, StoreError> {
+    StoreKey::new(TAG, KeyClass::Account, path)
+}
+
+/// Returns the path of something that belongs to an election, or the beginning of several such paths.
+pub(crate) fn data_path(election: ElectionId, name: &str) -> String {
+    format!("{DATA_PREFIX}{election}:{name}")
+}
+
+pub(crate) fn data_key(election: ElectionId, name: &str) -> Result<StoreKey, StoreError> {
+    key(data_path(election, name))
+}
+
+fn home_key(id: &str) -> Result<StoreKey, Problem> {
+    key(format!("{HOME_PREFIX}{id}")).map_err(|_| Code::UnknownPairing.into())
+}
+
+fn election_key(id: ElectionId) -> Result<StoreKey, StoreError> {
+    key(format!("{ELECTION_PREFIX}{id}"))
+}
+
+#[derive(Clone)]
+pub(crate) struct Storage(pub(crate) Arc<dyn Store>);
+
+impl Storage {
+    pub(crate) async fn homes(&self) -> Result<Vec<HomeRecord>, StoreError> {
+        self.all(HOME_PREFIX, |_| true).await
+    }
+
+    pub(crate) async fn home(&self, id: &str) -> Result<HomeRecord, Problem> {
+        Ok(from_json(&self.0.get(&home_key(id)?).await?.ok_or(Code::UnknownPairing)?.value)?)
+    }
+
+    pub(crate) async fn insert_home(&self, home: &HomeRecord) -> Result<(), Problem> {
+        Ok(self.0.put(home_key(&home.id)?, to_json(home)?, Condition::Absent, None).await?)
+    }
+
+    /// After a conflict, `change` runs again. Returns the record as it is stored.
+    pub(crate) async fn change_home(
+        &self,
+        id: &str,
+        change: impl FnMut(&mut HomeRecord) -> Result<(), Problem> + Send,
+    ) -> Result<HomeRecord, Problem> {
+        self.change_record(home_key(id)?, || Code::UnknownPairing.into(), change).await
+    }
+
+    /// Deletes a home with all its elections.
+    pub(crate) async fn remove_home(&self, id: &str) -> Result<(), Problem> {
+        for election in self.elections(|election| election.home == id).await? {
+            self.remove_election(election.id).await?;
+        }
+        Ok(self.0.delete(home_key(id)?, Condition::Any).await?)
+    }
+
+    pub(crate) async fn elections(&self, is_wanted: impl Fn(&Guarded) -> bool + Send) -> Result<Vec<Guarded>, StoreError> {
+        self.all(ELECTION_PREFIX, is_wanted).await
+    }
+
+    pub(crate) async fn find(&self, id: ElectionId) -> Result<Option<Guarded>, StoreError> {
+        self.0.get(&election_key(id)?).await?.map(|found| from_json(&found.value)).transpose()
+    }
+
+    pub(crate) async fn election(&self, id: ElectionId) -> Result<Guarded, Problem> {
+        self.find(id).await?.ok_or_else(|| Problem::no_election(id))
+    }
+
+    pub(super) async fn insert_election(&self, election: &Guarded) -> Result<(), StoreError> {
+        self.0.put(election_key(election.id)?, to_json(election)?, Condition::Absent, None).await
+    }
+
+    /// After a conflict, `change` runs again. Returns the record as it is stored.
+    pub(crate) async fn change(
+        &self,
+        id: ElectionId,
+        change: impl FnMut(&mut Guarded) -> Result<(), Problem> + Send,
+    ) -> Result<Guarded, Problem> {
+        self.change_record(election_key(id)?, || Problem::no_election(id), change).await
+    }
+
+    pub(super) async fn remove_election(&self, id: ElectionId) -> Result<(), StoreError> {
+        self.delete_data(id, "").await?;
+        self.0.delete(election_key(id)?, Condition::Any).await
+    }
+
+    /// Stores bytes as the parts of `name`, from the part `first` on. Returns the number of the next part.
+    pub(crate) async fn put_parts(&self, id: ElectionId, name: &str, first: u32, bytes: &[u8]) -> Result<u32, StoreError> {
+        let mut next = first;
+        for some in bytes.chunks(PART_BYTES * PARTS_AT_ONCE) {
+            let mut ops = Vec::new();
+            for part in some.chunks(PART_BYTES) {
+                let key = data_key(id, &format!("{name}:{next:010}"))?;
+                ops.push(Op::Put { key, value: part.to_vec(), condition: Condition::Any, expires_in: None });
+                next += 1;
+            }
+            self.0.batch(ops).await?;
+        }
+        Ok(next)
+    }
+
+    pub(crate) async fn part(&self, id: ElectionId, name: &str, number: u32) -> Result<Vec<u8>, StoreError> {
+        let found = self.0.get(&data_key(id, &format!("{name}:{number:010}"))?).await?;
+        found.map(|found| found.value).ok_or_else(|| StoreError::Damaged(format!("part {number} of {name} of {id} is missing")))
+    }
+
+    /// Joins the parts of `name`: the first `parts`, or else all.
+    pub(crate) async fn parts(&self, id: ElectionId, name: &str, parts: Option<u32>) -> Result<Vec<u8>, StoreError> {
+        let mut pager = Pager::new(self.0.as_ref(), TAG, data_path(id, &format!("{name}:"))).with_page_len(PARTS_AT_ONCE);
+        let (mut bytes, mut left) = (Vec::new(), parts.unwrap_or(u32::MAX) as usize);
+        while left > 0
+            && let Some(page) = pager.page().await?
+        {
+            page.iter().take(left).for_each(|(_, found)| bytes.extend_from_slice(&found.value));
+            left = left.saturating_sub(page.len());
+        }
+        Ok(bytes)
+    }
+
+    /// Deletes an election's data whose names begin with `prefix`.
+    pub(crate) async fn delete_data(&self, id: ElectionId, prefix: &str) -> Result<(), StoreError> {
+        delete_all(self.0.as_ref(), TAG, &data_path(id, prefix)).await.map(drop)
+    }
+
+    /// Like [`Self::delete_data`], but keeps the parts of the names in `kept`.
+    pub(crate) async fn delete_data_except(&self, id: ElectionId, prefix: &str, kept: &[String]) -> Result<(), StoreError> {
+        let kept: Vec<_> = kept.iter().map(|name| data_path(id, &format!("{name}:"))).collect();
+        let is_outdated = |key: &StoreKey, _: &[u8]| !kept.iter().any(|kept| key.path().starts_with(kept));
+        delete_where(self.0.as_ref(), TAG, &data_path(id, prefix), is_outdated).await.map(drop)
+    }
+
+    async fn all<T: DeserializeOwned>(&self, prefix: &str, is_wanted: impl Fn(&T) -> bool + Send) -> Result<Vec<T>, StoreError> {
+        let (mut wanted, mut pager) = (Vec::new(), Pager::new(self.0.as_ref(), TAG, prefix).with_page_len(100));
+        while let Some(page) = pager.page().await? {
+            for (_, found) in page {
+                wanted.extend(Some(from_json(&found.value)?).filter(|record| is_wanted(record)));
+            }
+        }
+        Ok(wanted)
+    }
+
+    async fn change_record<T: Clone + PartialEq + Serialize + DeserializeOwned>(
+        &self,
+        key: StoreKey,
+        unknown: impl Fn() -> Problem + Send,
+        mut change: impl FnMut(&mut T) -> Result<(), Problem> + Send,
+    ) -> Result<T, Problem> {
+        for _ in 0..MAX_ATTEMPTS {
+            let Some(found) = self.0.get(&key).await? else { return Err(unknown()) };
+            let before: T = from_json(&found.value)?;
+            let mut after = before.clone();
+            change(&mut after)?;
+            if after == before {
+                return Ok(after);
+            }
+            match self.0.put(key.clone(), to_json(&after)?, Condition::Version(found.version), None).await {
+                Ok(()) => return Ok(after),
+                Err(StoreError::Conflict { .. }) => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+        Err(Code::ChangedMeanwhile.into())
+    }
+}
