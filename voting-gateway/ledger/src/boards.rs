@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use voting_api::PartnerConfirmation;
 use voting_cluster::Chain;
 use voting_cluster::boards::Board;
 use voting_core::board::{CheckpointError, EntryBundle, Origin, SignedCheckpoint, TileId, VerifierKey};
 use voting_core::epoch::Epoch;
-use voting_core::ids::{ElectionId, Height};
+use voting_core::ids::{BallotHash, ElectionId, Height};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
 
@@ -82,6 +83,19 @@ impl Boards {
         let Some(found) = self.store.get(&witnessed_key(election)?).await? else { return Ok(None) };
         let text = String::from_utf8(found.value).map_err(Problem::internal)?;
         Ok(Some((text.parse().map_err(Problem::internal)?, found.version)))
+    }
+
+    /// Proves that a partner's statement, the `note`, covers a ballot of this election or vote.
+    pub async fn confirmation(&self, election: ElectionId, ballot: BallotHash, note: &str) -> Result<PartnerConfirmation, Problem> {
+        let chain = self.ledgers.chains().of(election);
+        let position = chain.replica.state().election(election).and_then(|election| election.ballot_position(ballot));
+        let position = position.ok_or_else(|| Problem::new(Code::UnknownBallot, "no such ballot is recorded in this election"))?;
+        let signed: SignedCheckpoint = note.parse().map_err(|_| Code::NotConfirmedYet)?;
+        let (boards, size) = (chain.replica.boards(), signed.checkpoint().size);
+        // After a restore, the partner's last statement may be about ballots that this server has lost.
+        let is_ours = boards.checkpoint(election, size).as_ref() == Some(signed.checkpoint());
+        let inclusion = boards.get(election).filter(|_| is_ours).and_then(|board| board.prove(board.index_of(position)?, size));
+        Ok(PartnerConfirmation::new(note, &inclusion.ok_or(Code::NotConfirmedYet)?))
     }
 
     /// Verifies a cosigned checkpoint against the local log. Returns it with only the signatures of authorities and known

@@ -19,10 +19,15 @@ pub enum Trouble {
     Certificate,
     /// The receiver of a webhook keeps failing.
     Webhook,
+    /// The partner that guards this server's elections cannot do its part.
+    Partner,
+    /// This server cannot do its part as another's partner.
+    Guarding,
 }
 
 impl Trouble {
-    pub const ALL: [Self; 5] = [Self::Copy, Self::Disk, Self::Clock, Self::Certificate, Self::Webhook];
+    pub const ALL: [Self; 7] =
+        [Self::Copy, Self::Disk, Self::Clock, Self::Certificate, Self::Webhook, Self::Partner, Self::Guarding];
 }
 
 /// The current troubles. They are kept in memory, because a full disk is one of them.

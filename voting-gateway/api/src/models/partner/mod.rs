@@ -5,9 +5,11 @@ mod name;
 mod notices;
 mod pairings;
 mod standing;
+mod statement;
 
 pub use guarded::*;
 pub use name::*;
 pub use notices::*;
 pub use pairings::*;
 pub use standing::*;
+pub use statement::*;
