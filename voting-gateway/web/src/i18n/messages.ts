@@ -32,6 +32,8 @@ export interface Sections {
   notice: typeof import('../locales/en/notice.json');
   organisation: typeof import('../locales/en/organisation.json');
   paper: typeof import('../locales/en/paper.json');
+  partner: typeof import('../locales/en/partner.json');
+  partners: typeof import('../locales/en/partners.json');
   people: typeof import('../locales/en/people.json');
   phone: typeof import('../locales/en/phone.json');
   proceedings: typeof import('../locales/en/proceedings.json');

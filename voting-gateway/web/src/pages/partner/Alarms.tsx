@@ -1,0 +1,84 @@
+/** What a partner objects to, and what it is waiting for. Both servers show this, so it speaks of each in the third person. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import type { Schemas } from 'voting-sdk/api/types';
+import type { MessageKey } from '../../i18n/messages';
+import { Section } from '../../i18n/sections';
+import { Button } from '../../ui/Button';
+import { Notice } from '../../ui/Notice';
+import { TimeText } from '../../ui/TimeText';
+
+type Alarm = Schemas['GuardAlarm'];
+
+interface AlarmsProps {
+  standing: Schemas['GuardStanding'];
+  /** Adds a button to each alarm that the partner's administrator can accept. */
+  onAccept?: (id: string) => void;
+  /** The votes of a meeting, so that an alarm can name its own. */
+  votes?: readonly { id: string; title: string }[];
+}
+
+/** It loads its own texts, and renders nothing if all is well. */
+export function Alarms({ standing: { alarms, waits_for: wait }, onAccept, votes }: AlarmsProps): ReactNode {
+  if (alarms.length === 0 && wait === undefined) return null;
+  return (
+    <Section name="partner">
+      {alarms.map((alarm) => (
+        <AlarmNotice key={alarm.id} alarm={alarm} title={votes?.find(({ id }) => id === alarm.vote)?.title} onAccept={onAccept} />
+      ))}
+      {wait && <Wait wait={wait} />}
+    </Section>
+  );
+}
+
+function AlarmNotice({ alarm, title, onAccept }: { alarm: Alarm; title?: string } & Pick<AlarmsProps, 'onAccept'>): ReactNode {
+  const t = useTranslations('partner.alarms');
+  const { id, at, accepted_at: acceptedAt, can_accept: canAccept } = alarm;
+  const awaitsDecision = canAccept && !acceptedAt;
+  return (
+    <Notice tone={acceptedAt ? 'warning' : 'danger'} title={acceptedAt ? t('past') : title ? t('inVote', { title }) : t('stopped')}>
+      <AlarmCause alarm={alarm} />
+      {alarm.vote && <p>{t('oneVote')}</p>}
+      {awaitsDecision && <p>{t('ifAccepted')}</p>}
+      <p className="small">
+        {t.rich('noticed', { time: () => <TimeText iso={at} /> })}{' '}
+        {acceptedAt && t.rich('accepted', { time: () => <TimeText iso={acceptedAt} /> })}
+      </p>
+      {awaitsDecision && onAccept && <Button onClick={() => onAccept(id)}>{t('accept')}</Button>}
+    </Notice>
+  );
+}
+
+/** The losses that are listed only if there are any. That no ballot was lost is worth saying. */
+const OTHER_LOSSES = ['keys', 'acts', 'trustee_steps'] as const;
+
+/** What has happened, and what was lost. It needs the texts `partner`. */
+export function AlarmCause({ alarm: { kind, detail, losses } }: { alarm: Alarm }): ReactNode {
+  const t = useTranslations();
+  const key = `partner.kinds.${kind}` as MessageKey;
+  return (
+    <>
+      {t.has(key) && <p>{t(key)}</p>}
+      {/* Only the partner knows why a history does not verify. */}
+      {(!t.has(key) || kind === 'invalid-history') && <p lang="en">{detail}</p>}
+      {losses && (
+        <div>
+          <p>{t.rich('partner.losses.since', { time: () => <TimeText iso={losses.since} /> })}</p>
+          <ul className="bullets">
+            <li>{t('partner.losses.ballots', { count: losses.ballots })}</li>
+            {OTHER_LOSSES.map((what) => losses[what] > 0 && <li key={what}>{t(`partner.losses.${what}`, { count: losses[what] })}</li>)}
+          </ul>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Wait({ wait }: { wait: Schemas['GuardWait'] }): ReactNode {
+  const t = useTranslations('partner.waits');
+  return (
+    <Notice>
+      <p>{t(t.has(wait) ? wait : 'other')}</p>
+    </Notice>
+  );
+}
