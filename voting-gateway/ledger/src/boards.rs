@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use data_encoding::BASE64;
 use parking_lot::Mutex;
 use voting_api::PartnerConfirmation;
 use voting_cluster::Chain;
@@ -91,11 +92,19 @@ impl Boards {
         let position = chain.replica.state().election(election).and_then(|election| election.ballot_position(ballot));
         let position = position.ok_or_else(|| Problem::new(Code::UnknownBallot, "no such ballot is recorded in this election"))?;
         let signed: SignedCheckpoint = note.parse().map_err(|_| Code::NotConfirmedYet)?;
-        let (boards, size) = (chain.replica.boards(), signed.checkpoint().size);
-        // After a restore, the partner's last statement may be about ballots that this server has lost.
-        let is_ours = boards.checkpoint(election, size).as_ref() == Some(signed.checkpoint());
-        let inclusion = boards.get(election).filter(|_| is_ours).and_then(|board| board.prove(board.index_of(position)?, size));
-        Ok(PartnerConfirmation::new(note, &inclusion.ok_or(Code::NotConfirmedYet)?))
+        let inclusion = {
+            let (boards, size) = (chain.replica.boards(), signed.checkpoint().size);
+            // After a restore, the partner's last statement may be about ballots that this server has lost.
+            let is_ours = boards.checkpoint(election, size).as_ref() == Some(signed.checkpoint());
+            boards.get(election).filter(|_| is_ours).and_then(|board| board.prove(board.index_of(position)?, size))
+        };
+        let mut confirmation = PartnerConfirmation::new(note, &inclusion.ok_or(Code::NotConfirmedYet)?);
+        // The entry of a vote by name would show its choices.
+        let is_sealed = chain.replica.state().election(election).is_some_and(|vote| vote.definition().secrecy.trustees().is_some());
+        if is_sealed {
+            confirmation.entry = Self::entries_at(&chain, &[position]).await?.pop().map(|entry| BASE64.encode(&entry));
+        }
+        Ok(confirmation)
     }
 
     /// Verifies a cosigned checkpoint against the local log. Returns it with only the signatures of authorities and known

@@ -143,7 +143,7 @@ pub struct GuardLosses {
 
 /// The proof that a partner has a ballot in its own history.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
 #[non_exhaustive]
 pub struct PartnerConfirmation {
@@ -153,4 +153,7 @@ pub struct PartnerConfirmation {
     pub index: u64,
     /// The inclusion proof from there to the statement's root, in hexadecimal.
     pub hashes: Vec<String>,
+    /// The ballot's entry in base64, where the proof begins; a receipt has only its hash. Omitted unless the ballot is sealed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entry: Option<String>,
 }

@@ -150,7 +150,8 @@ impl PartnerConfirmation {
     /// Combines a signed statement with a ballot's inclusion proof in the board that it covers.
     #[must_use]
     pub fn new(note: impl Into<String>, inclusion: &InclusionProof) -> Self {
-        Self { note: note.into(), index: inclusion.index, hashes: inclusion.hashes.iter().map(Digest::to_string).collect() }
+        let hashes = inclusion.hashes.iter().map(Digest::to_string).collect();
+        Self { note: note.into(), index: inclusion.index, hashes, entry: None }
     }
 
     /// Checks that the partner has signed the board `origin` with a ballot on it. `entry` is the canonical bytes of the ballot's
