@@ -2,6 +2,7 @@
 export { hasFixedDates } from './api/dates.js';
 export { type Api, createApi, type Fetch, responseBody } from './api/http.js';
 export { translated } from './api/languages.js';
+export { type Partner, partnerOf } from './api/partner.js';
 export { Problem } from './api/problem.js';
 export { repeatable } from './api/repeatable.js';
 export { Scale } from './api/scale.js';
@@ -12,6 +13,7 @@ export { Choice } from './choice.js';
 export { Client, type ClientOptions } from './client.js';
 export type { Member } from './meeting/member.js';
 export { distinguished, type Holder, type Mandate, type NewRepresentative, type Standing } from './meeting/standing.js';
+export { type PartnerStatement, verifyConfirmation } from './vote/confirmation.js';
 export { type FallbackWallet, fallbackWallet } from './vote/fallbackWallet.js';
 export { parseReceipt } from './vote/receipts.js';
 export type { CheckedSeal } from './vote/sealed/check.js';

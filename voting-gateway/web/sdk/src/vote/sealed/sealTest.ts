@@ -12,6 +12,8 @@ import { decode, encode, fixed, Malformed, struct, u8 } from '../../ballot/codec
 
 /** The page that checks a test. Browsers do not send what follows the `#`. */
 export const CHECK_PAGE = '/app/check-seal';
+/** A link to that page, or to a partner's, where a pass may follow the test. */
+const LINK = /\/app\/(?:check-seal|guarded\/\w+\/check)#([^&]*)/;
 export const SEED_BYTES = 32;
 const CODE_BYTES = 20;
 const VERSION = 1;
@@ -36,15 +38,18 @@ const codec = struct<{ version: number } & SealTest>({
 
 export const codeOfTest = ({ hash }: SealTest): string => codeOfHash(hash.padEnd(64, '0'));
 
-/** Returns a test's link, without the gateway's address. It shows the choices. */
-export function pathOfTest({ hash, seed, plain }: SealTest): string {
+/** Returns what follows the `#` in a test's link. It shows the choices. */
+export function encodeSealTest({ hash, seed, plain }: SealTest): string {
   const base64 = toBase64(encode(codec, { version: VERSION, hash: hash.slice(0, 2 * CODE_BYTES), seed, plain }));
-  return `${CHECK_PAGE}#${base64.replace(/\+/g, '-').replace(/\//g, '_').replace(/=/g, '')}`;
+  return base64.replace(/\+/g, '-').replace(/\//g, '_').replace(/=/g, '');
 }
+
+/** Returns a test's link, without the gateway's address. */
+export const pathOfTest = (test: SealTest): string => `${CHECK_PAGE}#${encodeSealTest(test)}`;
 
 /** Reads a link, or a file that holds one. Line breaks do not matter. Throws `Problem`. */
 export function parseSealTest(link: string): SealTest {
-  const [, text = ''] = link.replace(/\s/g, '').split(`${CHECK_PAGE}#`);
+  const [, text = ''] = LINK.exec(link.replace(/\s/g, '')) ?? [];
   const base64 = text.replace(/-/g, '+').replace(/_/g, '/');
   try {
     const bytes = fromBase64(base64.padEnd(4 * Math.ceil(base64.length / 4), '='), MAX_TEST_BYTES);
