@@ -10,7 +10,7 @@ use http::Method;
 use rayon::iter::{IntoParallelIterator as _, ParallelIterator as _};
 use voting_core::state::ElectionState;
 use voting_core::verify::{Options, Progress, Report, Summary, verify_meeting};
-use voting_core::{Canonical as _, ElectionId};
+use voting_core::{Canonical as _, Digest, ElectionId};
 
 use crate::client::{Client, Download};
 use crate::error::{Result, StorageError, TrustError};
@@ -69,17 +69,23 @@ impl Client {
     }
 
     async fn audit_with(&self, election: ElectionId, query: &str) -> Result<VerifiedElection> {
-        let options = Options { genesis: Some(self.genesis().await?.digest()), ..Options::default() };
-        let cannot = |error| StorageError::io("write", std::env::temp_dir(), error);
-        let mut file = tempfile::tempfile().map_err(cannot)?;
-        let mut download = self.request(Method::GET, format!("/elections/{election}/bundle?{query}")).download().await?;
-        while let Some(piece) = download.chunk().await? {
-            file.write_all(&piece).map_err(cannot)?;
-        }
-        file.rewind().map_err(cannot)?;
-        let verifying = tokio::task::spawn_blocking(move || replay(file, options, |_| ()));
-        verifying.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?.accept(election)
+        let genesis = self.genesis().await?.digest();
+        let download = self.request(Method::GET, format!("/elections/{election}/bundle?{query}")).download().await?;
+        audit_download(download, genesis, election).await
     }
+}
+
+/// Saves a bundle to a temporary file, and verifies it against the genesis with this digest.
+pub(crate) async fn audit_download(mut download: Download, genesis: Digest, election: ElectionId) -> Result<VerifiedElection> {
+    let options = Options { genesis: Some(genesis), ..Options::default() };
+    let cannot = |error| StorageError::io("write", std::env::temp_dir(), error);
+    let mut file = tempfile::tempfile().map_err(cannot)?;
+    while let Some(piece) = download.chunk().await? {
+        file.write_all(&piece).map_err(cannot)?;
+    }
+    file.rewind().map_err(cannot)?;
+    let verifying = tokio::task::spawn_blocking(move || replay(file, options, |_| ()));
+    verifying.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?.accept(election)
 }
 
 impl Replay {

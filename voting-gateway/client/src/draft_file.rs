@@ -125,6 +125,7 @@ impl DraftFile {
                 let contest = request.contests.iter().flatten().position(|contest| contest.audience.is_some())?;
                 Some(format!("contests[{contest}].audience"))
             }
+            Code::NoPartner => Some("partner".to_owned()),
             Code::SecrecyUnsaid | Code::NominationsOpen => Some("contests".to_owned()),
             _ => None,
         });
@@ -165,6 +166,9 @@ impl DraftFile {
         let earlier = client.election(id).await.map_err(|error| self.error_at("key_of", Fault::Client(error)))?.election;
         if earlier.secrecy().is_none_or(|secrecy| secrecy.level() != SecrecyLevel::Guarded) {
             return Err(wrong("that election is not guarded by trustees, so it has no key to share"));
+        }
+        if earlier.partner().is_some() {
+            return Err(wrong("a partner guards that election, and its key is not shared: write `partner = true` instead"));
         }
         setup.request.sealing = earlier.full.sealing.as_ref().map(snapshot::sealing_of);
         setup.terms = NewTerms { short_ceremony: None, key_of: Some(id.to_string()) };

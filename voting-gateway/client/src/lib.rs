@@ -26,6 +26,7 @@
 //! | run a meeting | [`Office::convene`] |
 //! | attend a meeting, or hold proxies | [`Voter::check_in`], [`Voter::next_question`], [`Voter::ballots`] |
 //! | make an election's key, and decrypt its sums | [`Client::trustee`] |
+//! | have another server guard elections | [`Client::partners`], [`Draft::partner`], and at that server [`Client::guarded`] |
 //! | test a seal, and check it on a second device | [`voter::Marked::open_seal`], [`Client::check_seal`] |
 //! | check the receipts in a wallet | [`receipts::HeldBallots`] |
 //! | manage accounts | [`Client::people`], or [`Client::account`] for your own |
@@ -63,6 +64,7 @@ pub mod nominations;
 mod notice;
 pub mod office;
 mod organisation;
+pub mod partner;
 mod people;
 mod problem;
 pub mod receipts;
@@ -127,6 +129,7 @@ mod tests {
             sent((voter.vote([Choice::Blank]), async { client.office().convene(MeetingDraft::new("")).await }));
             sent(async { client.office().election(id).wait_for_result().await });
             sent((voter.check_in(), voter.next_question(), voter.cast_for_all([Choice::Blank])));
+            sent(async { (voter.confirmation().await, client.guarded(id).notice("").await) });
             sent(board::BoardCopy::new("").update(&client, id));
             sent(async { client.sign_in_by_approval().await?.wait().await });
             shared((client, voter, trustee, witness));

@@ -48,10 +48,12 @@ pub use self::outcome::{EarlierBallot, Outcome};
 pub use self::seal_check::CheckedSeal;
 pub use self::seal_test::SealTest;
 pub use self::sealing::BallotSealer;
+pub(crate) use self::sealing::check_certified;
 use crate::client::Client;
 use crate::election::ShownElection;
 use crate::error::Result;
 use crate::link::{Link, Secret};
+use crate::partner::Confirmation;
 use crate::wallet::VoterWallet;
 
 /// Long enough for a gateway to restart.
@@ -175,6 +177,14 @@ impl Voter {
     /// Learns the outcome of the voter's last ballot, and sends it again if it is in doubt. Signs nothing.
     pub async fn settle(&self) -> Result<Vote> {
         self.booth().await?.plan(None).await?.carry_out().await
+    }
+
+    /// Asks once whether the election's partner has confirmed the voter's newest recorded ballot. Voting never waits for that.
+    pub async fn confirmation(&self) -> Result<Confirmation> {
+        match self.wallet.ballots()?.into_iter().rfind(|stored| stored.receipt.is_some()) {
+            Some(stored) => Confirmation::of(&self.wallet, &stored, Some(&self.client)).await,
+            None => Ok(Confirmation::NotExpected),
+        }
     }
 }
 

@@ -65,6 +65,12 @@ impl ParsedElection {
         self.definition.as_ref().map(|definition| &definition.secrecy)
     }
 
+    /// Returns the partner that holds half the key. A vote by name has no key, so only its meeting names the partner.
+    #[must_use]
+    pub fn partner(&self) -> Option<super::PartnerName> {
+        super::PartnerName::of(self.definition.as_ref()?).map(|(partner, _)| partner)
+    }
+
     /// Returns the contests, with the options that were withdrawn after publication marked as withdrawn.
     #[must_use]
     pub fn current_contests(&self) -> Vec<Contest> {

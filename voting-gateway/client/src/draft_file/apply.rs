@@ -202,7 +202,7 @@ impl DraftFile {
         match mode {
             Mode::Force => Ok(()),
             _ if !is_known => Err(Fault::ChangedMeanwhile { id, title, changes: planned.to_vec() }.into()),
-            _ if phase == Phase::Ready => Err(Fault::CeremonyBegun { title }.into()),
+            _ if phase == Phase::Ready && election.partner().is_none() => Err(Fault::CeremonyBegun { title }.into()),
             _ => Ok(()),
         }
     }
@@ -225,7 +225,7 @@ impl DraftFile {
 
         let is_short = |setup: &Setup| setup.terms.short_ceremony == Some(true);
         let has_key = wanted.terms.key_of.is_some() || baseline.contains_key("key_of");
-        if has_key || is_short(&wanted) != is_short(&after.setup) {
+        if wanted.request.partner != Some(true) && (has_key || is_short(&wanted) != is_short(&after.setup)) {
             // If the next request fails, the draft's change must not pass for somebody else's.
             self.remember(client, &after, None);
             let election = watching.office().election(id);

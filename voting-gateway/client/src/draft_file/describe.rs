@@ -24,6 +24,7 @@ pub(super) fn describe(setup: &Setup) -> Fields {
     drop_if(&mut new.revote, Revote::FirstCounts);
     drop_if(&mut new.results, Visibility::AfterClose);
     drop_if(&mut new.members_only, false);
+    drop_if(&mut new.partner, false);
     if let Some(proxies) = &mut new.proxies {
         drop_if(&mut proxies.either, false);
     }
@@ -185,6 +186,9 @@ fn drop_usual_times(new: &mut NewElection) {
 
 /// `secret` stays in a file, because an office that has trustees of its own has another default.
 fn drop_usual_secrecy(new: &mut NewElection) {
+    if new.partner == Some(true) {
+        drop_if(&mut new.secrecy, SecrecyRule::Sealed);
+    }
     let Some(mut sealing) = new.sealing.take() else { return };
     drop_usual_thresholds(&mut sealing);
     drop_if(&mut new.secrecy, SecrecyRule::Sealed);

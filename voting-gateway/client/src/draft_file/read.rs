@@ -170,6 +170,9 @@ fn check_terms(Setup { request, terms }: &Setup, table: &Table) -> Result<(), Mi
             table.mistake("secrecy", "`short_ceremony` and `key_of` are for trustees, and with this `secrecy` there are none")
         );
     }
+    if (is_short || is_shared) && request.partner == Some(true) {
+        return Err(table.mistake("partner", "a partner makes a new key for each election: remove `short_ceremony` and `key_of`"));
+    }
     if is_shared && (is_short || request.sealing.is_some()) {
         return Err(table
             .mistake("key_of", "`key_of` brings its own trustees and needs no ceremony: remove `sealing` and `short_ceremony`"));

@@ -40,7 +40,11 @@ impl Snapshot {
             }
         }
         let (mut terms, mut has_shared_key) = (NewTerms::default(), false);
-        if let Some(definition) = election.definition.as_ref().filter(|known| known.secrecy.level() == SecrecyLevel::Guarded) {
+        if election.partner().is_some() {
+            // Nobody chooses its trustees or its ceremony. Its key arrives with the announcement, and must not change the version.
+            (request.partner, request.sealing, request.secrecy) = (Some(true), None, None);
+        } else if let Some(definition) = election.definition.as_ref().filter(|known| known.secrecy.level() == SecrecyLevel::Guarded)
+        {
             let secrecy = client.secrecy_full(election.id).await?;
             has_shared_key = secrecy.shared_key;
             // Secret rankings always have the short ceremony, so nobody has chosen it.

@@ -13,13 +13,14 @@ use super::read::Mistake;
 use super::syntax::{self, Flaw, Spot};
 
 /// The fields of a request that a file may have under another key.
-const OTHER_KEYS: [(&str, &str); 8] = [
+const OTHER_KEYS: [(&str, &str); 9] = [
     ("text", "text_file"),
     ("attachments", "attachment_files"),
     ("majority", "required_majority"),
     ("required_majority", "majority"),
     ("sealing", "secrecy"),
     ("sealing", "key_of"),
+    ("sealing", "partner"),
     ("end_date", "start_date"),
     ("start_date", "timing"),
 ];

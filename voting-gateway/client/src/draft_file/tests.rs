@@ -51,7 +51,7 @@ fn everything() -> Value {
         "contests": [contest, motion], "timing": "officer", "revote": "last-counts", "results": "public", "secrecy": "open",
         "sealing": {"threshold": 1, "min_ballots": 9, "trustees": [{"name": "Ann", "key": hash}, {"name": "Ben"}]},
         "paper": "first-wins", "proxies": {"most_held": 3, "most_percent": 10, "either": true}, "members_only": true,
-        "languages": {"original": "en", "translations": [french]},
+        "partner": true, "languages": {"original": "en", "translations": [french]},
     })
 }
 
@@ -93,7 +93,7 @@ fn every_field_is_written_and_read_back() {
 #[test]
 fn every_field_is_taken_from_the_election() {
     let (mut shown, mut wanted) = (json!(full::Election::default()), everything());
-    for fetched_apart in ["contests", "sealing", "members_only"] {
+    for fetched_apart in ["contests", "sealing", "members_only", "partner"] {
         wanted.as_object_mut().unwrap().remove(fetched_apart);
     }
     shown.as_object_mut().unwrap().extend(wanted.as_object().unwrap().clone());
@@ -139,6 +139,15 @@ fn short_forms_mean_the_same_as_long_ones() {
 }
 
 #[test]
+fn a_partner_is_one_line_and_one_change() {
+    let with = |line: &str| described(&format!("title = 'A'\n{line}\ncandidates = ['B']"));
+    let guarded = with("partner = true\nsecrecy = 'sealed'");
+    assert!(write::toml(&guarded).starts_with("title = \"A\"\npartner = true\n\n"));
+    let found: Vec<String> = changes(&with("partner = false"), &guarded).iter().map(ToString::to_string).collect();
+    assert_eq!(found, ["partner: (default) → true"]);
+}
+
+#[test]
 fn the_starter_is_valid_with_and_without_its_comments() {
     let starter = DraftText::starter();
     assert_eq!(described(starter.toml()), described(&starter.json().to_string()));
@@ -174,6 +183,7 @@ fn a_mistake_is_named_with_its_line_and_column() {
         (asked("text = “Vote”"), "4:8", "curly quotation mark"),
         (asked("text = \"Vote”"), "4:13", "curly quotation mark"),
         (top("end_date = \"tomorrow\""), "2:12", "is not a time"),
+        (top("partner = true\nshort_ceremony = true"), "2:11", "remove `short_ceremony`"),
         (top("proxies = 0"), "2:11", "1 to 1000"),
         (top("proxies = { most_held = 2, most_precent = 5 }"), "2:28", "did you mean `most_percent`?"),
         (top("sealing.trustees = [{ key = \"x\", name = \"Ann\" }]"), "2:29", ""),

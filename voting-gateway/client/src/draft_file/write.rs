@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::setup::Fields;
 
 /// The keys that come first in a table, in this order. The others follow in alphabetical order.
-const FIRST: [&str; 21] = [
+const FIRST: [&str; 22] = [
     "id",
     "version",
     "name",
@@ -28,6 +28,7 @@ const FIRST: [&str; 21] = [
     "majority",
     "majority_of",
     "secrecy",
+    "partner",
     "sealing",
     "members_only",
 ];

@@ -69,6 +69,12 @@ pub enum TrustError {
         /// What is wrong with it.
         reason: String,
     },
+    /// What the gateway passes on as its partner's confirmation of a ballot does not hold.
+    #[error("the partner's confirmation of the ballot is not valid: {reason}")]
+    Confirmation {
+        /// What is wrong with it.
+        reason: String,
+    },
     /// A bundle failed verification.
     #[error("the election is not valid: {0}")]
     Bundle(Box<Failure>),

@@ -16,8 +16,8 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 
 /// A new election. By default you open and close it yourself, and its ballots are secret.
 ///
-/// The server holds the key, unless you name [trustees](Self::trustee) or the gateway has its own. For a rule that has no method here, fill in a
-/// [`NewElection`], and convert it.
+/// The server holds the key, unless you ask for its [partner](Self::partner), name [trustees](Self::trustee), or the gateway has its
+/// own. For a rule that has no method here, fill in a [`NewElection`], and convert it.
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct Draft {
@@ -87,6 +87,15 @@ impl Draft {
     /// Lets the server alone hold the key, even if the gateway has trustees. Whoever operates the server could decrypt the ballots.
     pub const fn secret_ballots(mut self) -> Self {
         self.new.secrecy = Some(SecrecyRule::Secret);
+        self
+    }
+
+    /// Gives half the key to the server's [partner](crate::partner), so that neither can decrypt alone. There are no other trustees.
+    ///
+    /// The partner must be there when the election is announced and when it is counted, which takes at least three ballots. No
+    /// person has to do anything.
+    pub const fn partner(mut self) -> Self {
+        self.new.partner = Some(true);
         self
     }
 

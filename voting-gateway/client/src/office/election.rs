@@ -5,7 +5,7 @@
 //! ```
 //!
 //! Only a sealed election has the dotted steps. They are its trustees', so `publish` and `close` wait for them for a while. If the
-//! server holds the key, it takes them by itself.
+//! server holds the key, alone or with a partner, no person is needed for them.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use http::Method;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
 use voting_api::full::SecrecyModel;
-use voting_api::{Cancel, Close, NewTerms, Prolong};
+use voting_api::{Cancel, Close, ElectionPartner, NewTerms, Prolong};
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::tally::ElectionReport;
 use voting_core::{ElectionId, Timestamp};
@@ -59,7 +59,7 @@ impl Election {
     }
 
     /// Sets how long a step waits for the next move of a trustee. The default is [`DEFAULT_PATIENCE`]. Unless it is zero,
-    /// `close` waits much longer for a server that holds the key.
+    /// `close` waits much longer for a server that holds the key, and for a partner that is at work.
     #[must_use]
     pub fn with_patience(self, patience: Duration) -> Self {
         Self { patience, ..self }
@@ -89,6 +89,9 @@ impl Election {
 
     /// Announces the election, which fixes its text and its roll. A sealed one holds its key ceremony first.
     ///
+    /// A partner makes its half of the key during the call, so the election's context changes. If it is not there, the call fails
+    /// with `partner_away`, and can be repeated.
+    ///
     /// It also succeeds if the election is already open or over, unless it was cancelled.
     pub async fn announce(&self) -> Result<Progress> {
         let shown = self.show().await?;
@@ -102,6 +105,11 @@ impl Election {
 
     /// Like [`Self::publish`], for a caller that has just fetched the election.
     pub async fn publish_from(&self, mut shown: ShownElection) -> Result<Progress> {
+        if matches!(shown.election.phase, Phase::Draft | Phase::Ready) && shown.election.partner().is_some() {
+            // The gateway holds the whole ceremony within this request, and resumes one that was interrupted.
+            shown = self.step_to(&[Phase::Scheduled, Phase::Open], "/publish", &Nothing {}).await?;
+            return Ok(Progress { waits_for: shown.waits_for(), shown });
+        }
         if shown.election.phase == Phase::Draft {
             shown = self.step_to(&[Phase::Ready, Phase::Scheduled], "/publish", &Nothing {}).await?;
         }
@@ -153,7 +161,8 @@ impl Election {
     ///
     /// Repeating it never publishes such a result: only [`Self::publish_result`] does.
     ///
-    /// An election with paper ballots waits for them, and the server goes on when they are counted.
+    /// An election with paper ballots waits for them, and the server goes on when they are counted. It also goes on by
+    /// itself when a [partner](WaitsFor::Partner) is back.
     pub async fn close(&self) -> Result<Progress> {
         self.close_from(self.show().await?).await
     }
@@ -166,7 +175,7 @@ impl Election {
         }
         // The server then publishes even if this program ends first. It holds back a revealing result that nobody has seen yet.
         let is_undecrypted = shown.election.full.sealing.as_ref().is_some_and(|sealing| !sealing.decrypted);
-        let publishes = is_undecrypted && is_secret(&shown);
+        let publishes = is_undecrypted && (is_secret(&shown) || shown.election.partner().is_some());
         let progress = self.count(shown, publishes).await?;
         if progress.shown.election.phase != Phase::Tallied {
             return Ok(progress);
@@ -189,11 +198,31 @@ impl Election {
         }
         let waits_for_server = is_secret(&shown) && !self.patience.is_zero();
         let patient = self.clone().with_patience(if waits_for_server { self.patience.max(SERVER_PATIENCE) } else { self.patience });
-        let progress = patient.wait_for_trustees(shown, |awaited| matches!(awaited, WaitsFor::Decryption { .. })).await?;
+        let began = Instant::now();
+        let mut progress = patient.wait_for_trustees(shown, is_count).await?;
+        // A large mix takes two servers longer than anybody would wait for a person.
+        while progress.waits_for.as_ref().is_some_and(is_count)
+            && !self.patience.is_zero()
+            && began.elapsed() < SERVER_PATIENCE
+            && self.is_partner_at_work(&progress.shown).await
+        {
+            progress = self.wait_for_trustees(progress.shown, is_count).await?;
+        }
         if progress.waits_for.is_some() || progress.shown.election.phase != Phase::Closed {
             return Ok(progress);
         }
         self.step_to(&[Phase::Published], "/close", &Close { publish: Some(false) }).await.map(done)
+    }
+
+    /// Whether the election has a partner that is there, and that nothing keeps from decrypting.
+    async fn is_partner_at_work(&self, shown: &ShownElection) -> bool {
+        if shown.election.partner().is_none() {
+            return false;
+        }
+        let Ok(Some(ElectionPartner { partner, standing, .. })) = self.partner().await else { return false };
+        let id = self.id.to_string();
+        let is_refused = standing.alarms.iter().any(|alarm| alarm.accepted_at.is_none() && alarm.vote.as_ref() == Some(&id));
+        partner.is_present && partner.has_copy && !standing.is_stopped && standing.waits_for.is_none() && !is_refused
     }
 
     /// Publishes a certified result, whatever it reveals.
@@ -314,6 +343,10 @@ impl ShownElection {
 
 const fn has_opened(phase: Phase) -> bool {
     matches!(phase, Phase::Open | Phase::Closed | Phase::Tallied | Phase::Published)
+}
+
+const fn is_count(awaited: &WaitsFor) -> bool {
+    matches!(awaited, WaitsFor::Decryption { .. } | WaitsFor::Partner(_))
 }
 
 fn is_secret(shown: &ShownElection) -> bool {

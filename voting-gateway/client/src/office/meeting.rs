@@ -78,7 +78,8 @@ impl Meeting {
     }
 
     /// Fixes the roll, and makes the links work: members can grant proxies and vote ahead. With trustees, the phase stays `ready`
-    /// until they have made the key. A meeting that has been closed since is returned as it is.
+    /// until they have made the key. A partner makes it during the call, which fails with `partner_away` if it is not there. A
+    /// meeting that has been closed since is returned as it is.
     pub async fn announce_full(&self) -> Result<ShownMeeting> {
         self.or_as_closed(self.announce_now().await).await
     }

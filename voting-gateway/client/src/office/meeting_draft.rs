@@ -12,8 +12,8 @@ use crate::error::Result;
 
 /// A new meeting, for [`Office::convene`]. By default it needs no quorum, allows no proxies, and its votes are secret.
 ///
-/// The server holds the key, unless you name [trustees](Self::trustee). For a rule that has no method here, fill in a
-/// [`NewMeeting`], and convert it.
+/// The server holds the key, unless you ask for its [partner](Self::partner) or name [trustees](Self::trustee). For a rule that has no
+/// method here, fill in a [`NewMeeting`], and convert it.
 ///
 /// ```
 /// use voting_client::{MeetingDraft, ProxyRules, Question, Quorum, Timestamp};
@@ -120,6 +120,13 @@ impl MeetingDraft {
     /// Gives the meeting no key, so that every vote is by name.
     pub const fn open_ballots(mut self) -> Self {
         self.new.secrecy = Some(SecrecyRule::Open);
+        self
+    }
+
+    /// Gives half the key to the server's partner, as [`Draft::partner`](super::Draft::partner) does. It helps to count each secret
+    /// vote by itself.
+    pub const fn partner(mut self) -> Self {
+        self.new.partner = Some(true);
         self
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use voting_api::{AwaitedPaper, ParsedElection, TrusteeModel};
+use voting_api::{AwaitedPaper, ParsedElection, PartnerName, TrusteeModel};
 use voting_core::election::Phase;
 use voting_core::sealed::ceremony::CeremonyPhase;
 
@@ -36,6 +36,8 @@ pub enum WaitsFor {
     Review,
     /// The paper ballots must be [settled](super::Election::settle_paper) and [counted](super::Election::count_paper).
     Paper(AwaitedPaper),
+    /// This partner must do its part of the count. It does so by itself, unless it is [away or has stopped](super::Election::partner).
+    Partner(PartnerName),
 }
 
 impl WaitsFor {
@@ -55,10 +57,12 @@ impl WaitsFor {
             (Phase::Closed, _) if election.full.voted < sealing.min_ballots => {
                 Some(Self::TooFewBallots { ballots: election.full.voted, needed: sealing.min_ballots })
             }
-            (Phase::Closed, _) => Some(Self::Decryption {
-                needed: usize::from(sealing.threshold).saturating_sub(names(&|trustee| trustee.decrypted).len()),
-                trustees: names(&|trustee| trustee.active && !trustee.decrypted),
-            }),
+            (Phase::Closed, _) => {
+                let trustees = names(&|trustee| trustee.active && !trustee.decrypted);
+                let needed = usize::from(sealing.threshold).saturating_sub(names(&|trustee| trustee.decrypted).len());
+                let partner = election.partner().filter(|partner| trustees.contains(&partner.to_string()));
+                Some(partner.map_or(Self::Decryption { needed, trustees }, Self::Partner))
+            }
             _ => None,
         }
     }
@@ -81,6 +85,7 @@ impl fmt::Display for WaitsFor {
                 f.write_str("the count is waiting for the office to settle who voted on paper")
             }
             Self::Paper(AwaitedPaper::Figures) => f.write_str("the count is waiting for two tellers to agree on the paper ballots"),
+            Self::Partner(partner) => write!(f, "the count is waiting for the partner, {}", partner.name),
             Self::Review => f.write_str("the result is not published yet, because it could reveal how individuals voted"),
         }
     }

@@ -1,11 +1,11 @@
 //! Sealing ballots on this machine, to a key that a quorum of the authorities has certified.
 
 use voting_api::{ElectionProofModel, ParsedElection};
-use voting_core::Digest;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::crypto::{HashRng, PublicKey, SigningKey};
 use voting_core::election::{Charter, Terms};
 use voting_core::sealed::{BallotOpening, PreparedBallot, Sealer};
+use voting_core::{Digest, ElectionId};
 use zeroize::Zeroizing;
 
 use crate::error::{Error, Result, TrustError, VoteError};
@@ -31,15 +31,7 @@ impl BallotSealer {
     pub async fn fetch_under(trusted: &ProofVerifier, election: &ParsedElection, terms: Terms) -> Result<Option<Self>> {
         let bound = election.full.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
         let context = bound.map_or(election.context, |bound| bound.hash().context());
-        let response: ElectionProofModel = trusted.client().get(&format!("/elections/{}/proof", election.id)).await?;
-        let proof = response.proof().map_err(|reason| untrustworthy(format!("the election's proof is malformed: {reason}")))?;
-        let certified = trusted.verify_election(&proof).await;
-        let certified = certified
-            .map_err(|reason| untrustworthy(format!("no quorum of the authorities has certified the election: {reason}")))?;
-        if certified.id != election.id || certified.context != context {
-            let reason = "the election, trustees or key shown by the server are not the ones the authorities certified";
-            return Err(untrustworthy(reason));
-        }
+        check_certified(trusted, election.id, context).await?;
         let Some(bound) = bound else { return Ok(None) };
         let definition = election.definition.clone().ok_or_else(|| untrustworthy("the server does not name the registrar"))?;
         let contests = Charter { definition, terms }.sealed_contests().map_err(untrustworthy)?;
@@ -74,6 +66,20 @@ impl BallotSealer {
     ) -> Result<PreparedBallot> {
         Ok(self.sealer.seal(voter, sequence, selections, &mut HashRng::new(seed)).map_err(VoteError::Unsealable)?)
     }
+}
+
+/// Checks that a quorum has certified the context that an election's ballots are bound to.
+pub(crate) async fn check_certified(trusted: &ProofVerifier, election: ElectionId, context: Digest) -> Result<()> {
+    let response: ElectionProofModel = trusted.client().get(&format!("/elections/{election}/proof")).await?;
+    let proof = response.proof().map_err(|reason| untrustworthy(format!("the election's proof is malformed: {reason}")))?;
+    let certified = trusted.verify_election(&proof).await;
+    let certified =
+        certified.map_err(|reason| untrustworthy(format!("no quorum of the authorities has certified the election: {reason}")))?;
+    if certified.id != election || certified.context != context {
+        let reason = "the election, trustees or key shown by the server are not the ones the authorities certified";
+        return Err(untrustworthy(reason));
+    }
+    Ok(())
 }
 
 fn untrustworthy(reason: impl ToString) -> Error {

@@ -7,6 +7,7 @@
 //!       1.receipt      proof that they are recorded     ┐ at most one
 //!       1.refused      why the server refused them      ┘ of these
 //!       1.lost         the restore that lost them, beside their receipt
+//!       1.confirmed    the partner's confirmation of them, beside their receipt
 //!       election.json  the election at the time of voting
 //!       meeting.json   the meeting's id, if the election is one of its votes
 //! ```
@@ -17,6 +18,7 @@
 use std::path::PathBuf;
 
 use data_encoding::HEXLOWER;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use voting_api::{ParsedElection, RestoreModel};
 use voting_core::ballot::SignedBallot;
@@ -168,6 +170,14 @@ impl VoterWallet {
 
     pub(crate) fn refuse(&self, ballot: &SignedBallot, refusal: &Refusal) -> Result<()> {
         self.0.write_json(&name(ballot, "refused"), refusal)
+    }
+
+    pub(crate) fn confirmation<T: DeserializeOwned>(&self, ballot: &SignedBallot) -> Result<Option<T>> {
+        self.0.read_json(&name(ballot, "confirmed"))
+    }
+
+    pub(crate) fn store_confirmation(&self, ballot: &SignedBallot, confirmation: &impl Serialize) -> Result<()> {
+        self.0.write_json(&name(ballot, "confirmed"), confirmation)
     }
 
     /// Stores an invalid receipt as evidence, and returns where it is.
