@@ -23,6 +23,7 @@ pub mod nominations;
 pub mod organisation;
 pub mod panics;
 pub mod paper;
+pub mod partner;
 pub mod practice_copy;
 pub mod proposals;
 mod remarks;

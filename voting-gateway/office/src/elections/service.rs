@@ -13,6 +13,7 @@ use crate::buckets::{Buckets, per_minute};
 use crate::files::Files;
 use crate::ledger::Ledgers;
 use crate::limits::Limits;
+use crate::partner::Partners;
 use crate::proposals::Proposals;
 use crate::roll::Rolls;
 
@@ -30,6 +31,7 @@ pub struct Elections {
     pub(super) rolls: Arc<Rolls>,
     pub(super) proposals: Arc<Proposals>,
     pub(super) files: Arc<Files>,
+    pub(super) partners: Arc<Partners>,
     /// Ballots and challenges, by election, the voter's key and the number of the proxy.
     pub(super) ballot_rates: Buckets<(ElectionId, PublicKey, u32)>,
     /// Ballots that come with a new key, by voter.
@@ -54,6 +56,7 @@ impl Elections {
         rolls: Arc<Rolls>,
         proposals: Arc<Proposals>,
         files: Arc<Files>,
+        partners: Arc<Partners>,
     ) -> Self {
         Self {
             clock,
@@ -63,6 +66,7 @@ impl Elections {
             rolls,
             proposals,
             files,
+            partners,
             ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             opened_ballots: OpenedBallots::default(),

@@ -1,0 +1,14 @@
+//! What this server knows of its partners: the pairings, which elections each guards, and whether it is in touch.
+//!
+//! The partner makes all connections. Its requests are answered in the crate `voting-gateway-partner`, which reports here.
+
+mod contact;
+mod records;
+mod service;
+mod storage;
+
+pub use contact::Visit;
+pub use records::{Guarding, PairingRecord};
+pub use service::Partners;
+pub(crate) use service::{away, refusal};
+pub use storage::{INVITATION_PATH, TAG, is_record};
