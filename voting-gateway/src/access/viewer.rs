@@ -22,7 +22,7 @@ use super::teams::Teams;
 use crate::access::pseudonym_in;
 use crate::accounts::{Account, Role};
 use crate::auth::caller::Caller;
-use crate::elections::disclosure::Disclosure;
+use crate::elections::disclosure::{Disclosure, has_public_sealed_ballots};
 use crate::keyring::KnownSecrets;
 use crate::ledger::members::roll_id;
 use crate::ledger::visibility::is_visible;
@@ -197,12 +197,7 @@ impl Viewer {
     /// Open ballots are as visible as the result. Sealed ballots are public, unless the election was cancelled after decryption
     /// or its tally would reveal individual votes.
     pub(crate) fn sees_ballots(&self, secrets: &KnownSecrets, election: &ElectionState) -> bool {
-        let announced = match election.phase() {
-            Phase::Draft | Phase::Ready => false,
-            Phase::Cancelled => election.tally().is_none(),
-            _ => Disclosure::of(election).is_none(),
-        };
-        (election.definition().secrecy.trustees().is_some() && announced) || self.sees_results(secrets, election)
+        has_public_sealed_ballots(election) || self.sees_results(secrets, election)
     }
 
     /// Whether they may see the tally or the result.

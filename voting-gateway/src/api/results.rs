@@ -28,13 +28,13 @@ use super::models::{
 };
 use crate::access::viewer::Viewer;
 use crate::agenda::casting_votes;
-use crate::codes::Code;
-use crate::elections::disclosure::{Disclosure, has_unexamined_figures};
+use crate::elections::disclosure::why_hidden;
 use crate::keyring::KnownSecrets;
 use crate::ledger::bundles::BundleBytes;
 use crate::ledger::cursor;
 use crate::ledger::visibility::counted_voters;
 use crate::limits::{MAX_EVENT_WAIT, MAX_PAGE_LEN, page_len};
+use crate::meetings::Withheld;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -143,26 +143,16 @@ impl ResultsApi {
     /// Returns the election or meeting whose bundle has this id, if the caller may read that bundle now.
     async fn exportable(&self, headers: &HeaderMap, id: &str, is_for_roll: bool) -> Result<Arc<ElectionState>, Problem> {
         let meeting = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
-        let votes = if meeting.is_meeting() { self.0.ledgers.votes_of(&meeting) } else { vec![Arc::clone(&meeting)] };
-        let is_unexamined = votes.iter().any(|vote| has_unexamined_figures(vote));
-        if is_unexamined && !self.0.access.shows_held_votes(headers, &meeting).await? {
-            let detail =
-                "the record has the tellers' figures of a secret vote, which could show how people voted: wait for its result";
-            return Err(Problem::new(Code::ResultsHidden, detail));
+        for withheld in Withheld::in_bundle(&meeting, &self.0.ledgers.votes_of(&meeting)) {
+            if !(withheld.is_shown_to_officers() && self.0.access.shows_held_votes(headers, &meeting).await?) {
+                return Err(withheld.problem());
+            }
         }
-        if !meeting.is_meeting() {
-            let is_unused = matches!(meeting.phase(), Phase::Scheduled | Phase::Open) && meeting.ballots() == 0;
-            return if is_for_roll && is_unused { Ok(meeting) } else { self.visible(headers, id, Viewer::sees_ballots).await };
+        let is_unused = matches!(meeting.phase(), Phase::Scheduled | Phase::Open) && meeting.ballots() == 0;
+        if meeting.is_meeting() || (is_for_roll && is_unused) {
+            return Ok(meeting);
         }
-        self.0.meetings.check_bundle_is_public(&meeting)?;
-        if let Some(title) = self.0.meetings.held_title(&meeting)
-            && !self.0.access.shows_held_votes(headers, &meeting).await?
-        {
-            let detail =
-                format!("the record has the figures of `{title}`, which are held back because they would show how members voted");
-            return Err(Problem::new(Code::ResultsHidden, detail));
-        }
-        Ok(meeting)
+        self.visible(headers, id, Viewer::sees_ballots).await
     }
 
     /// Marks the ballots that have given way to paper ones.
@@ -190,22 +180,7 @@ impl ResultsApi {
     ) -> Result<Arc<ElectionState>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.ledgers.election(id, false)?;
-        if self.0.access.shows(caller, &election, sees).await? {
-            return Ok(election);
-        }
-        if election.phase() == Phase::Cancelled {
-            return Err(Problem::cancelled(election.cancel_reason()));
-        }
-        if Disclosure::of(&election).is_some() {
-            // The cause stays private: it could be that all have voted alike.
-            let reason = "an organiser must review this result before it is published, in case it shows how individuals voted";
-            return Err(Problem::new(Code::ResultsHidden, reason));
-        }
-        if election.definition().secrecy.trustees().is_some() && !is_counted(election.phase()) {
-            let reason = "ballots are sealed: nobody knows how the election stands before it is closed and decrypted";
-            return Err(Problem::new(Code::ResultsHidden, reason));
-        }
-        Err(Code::ResultsHidden.into())
+        if self.0.access.shows(caller, &election, sees).await? { Ok(election) } else { Err(why_hidden(&election)) }
     }
 }
 

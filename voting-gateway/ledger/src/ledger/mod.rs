@@ -1,5 +1,6 @@
 //! The gateway's access to the ledger: it submits entries, and reads receipts, events and bundles.
 
+mod ballot_name;
 mod ballots;
 pub mod bundles;
 mod caches;
@@ -23,6 +24,7 @@ mod service;
 mod submit;
 pub mod visibility;
 
+pub use ballot_name::BallotName;
 pub use ensure::{Ending, Plan};
 pub use goals::{ActCheck, has_reached};
 pub use service::{Ledgers, Signers, Waits};

@@ -6,11 +6,12 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 use voting_cluster::Chain;
 use voting_core::block::FinalizedBlock;
-use voting_core::ids::{BallotCode, BallotHash, ElectionId, Height};
+use voting_core::ids::{BallotHash, ElectionId, Height};
 use voting_core::receipt::{BlockReceipts, BuildReceiptError, ElectionProof, Receipt};
 use voting_core::state::Position;
 use voting_core::time::Timestamp;
 
+use super::ballot_name::BallotName;
 use super::service::Ledgers;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -79,14 +80,10 @@ impl Ledgers {
 
     /// Resolves a ballot hash or code. A code resolves only once its ballot is recorded.
     pub fn resolve_ballot(&self, text: &str) -> Result<BallotHash, Problem> {
-        if text.len() == 2 * BallotHash::LEN {
-            let parsed = text.parse();
-            return parsed
-                .map_err(|error: voting_core::ids::ParseIdError| Problem::new(Code::InvalidBallotHash, error.to_string()));
-        }
-        let code: BallotCode = text.parse().map_err(|error| {
-            Problem::new(Code::InvalidBallotHash, format!("neither 64 hexadecimal digits nor a ballot code: {error}"))
-        })?;
+        let code = match text.parse::<BallotName>()? {
+            BallotName::Hash(hash) => return Ok(hash),
+            BallotName::Code(code) => code,
+        };
         let found = self.chains.all().iter().find_map(|chain| chain.replica.find_code(code));
         let (_, hash, _) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {code} is recorded")))?;
         Ok(hash)

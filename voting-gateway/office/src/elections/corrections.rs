@@ -1,5 +1,7 @@
 //! Corrects typos in an announced election. The original words stay, so whatever shows them shows the corrections too.
 
+use std::sync::Arc;
+
 use voting_api::{CorrectionModel, TextChange, TextRun};
 use voting_core::election::Phase;
 use voting_core::entry::{Correction, Wording};
@@ -49,9 +51,13 @@ impl Elections {
 
 /// Returns an election's corrections, the oldest first. Those of a meeting are followed by those of its votes.
 pub fn corrections(state: &LedgerState, id: ElectionId) -> Vec<CorrectionModel> {
-    let Some(election) = state.election(id) else { return Vec::new() };
+    state.election(id).map(|election| corrections_in(election, state.votes_of(election))).unwrap_or_default()
+}
+
+/// Like [`corrections`], for an election or a meeting with these `votes`.
+pub fn corrections_in<'a>(election: &ElectionState, votes: impl Iterator<Item = &'a Arc<ElectionState>>) -> Vec<CorrectionModel> {
     let mut all = described(election, None);
-    for vote in state.votes_of(election).filter(|vote| is_visible(vote, true)) {
+    for vote in votes.filter(|vote| is_visible(vote, true)) {
         all.extend(described(vote, Some(&vote.definition().title)));
     }
     all

@@ -7,8 +7,8 @@ use voting_core::state::{ElectionState, Record};
 use super::held::is_held;
 use super::service::Meetings;
 use super::warnings::{motion, warning, warning_before};
+use super::withheld;
 use crate::codes::Code;
-use crate::elections::disclosure::Disclosure;
 use crate::problem::Problem;
 
 /// A vote that the chair is about to call.
@@ -64,7 +64,6 @@ impl Meetings {
 
     /// Returns the title of a vote whose decryption the meeting's bundle must not give away.
     pub fn held_title(&self, meeting: &ElectionState) -> Option<String> {
-        let votes = self.ledgers.votes_of(meeting);
-        votes.iter().find(|vote| Disclosure::of(vote).is_some()).map(|vote| vote.definition().title.clone())
+        withheld::held_title(&self.ledgers.votes_of(meeting))
     }
 }

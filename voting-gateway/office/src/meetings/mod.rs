@@ -26,6 +26,7 @@ mod topics;
 mod view;
 mod votes;
 mod warnings;
+mod withheld;
 
 pub use audiences::{declared_beside, why_fixed, with_audiences};
 pub use copy::OfficeSettings;
@@ -39,3 +40,4 @@ pub use service::Meetings;
 #[cfg(feature = "minutes")]
 pub(crate) use view::vote_model;
 pub use votes::check_on_agenda;
+pub use withheld::{Withheld, check_bundle_is_public};

@@ -1,11 +1,10 @@
 //! Shows how each member voted in a vote by name, but not before it is published.
 
-use voting_api::{MemberVote, NamedAnswer, NamedBallot, VoteObstacle};
+use voting_api::{MemberVote, NamedAnswer, NamedBallot};
 use voting_core::election::{Phase, Secrecy};
 use voting_core::state::ElectionState;
 
 use super::service::Meetings;
-use super::view::obstacle;
 use crate::codes::Code;
 use crate::limits::MAX_PAGE_LEN;
 use crate::problem::Problem;
@@ -53,22 +52,5 @@ impl Meetings {
         }
         ballots.sort_by(|one, other| one.label.cmp(&other.label));
         Ok(ballots)
-    }
-
-    /// Refuses a meeting's bundle while it holds the ballots of an unfinished vote by name.
-    ///
-    /// Trustees decrypt only what they have verified in the bundle, and have no accounts. So it is public while a vote waits for them.
-    pub fn check_bundle_is_public(&self, meeting: &ElectionState) -> Result<(), Problem> {
-        let votes = self.ledgers.votes_of(meeting);
-        let is_running =
-            |vote: &ElectionState| vote.definition().secrecy == Secrecy::Open && !vote.phase().is_finished() && vote.ballots() > 0;
-        let needs_trustees = |vote: &ElectionState| obstacle(vote) == Some(VoteObstacle::Trustees);
-        match votes.iter().find(|vote| is_running(vote)) {
-            Some(vote) if !votes.iter().any(|vote| needs_trustees(vote)) => {
-                let detail = format!("the record would show how `{}` stands: wait for its result", vote.definition().title);
-                Err(Problem::new(Code::ResultsHidden, detail))
-            }
-            _ => Ok(()),
-        }
     }
 }

@@ -13,12 +13,14 @@
 mod blocs;
 mod forecast;
 mod memo;
+mod public;
 mod result;
 
 use voting_core::state::ElectionState;
 
 pub(crate) use forecast::{forecast, telling_difference};
 pub(crate) use memo::Memo;
+pub use public::{has_public_sealed_ballots, why_hidden};
 pub use result::{Disclosure, has_unexamined_figures};
 
 /// With fewer people than this, each can subtract their own votes from the result, and read the other's.
