@@ -7,8 +7,8 @@ use reqwest::Url;
 use serde::Serialize;
 use voting_client::transport::{root_cause, with_tls};
 use voting_cluster::deploy::{
-    BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, RedisSettings, ServeSettings,
-    ShortLinkSettings, SmtpSettings, WebhookSettings, read_key,
+    BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, PartnerSettings, RedisSettings,
+    ServeSettings, ShortLinkSettings, SmtpSettings, WebhookSettings, read_key,
 };
 use voting_cluster::redis::Redis;
 use voting_gateway::mail::{MailAccountSettings, Post, SmtpPostman};
@@ -38,12 +38,18 @@ pub(crate) struct Integration {
     short_links: ShortLinkSettings,
     #[serde(flatten)]
     webhooks: WebhookSettings,
+    #[serde(flatten)]
+    partners: PartnerSettings,
 }
 
 impl Integration {
     pub(crate) fn load(path: &Path) -> Result<Self, ConfigError> {
         let overrides = Overrides::default();
-        Ok(Self { short_links: ShortLinkSettings::load(path, &overrides)?, webhooks: WebhookSettings::load(path, &overrides)? })
+        Ok(Self {
+            short_links: ShortLinkSettings::load(path, &overrides)?,
+            webhooks: WebhookSettings::load(path, &overrides)?,
+            partners: PartnerSettings::load(path, &overrides)?,
+        })
     }
 }
 

@@ -10,8 +10,8 @@ use syn::{Attribute, Expr, ExprLit, Field, GenericArgument, Item, ItemEnum, Item
 use voting_cluster::clock::ClockConfig;
 use voting_cluster::deploy::{AuthorityLinks, ChainSettings, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings};
 use voting_gateway_settings::{
-    BackupSettings, CopySettings, HttpsSettings, ImapSettings, MailAccountSettings, OAuthSettings, ProviderSettings, ServeSettings,
-    ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
+    BackupSettings, CopySettings, HttpsSettings, ImapSettings, MailAccountSettings, OAuthSettings, PartnerSettings,
+    ProviderSettings, ServeSettings, ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
 };
 
 use super::in_repository;
@@ -68,6 +68,7 @@ fn sections() -> Vec<Section> {
             "",
             "For servers and gateways; see [Webhooks](../embedding/webhooks.md#private-addresses).",
         ),
+        section::<PartnerSettings>("Partners", "", "For a single server; see [A partner](../guides/partner.md)."),
         section::<BackupSettings>("Backups", "backup.", "For servers and gateways; see [Backups](../operating/backups.md)."),
         section::<CopySettings>(
             "The continuous copy",

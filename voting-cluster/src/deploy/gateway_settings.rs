@@ -11,8 +11,8 @@ use voting_config::{ConfigError, Overrides, explain_unknown, layered, parse, res
 use voting_core::board::VerifierKey;
 use voting_gateway_settings::defaults::functions as defaults;
 use voting_gateway_settings::{
-    BackupSettings, LISTS, MailAccountSettings, READ_APART, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
-    check_and_resolve,
+    BackupSettings, LISTS, MailAccountSettings, PartnerSettings, READ_APART, ShortLinkSettings, SmtpSettings, TrusteesSettings,
+    WebhookSettings, check_and_resolve,
 };
 
 use super::config::{GatewayLinks, RedisSettings, check_clock, is_default};
@@ -115,6 +115,7 @@ impl GatewaySettings {
         table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
         table.remove(WebhookSettings::PRIVATE);
+        table.remove(PartnerSettings::PRIVATE); // it has no effect: a network cannot pair
         let mut settings: Self = parse(path, table)?;
         check_clock(path, &settings.clock)?;
         let Self { genesis, data, officer_key, registrar_key, pseudonym_secret, links, .. } = &mut settings;

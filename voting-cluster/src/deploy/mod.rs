@@ -65,8 +65,8 @@ pub use self::{
 // These were released at this path.
 #[cfg(feature = "gateways")]
 pub use voting_gateway_settings::{
-    BackupSettings, BucketAddress, CopySettings, MailingSettings, ProviderSettings, Security, ServeSettings, ShortLinkSettings,
-    SignInSettings, SmtpSettings, TrusteesSettings, WebhookSettings, check_public_url,
+    BackupSettings, BucketAddress, CopySettings, MailingSettings, PartnerSettings, ProviderSettings, Security, ServeSettings,
+    ShortLinkSettings, SignInSettings, SmtpSettings, TrusteesSettings, WebhookSettings, check_public_url,
 };
 
 #[allow(deprecated)]

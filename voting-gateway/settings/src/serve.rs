@@ -13,6 +13,7 @@ use crate::defaults::functions as defaults;
 use crate::https::HttpsSettings;
 use crate::mail::SmtpSettings;
 use crate::mail_account::MailAccountSettings;
+use crate::partners::PartnerSettings;
 use crate::shared::{LISTS, READ_APART, check_and_resolve};
 use crate::short_links::ShortLinkSettings;
 use crate::trustees::TrusteesSettings;
@@ -88,6 +89,7 @@ impl ServeSettings {
         table.remove(ShortLinkSettings::RETURN_URLS);
         MailAccountSettings::take_from(path, &mut table)?;
         table.remove(WebhookSettings::PRIVATE);
+        table.remove(PartnerSettings::PRIVATE);
         let copy = CopySettings::take_from(path, &mut table)?;
         let mut settings = Self { copy, ..parse(path, table)? };
         resolve(path, &mut [&mut settings.data]);
@@ -121,6 +123,7 @@ mod tests {
             ("[backup]\nfolder = 'b'\nwaits = true", ["`waits`", "`keep`", "`wait`"]),
             ("[mail]\nserver = 'a'\nsender = 'b'\nperday = 1", ["`perday`", "`per_minute`", "`per_day`"]),
             ("[backup]\nfolder = 'b'\nprivate_webhooks = true", ["`private_webhooks`", "`backup`", "move it to the top"]),
+            ("[backup]\nfolder = 'b'\nprivate_partners = true", ["`private_partners`", "`backup`", "move it to the top"]),
             ("[backup]\nfolder = 'b'\nsockets = 5", ["`sockets`", "`backup`", "move it to the top"]),
             ("[sign_in]\nreturn_urls = []", ["`return_urls`", "`sign_in`", "move it to the top"]),
         ] {

@@ -6,6 +6,7 @@ use voting_config::{ConfigError, resolve};
 
 use crate::backup::BackupSettings;
 use crate::mail::SmtpSettings;
+use crate::partners::PartnerSettings;
 use crate::public_url::check_public_url;
 use crate::short_links::ShortLinkSettings;
 use crate::trustees::TrusteesSettings;
@@ -15,8 +16,10 @@ use crate::webhooks::WebhookSettings;
 pub const LISTS: [&str; 3] = ["allowed_origins", "witnesses", "trusted_proxies"];
 
 /// The settings that have types of their own, by section, for [`voting_config::explain_unknown`].
-pub const READ_APART: &[(&str, &[&str])] =
-    &[("", &["sign_in", ShortLinkSettings::RETURN_URLS, WebhookSettings::PRIVATE]), ("mail", &crate::mail_account::KEYS)];
+pub const READ_APART: &[(&str, &[&str])] = &[
+    ("", &["sign_in", ShortLinkSettings::RETURN_URLS, WebhookSettings::PRIVATE, PartnerSettings::PRIVATE]),
+    ("mail", &crate::mail_account::KEYS),
+];
 
 /// Validates the settings that gateways and single servers share, and resolves their paths relative to the file.
 ///

@@ -6,7 +6,7 @@ use crate::configured::{Integration, Settings};
 
 /// Settings and sections that contain neither personal data nor secrets.
 const ALLOWED: &str = "name listen public_url data audit_log secure_cookies allowed_origins trusted_proxies proxy_protocol demo \
-    return_urls private_webhooks \
+    return_urls private_webhooks private_partners \
     connections connections_per_address sockets sockets_per_address clock clock_offset_ms redis.namespace redis.patience_ms \
     links.listen links.addresses trustees.threshold trustees.min_ballots backup.folder backup.every_hours backup.keep \
     https.listen https.redirect https.accept_terms mail.port mail.security mail.retry_seconds mail.per_minute mail.time_zone mail.language";
