@@ -107,8 +107,8 @@ use voting_gateway_ledger::{boards, files, keyring, ledger, network};
 #[cfg(feature = "minutes")]
 use voting_gateway_office::minutes;
 use voting_gateway_office::{
-    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, paper, proposals,
-    roll, today,
+    agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, paper, partner,
+    proposals, roll, today,
 };
 
 pub use accounts::welcome::welcome_link;

@@ -12,13 +12,14 @@ use poem::{EndpointExt as _, IntoEndpoint as _, Route, RouteMethod, get, post};
 use poem_openapi::registry::{MetaApi, Registry};
 use poem_openapi::{OpenApi, OpenApiService};
 use serde_json::Value;
+use voting_gateway_partner::wire;
 
 use crate::api::{self, spec};
 use crate::live;
 use crate::middleware::pipeline::{Pipeline, Routes};
 use crate::middleware::prefix::Prefix;
 use crate::middleware::schemas::Schemas;
-use crate::pages::{assets, board, docs, health};
+use crate::pages::{assets, board, docs, health, pairing};
 use crate::state::GatewayState;
 
 /// The routes outside the API: each one's path pattern and handler.
@@ -45,6 +46,9 @@ const PAGES: &[(&str, MakeHandler)] = &[
     ("/board/:id/witnessed", |data| get(board::witnessed.data(data.state.clone()))),
     ("/board/:id/cosignatures", |data| post(board::cosign.data(data.state.clone()))),
     ("/board/:id/proof/:ballot", |data| get(board::proof.data(data.state.clone()))),
+    (wire::JOIN, for_partner),
+    (wire::WATCH, for_partner),
+    (wire::FOLLOW, for_partner),
 ];
 
 type MakeHandler = fn(&PageData) -> RouteMethod;
@@ -114,7 +118,12 @@ fn application(data: &PageData) -> RouteMethod {
     get(assets::page.data(data.index.clone()))
 }
 
+fn for_partner(data: &PageData) -> RouteMethod {
+    post(pairing::answer.data(data.state.clone()))
+}
+
 /// Returns the `Allow` header for the path of a page.
 fn page_methods(path: &str) -> Option<&'static str> {
-    is_page(path).then(|| if path.starts_with("/board/") && path.ends_with("/cosignatures") { "POST" } else { "GET, HEAD" })
+    let takes_posts = || path.starts_with(pairing::PREFIX) || (path.starts_with("/board/") && path.ends_with("/cosignatures"));
+    is_page(path).then(|| if takes_posts() { "POST" } else { "GET, HEAD" })
 }

@@ -1,7 +1,7 @@
 //! Opens and closes elections on time, has their results certified, and publishes them.
 //!
 //! It also runs the mail sender, does the server's work as a trustee, watches for the other trustees' turns, delivers
-//! webhooks and erases personal data, because these jobs belong on one gateway at a time too.
+//! webhooks, guards other servers' elections and erases personal data, because these jobs belong on one gateway at a time too.
 //!
 //! Every step is an officer's act that the ledger accepts once, so concurrent schedulers are harmless. The scheduler has no
 //! state: the due steps follow from the replica, the clock and the organisers' orders.
@@ -42,6 +42,7 @@ pub async fn run(state: GatewayState, stop: watch::Receiver<bool>) {
         keep_running("erasures", stop.clone(), || state.erasures.run(stop.clone())),
         keep_running("turns", stop.clone(), || turns::run(&state, stop.clone())),
         keep_running("webhooks", stop.clone(), || deliver_webhooks(&state, stop.clone())),
+        keep_running("guard", stop.clone(), || guard_others(&state, stop.clone())),
         keep_running("mail", stop.clone(), || mail::run(Arc::clone(&state.mail), stop.clone()))
     );
 }
@@ -50,6 +51,13 @@ pub async fn run(state: GatewayState, stop: watch::Receiver<bool>) {
 async fn deliver_webhooks(state: &GatewayState, stop: watch::Receiver<bool>) {
     if state.practice.is_none() {
         Arc::clone(&state.webhooks).run(stop).await;
+    }
+}
+
+/// A network's store may come from a single server's backup, and have its pairings.
+async fn guard_others(state: &GatewayState, stop: watch::Receiver<bool>) {
+    if state.check_can_pair().is_ok() {
+        Arc::clone(&state.guard).run(stop).await;
     }
 }
 

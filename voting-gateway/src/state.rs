@@ -3,12 +3,15 @@
 //! Each service owns its state, and is given the services that it needs. None of them knows [`GatewayState`], which only handlers
 //! and background tasks use. `docs/ARCHITECTURE.md` says which may depend on which.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, Weak};
 
 use metrics_exporter_prometheus::PrometheusHandle;
 use voting_cluster::Chain;
 use voting_core::seams::Clock;
 pub use voting_gateway_ledger::backend::{Backend, Check};
+use voting_gateway_partner::guard::{Guard, GuardParts};
+use voting_gateway_partner::home::{Home, HomeParts};
 use voting_gateway_webhooks::Webhooks;
 
 use crate::access::Access;
@@ -21,6 +24,7 @@ use crate::auth::{Auth, Site};
 use crate::backup::copy::CopyMonitor;
 use crate::backup::copy::setup::CopyControl;
 use crate::boards::Boards;
+use crate::codes::Code;
 use crate::config::Config;
 use crate::elections::Elections;
 use crate::erasure::Erasures;
@@ -41,6 +45,7 @@ use crate::network::Monitor;
 use crate::nominations::Nominations;
 use crate::organisation::Organisation;
 use crate::paper::Paper;
+use crate::partner::Partners;
 use crate::practice::{Practice, Practices};
 use crate::proposals::Proposals;
 use crate::released_problem::Problem;
@@ -80,6 +85,8 @@ pub struct Inner {
     pub(crate) sites: OnceLock<Sites>,
     /// Set if this is the gateway of a practice.
     pub(crate) practice: Option<Arc<Practice>>,
+    /// Set at the start of a gateway whose authorities run elsewhere.
+    pub(crate) is_in_network: AtomicBool,
 
     pub(crate) access: Access,
     pub(crate) audit: Arc<AuditLog>,
@@ -89,7 +96,9 @@ pub struct Inner {
     pub(crate) elections: Arc<Elections>,
     pub(crate) erasures: Erasures,
     pub(crate) files: Arc<Files>,
+    pub(crate) guard: Arc<Guard>,
     pub(crate) helpdesk: Helpdesk,
+    pub(crate) home: Home,
     pub(crate) jobs: Jobs,
     pub(crate) ledgers: Arc<Ledgers>,
     pub(crate) mail: Arc<Mail>,
@@ -100,6 +109,7 @@ pub struct Inner {
     pub(crate) nominations: Nominations,
     pub(crate) organisation: Arc<Organisation>,
     pub(crate) paper: Paper,
+    pub(crate) partners: Arc<Partners>,
     pub(crate) people: Arc<People>,
     pub(crate) practices: Practices,
     pub(crate) repetitions: Repetitions,
@@ -183,8 +193,19 @@ impl GatewayState {
             organisation.clone(),
             config.office.clone(),
         ));
-        let elections =
-            Elections::new(store(), clock(), secret, url(), &limits, ledgers.clone(), rolls.clone(), proposals, files.clone());
+        let partners = Arc::new(Partners::new(store(), clock(), secret, ledgers.clone()));
+        let elections = Elections::new(
+            store(),
+            clock(),
+            secret,
+            url(),
+            &limits,
+            ledgers.clone(),
+            rolls.clone(),
+            proposals,
+            files.clone(),
+            partners.clone(),
+        );
         let elections = Arc::new(elections);
         let site = Site { name: config.office.clone(), public_url: url(), limits };
         let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in.0, people.clone(), mail.clone()));
@@ -193,6 +214,29 @@ impl GatewayState {
         let meetings = Arc::new(Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()));
         let troubles = Arc::new(Troubles::default());
         let webhooks = Arc::new(Webhooks::new(store(), clock(), secret, ledgers.clone(), troubles.clone()));
+        let home = Home::new(HomeParts {
+            store: store(),
+            clock: clock(),
+            secret,
+            ledgers: ledgers.clone(),
+            partners: partners.clone(),
+            rolls: rolls.clone(),
+            elections: elections.clone(),
+            organisation: organisation.clone(),
+            office: config.office.clone(),
+            public_url: url(),
+        });
+        let guard = Arc::new(Guard::new(GuardParts {
+            store: store(),
+            clock: clock(),
+            secret,
+            ledgers: ledgers.clone(),
+            mail: mail.clone(),
+            organisation: organisation.clone(),
+            troubles: troubles.clone(),
+            office: config.office.clone(),
+            public_url: url(),
+        }));
         Self(Arc::new(Inner {
             access: Access::new(
                 store(),
@@ -238,6 +282,7 @@ impl GatewayState {
             live: Live::new(limits.sockets, limits.sockets_per_address, practice.is_none()),
             practices: Practices::default(),
             practice,
+            is_in_network: AtomicBool::new(false),
             clock: clock(),
             audit,
             copy_control: OnceLock::new(),
@@ -245,6 +290,9 @@ impl GatewayState {
             sites: OnceLock::new(),
             troubles,
             webhooks,
+            partners,
+            home,
+            guard,
             auth,
             door,
             elections,
@@ -301,6 +349,24 @@ impl GatewayState {
     /// does.
     pub fn allow_private_webhooks(&self) {
         self.webhooks.allow_private();
+    }
+
+    /// Does for a gateway that is put together by hand what [`ServerBuilder::private_partners`](crate::ServerBuilder::private_partners)
+    /// does.
+    pub fn allow_private_partners(&self) {
+        self.guard.allow_private();
+    }
+
+    /// Only a single server can have a partner or be one, because both keep their contact in one process's memory.
+    pub(crate) fn check_can_pair(&self) -> Result<(), crate::problem::Problem> {
+        let detail = if self.practice.is_some() {
+            "a practice cannot have a partner or be one"
+        } else if self.is_in_network.load(Ordering::Relaxed) {
+            "only a single server can have a partner or be one, and this is a gateway of a network"
+        } else {
+            return Ok(());
+        };
+        Err(crate::problem::Problem::new(Code::CannotPair, detail))
     }
 
     /// Makes this gateway report on a continuous copy, and wait for it if its plan says so. Call it once, before serving.

@@ -118,7 +118,11 @@ async fn every_post_route_honours_a_key_or_says_why_not() {
         "/elections/{id}/trustees",
         "/elections/{id}/trustees/invitation",
         "/elections/{id}/voters/{label}/short-link",
+        "/guarded/{id}/list",
+        "/guarded/{id}/list/approval",
+        "/guarded/{id}/notice",
         "/members/export",
+        "/partners/invitations",
         "/practice/sign-in",
     ];
     assert_eq!(ignoring, expected);

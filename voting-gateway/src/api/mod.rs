@@ -19,6 +19,7 @@ mod factors;
 mod files;
 mod fill;
 mod first_run;
+mod guarded;
 mod helpers;
 mod jobs;
 mod keys;
@@ -39,6 +40,7 @@ mod nominations;
 mod organisation;
 mod paging;
 mod paper;
+mod partners;
 mod people;
 mod practice;
 mod proceedings;
@@ -88,7 +90,7 @@ pub(crate) type Api = (
     (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi, proceedings::ProceedingsApi),
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi, webhooks::WebhooksApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
-    (roll::RollApi, erasure::ErasureApi),
+    (roll::RollApi, erasure::ErasureApi, partners::PartnersApi, guarded::GuardedApi),
     (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
     (withdrawals::WithdrawalsApi, nominations::NominationsApi, nominating::NominatingApi, mistakes::MistakesApi, paper::PaperApi),
 );
@@ -147,7 +149,12 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             webhooks::WebhooksApi(state.clone()),
         ),
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
-        (roll::RollApi(state.clone()), erasure::ErasureApi(state.clone())),
+        (
+            roll::RollApi(state.clone()),
+            erasure::ErasureApi(state.clone()),
+            partners::PartnersApi(state.clone()),
+            guarded::GuardedApi(state.clone()),
+        ),
         (
             late::LateApi(state.clone()),
             fill::FillApi(state.clone()),

@@ -62,6 +62,8 @@ configure it with `voting_gateway::Limits`.
 - After five wrong one-time codes, delays double from 30 seconds to a day. Passkeys and recovery codes still work.
 - A gateway holds four practices, for four hours each. A practice takes bodies of 256 KiB, and 32 MiB of them in all.
 - A server has ten webhooks, and keeps 1,000 deliveries of each. A gateway makes four tests or retries at a time. Further ones get 429.
+- A partner reloads a finished election when somebody asks for it. One address may cause that 20 times a minute, and may send 600
+  requests a minute with the codes of members or scrutineers. Further ones get 429.
 - When the queue of entries is full, requests get 503 `queue_full`.";
 
 /// Operations that ignore the session.
@@ -98,6 +100,10 @@ const WITHOUT_SESSION: &[&str] = &[
     "postTrusteeStep",
     "getTrusteeInvitation",
     "putTrusteeKey",
+    "getMemberNotice",
+    "setObjection",
+    "getScrutinyList",
+    "approveList",
 ];
 /// Operations that work without a session, and show more with one.
 const SESSION_OPTIONAL: &[&str] = &[
@@ -127,6 +133,12 @@ const SESSION_OPTIONAL: &[&str] = &[
     "getCeremony",
     "getTrusteeKeyUse",
     "postChallenge",
+    "getElectionPartner",
+    "getPartnerConfirmation",
+    "getGuarded",
+    "getGuardedBundle",
+    "getGuardedBallot",
+    "getGuardedRules",
 ];
 
 /// Responses with a field that has `oai(default)`, only because older gateways omit it.

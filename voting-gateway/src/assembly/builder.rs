@@ -41,6 +41,7 @@ pub struct ServerBuilder {
     pub(super) post: Post,
     pub(super) sign_in: SignIn,
     pub(super) private_webhooks: bool,
+    pub(super) private_partners: bool,
     pub(super) backups: Option<Plan>,
     pub(super) copy: Option<CopyPlan>,
     /// With it, and without `copy`, administrators can set a copy up.
@@ -65,6 +66,7 @@ impl Default for ServerBuilder {
             post: Post::default(),
             sign_in: SignIn::default(),
             private_webhooks: false,
+            private_partners: false,
             backups: None,
             copy: None,
             server_file: None,
@@ -182,6 +184,13 @@ impl ServerBuilder {
     /// server send requests to them.
     pub const fn private_webhooks(mut self, allowed: bool) -> Self {
         self.private_webhooks = allowed;
+        self
+    }
+
+    /// Lets this server be the partner of servers on this machine and on private networks, there also over plain HTTP. Every
+    /// administrator can then make it send requests to them.
+    pub const fn private_partners(mut self, allowed: bool) -> Self {
+        self.private_partners = allowed;
         self
     }
 

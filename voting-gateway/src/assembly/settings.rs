@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use voting_cluster::deploy::{ChainSettings, GatewaySettings, Overrides};
 use voting_gateway_settings::{
-    BackupSettings, MailAccountSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings, WebhookSettings,
+    BackupSettings, MailAccountSettings, PartnerSettings, ServeSettings, ShortLinkSettings, SmtpSettings, TrusteesSettings,
+    WebhookSettings,
 };
 
 use super::builder::ServerBuilder;
@@ -58,6 +59,7 @@ impl ServerBuilder {
             sign_in: SignIn::from_file(path, overrides, Some(&settings.public_url))?,
             post: post(Some(&settings.public_url), settings.mail.as_ref(), &MailAccountSettings::load(path, overrides)?)?,
             private_webhooks: WebhookSettings::load(path, overrides)?.private_webhooks,
+            private_partners: PartnerSettings::load(path, overrides)?.private_partners,
             backups: settings.backup.as_ref().map(backup_plan),
             copy: CopyPlan::from_settings(&settings, path, overrides)?,
             server_file: Some(SettingsFile { path: path.to_owned(), overrides: overrides.clone() }),

@@ -3,6 +3,7 @@
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -179,6 +180,14 @@ impl ServerBuilder {
             });
             if self.private_webhooks {
                 state.allow_private_webhooks();
+            }
+            state.is_in_network.store(!is_embedded, Ordering::Relaxed);
+            // A demonstration's passwords are public, so only one that others cannot reach may send requests into its network.
+            if self.private_partners || (is_demo && self.listen.is_some_and(|address| address.ip().is_loopback())) {
+                state.allow_private_partners();
+            }
+            if is_demo {
+                state.guard.do_without_copy();
             }
             if let Some(copier) = &copier {
                 state.watch_copy(copier.monitor());

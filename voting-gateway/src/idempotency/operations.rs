@@ -51,6 +51,8 @@ const IGNORED: &[(&str, &[&str])] = &[
     ("it changes no link, and every call must be logged", &["handOutLink", "handOutNomineeLink"]),
     ("a repetition makes another short link, and neither is stored", &["createShortLink"]),
     ("a repetition replaces the first practice, of which nothing is stored", &["startPractice"]),
+    ("a repetition replaces the invitation, whose link is never stored", &["invitePartner"]),
+    ("a mailed code is its only authority, and a repetition approves the same list", &["approveList"]),
     ("a repetition finishes the same erasure", &["eraseElection"]),
     (
         "it changes nothing",
@@ -64,6 +66,8 @@ const IGNORED: &[(&str, &[&str])] = &[
             "getTrusteeInvitation",
             "postChallenge",
             "getReturnAddress",
+            "getMemberNotice",
+            "getScrutinyList",
         ],
     ),
 ];

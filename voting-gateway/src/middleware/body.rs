@@ -6,6 +6,7 @@ use poem::http::header::{CONTENT_ENCODING, CONTENT_LENGTH, CONTENT_TYPE};
 use poem::http::{HeaderName, HeaderValue, Method};
 use poem::{Body, Request};
 use voting_api::{FileKind, LIST_UPLOAD_TYPE};
+use voting_gateway_partner::wire;
 
 use super::strict_json;
 use crate::codes::Code;
@@ -117,6 +118,8 @@ fn max_body(path: &str, limits: Limits) -> usize {
         limits.list_body_bytes.max(VOTER_LIST_BYTES)
     } else if accepts_file(path) {
         FileKind::Photo.max_bytes()
+    } else if path == wire::WATCH || path == wire::FOLLOW {
+        wire::MAX_REQUEST_BYTES
     } else if path.starts_with("/votes/") {
         limits.ballot_body_bytes
     } else if path.starts_with("/elections") || path.starts_with("/meetings") || path == "/bounces" {

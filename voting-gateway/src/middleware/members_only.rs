@@ -60,7 +60,8 @@ pub(super) fn id_in(segment: &str) -> Option<ElectionId> {
 
 /// Returns the ballot whose proof a path asks for. Like the receipt, it is for whoever knows the ballot.
 fn proved_ballot(path: &str) -> Option<&str> {
-    path.strip_prefix("/board/")?.split_once('/')?.1.strip_prefix("proof/")
+    let below = |start: &str, middle: &str| path.strip_prefix(start)?.split_once('/')?.1.strip_prefix(middle);
+    below("/board/", "proof/").or_else(|| below("/elections/", "partner/ballots/"))
 }
 
 /// Keeps a response that may be cached out of shared caches.

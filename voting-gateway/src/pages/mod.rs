@@ -1,10 +1,11 @@
-//! The handlers outside the JSON API: the web application, the boards, the API reference, health and metrics.
+//! The handlers outside the JSON API: the web application, the boards, a partner's requests, the API reference, health and metrics.
 
 #[cfg_attr(not(feature = "web"), path = "../absent/assets.rs")]
 pub(crate) mod assets;
 pub(crate) mod board;
 pub(crate) mod docs;
 pub(crate) mod health;
+pub(crate) mod pairing;
 mod reference;
 
 use poem::Response;

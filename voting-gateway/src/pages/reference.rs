@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use crate::codes::CODES;
 
 /// The sections in reading order, by the first segment of the path.
-const SECTIONS: [(&str, &[&str]); 10] = [
+const SECTIONS: [(&str, &[&str]); 11] = [
     ("Sessions", &["auth"]),
     ("Your account", &["account"]),
     ("Elections", &["today", "elections", "nominations", "practice", "files", "jobs"]),
@@ -18,6 +18,7 @@ const SECTIONS: [(&str, &[&str]); 10] = [
     ("People", &["people", "members"]),
     ("Mail", &["mail", "mail-words", "outbox", "bounces"]),
     ("Webhooks", &["webhooks"]),
+    ("Partners", &["partners", "partner", "guarded"]),
     ("The network", &["network", "genesis", "audit"]),
 ];
 

@@ -180,6 +180,7 @@ impl Server {
         let is_secure = handshake.is_some();
         let (requests, seat) = (Arc::new(RequestCounters::default()), Seat::new(slot, hall));
         let stream = TimeoutStream::new(stream, read, header_timeout, Arc::clone(&requests));
+        let own_seat = seat.clone();
         let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
             requests.received();
             let caller = SocketAddr::new(proxies.caller(peer.ip(), request.headers()), peer.port());
@@ -215,13 +216,15 @@ impl Server {
             .half_close(false);
         let connection = builder.serve_connection(TokioIo::new(stream), service).with_upgrades();
         tokio::pin!(connection);
-        tokio::select! {
+        let ended = tokio::select! {
             result = connection.as_mut() => result,
             () = shutdown::requested(stop) => {
                 connection.as_mut().graceful_shutdown();
                 connection.await
             }
-        }
+        };
+        own_seat.close();
+        ended
     }
 }
 

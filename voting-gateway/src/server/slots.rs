@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 
 use super::proxies::limit_key;
 
@@ -53,16 +53,27 @@ impl Slot {
 /// The slot of an HTTP connection, which its requests carry as an extension.
 ///
 /// The members of a meeting share one address, and each keeps a request open. Their connections move to a pool of their own, the
-/// *hall*, where they neither reach the limit for that address nor crowd out other clients.
+/// *hall*, where they neither reach the limit for that address nor crowd out other clients. So do a partner's.
 #[derive(Clone)]
 pub(crate) struct Seat {
     slot: Arc<Mutex<Slot>>,
     hall: Arc<SlotPool>,
+    closed: Arc<Notify>,
 }
 
 impl Seat {
     pub(crate) fn new(slot: Slot, hall: Arc<SlotPool>) -> Self {
-        Self { slot: Arc::new(Mutex::new(slot)), hall }
+        Self { slot: Arc::new(Mutex::new(slot)), hall, closed: Arc::default() }
+    }
+
+    /// Notes that the connection has ended.
+    pub(crate) fn close(&self) {
+        self.closed.notify_one();
+    }
+
+    /// Returns once nobody is left to read the response. A connection has one request at a time, and only that may wait here.
+    pub(crate) async fn closed(&self) {
+        self.closed.notified().await;
     }
 
     /// See [`Slot::is_scarce`].

@@ -67,6 +67,8 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         "eraseMember" => TokenScope::Members,
         "listWebhooks" | "addWebhook" | "removeWebhook" | "replaceWebhookSecret" => TokenScope::Webhooks,
         "testWebhook" | "listWebhookDeliveries" | "retryWebhookDelivery" => TokenScope::Webhooks,
+        "getPartnerOffer" | "getElectionPartner" | "getPartnerConfirmation" => TokenScope::Read,
+        "getGuarded" | "getGuardedBundle" | "getGuardedBallot" | "getGuardedRules" => TokenScope::Read,
         "readAuditLog" => TokenScope::Audit,
         _ => return None,
     })

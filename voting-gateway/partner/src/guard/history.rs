@@ -9,8 +9,9 @@ use voting_core::board::BoardTree;
 use voting_core::bundle::{BundleBlock, BundleItem, Closing, Opening, StatePath};
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Act, Entry, PaperStep};
-use voting_core::ids::{Digest, ElectionId, Pseudonym};
+use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
 use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
 use voting_core::verify::{Follower, Options};
 
 use super::fork::Mark;
@@ -54,6 +55,7 @@ pub(super) struct Seen {
     pub(super) claims: BTreeSet<(Pseudonym, u64)>,
     pub(super) boards: BTreeMap<ElectionId, BoardTree>,
     deeds: Deeds,
+    times: imbl::OrdMap<Height, Timestamp>,
 }
 
 impl History {
@@ -134,6 +136,7 @@ impl History {
             closing,
             branch,
             deeds: self.seen.deeds.clone(),
+            times: self.seen.times.clone(),
         })
     }
 }
@@ -152,6 +155,7 @@ impl Seen {
                 self.deeds.note(&entry, election, root);
             }
             self.marks.push(mark);
+            self.times.insert(header.height, header.timestamp);
         }
         Ok(())
     }

@@ -26,6 +26,6 @@ mod service;
 pub mod storage;
 mod trustee;
 
-pub use public::PublicElection;
+pub use public::{PublicElection, Visitor};
 pub use replayed::Replayed;
 pub use service::{Guard, GuardParts};

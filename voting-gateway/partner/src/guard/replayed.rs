@@ -16,8 +16,9 @@ use tokio::time::Instant;
 use voting_core::block::BlockHeader;
 use voting_core::bundle::{Closing, Opening};
 use voting_core::election::Phase;
-use voting_core::ids::ElectionId;
+use voting_core::ids::{ElectionId, Height};
 use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
 
 use super::history::{History, name_of};
 use super::notices::Deeds;
@@ -39,6 +40,8 @@ pub struct Replayed {
     pub(super) closing: Closing,
     pub(super) branch: Branch,
     pub(super) deeds: Deeds,
+    /// The times of the blocks that have its entries.
+    pub(super) times: imbl::OrdMap<Height, Timestamp>,
 }
 
 impl Replayed {
@@ -89,15 +92,11 @@ impl Guard {
     /// Returns the state of the history that this server stands by.
     pub(super) async fn replayed(&self, record: &Guarded) -> Result<Arc<Replayed>, Problem> {
         let branch = record.branch.as_ref().ok_or_else(|| Problem::no_election(record.id))?;
-        let at_hand = || {
-            let followed = self.followed.lock().get(&record.id).and_then(|followed| followed.replayed.clone());
-            followed.or_else(|| self.recent.find(record.id, branch))
-        };
-        if let Some(replayed) = at_hand() {
+        if let Some(replayed) = self.at_hand(record) {
             return Ok(replayed);
         }
         let _turn = self.recent.replays.acquire().await.map_err(Problem::internal)?;
-        if let Some(replayed) = at_hand() {
+        if let Some(replayed) = self.at_hand(record) {
             return Ok(replayed);
         }
         let genesis = self.storage.home(&record.home).await?.genesis.digest();
@@ -105,6 +104,12 @@ impl Guard {
         let replayed = Arc::new(history.complete().ok_or_else(|| Problem::internal("a stored history is incomplete"))?);
         self.recent.keep(Arc::clone(&replayed));
         Ok(replayed)
+    }
+
+    /// Returns that state if it needs no replay.
+    pub(super) fn at_hand(&self, record: &Guarded) -> Option<Arc<Replayed>> {
+        let followed = self.followed.lock().get(&record.id).and_then(|followed| followed.replayed.clone());
+        followed.or_else(|| self.recent.find(record.id, record.branch.as_ref()?))
     }
 
     /// Streams the bundle that ends at this state.

@@ -18,6 +18,7 @@ use voting_core::time::Timestamp;
 
 use super::link::Contact;
 use super::notices::Notices;
+use super::public::Visits;
 use super::replayed::{Recent, Replayed};
 use super::storage::Storage;
 use crate::ledger::{Ledgers, restores};
@@ -68,6 +69,7 @@ pub struct Guard {
     /// Finished elections with news for their homes.
     pub(super) to_report: Mutex<BTreeSet<(String, ElectionId)>>,
     pub(super) recent: Recent,
+    pub(super) visits: Visits,
     /// Limits the mixes and decryptions at a time, so that this server's own elections keep a core.
     pub(super) counts: Arc<Semaphore>,
     allows_private: AtomicBool,
@@ -103,6 +105,7 @@ impl Guard {
             followed: Mutex::default(),
             to_report: Mutex::default(),
             recent: Recent::default(),
+            visits: Visits::default(),
             counts: Arc::new(Semaphore::new(2)),
             allows_private: AtomicBool::new(false),
             needs_no_copy: AtomicBool::new(false),

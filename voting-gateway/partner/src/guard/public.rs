@@ -1,0 +1,211 @@
+//! What a partner shows the public about an election, from its own history. It holds back whatever home would.
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::stream::BoxStream;
+use voting_api::{GuardedBallot, GuardedCount, GuardedElection, RollExtensionModel, RollUnits};
+use voting_core::codec::Canonical as _;
+use voting_core::election::Phase;
+use voting_core::ids::{BallotHash, ElectionId};
+use voting_core::state::ElectionState;
+use voting_gateway_base::buckets::{Buckets, per_minute};
+use voting_gateway_office::meetings::check_bundle_is_public;
+
+use super::record::Guarded;
+use super::replayed::Replayed;
+use super::service::Guard;
+use crate::codes::Code;
+use crate::ledger::BallotName;
+use crate::ledger::visibility::{Turnout, is_visible, unknown_election};
+use crate::problem::Problem;
+use crate::secrets::constant_time_eq;
+
+/// Replays of finished elections, per address and minute. One may keep all cores busy, and a page asks for several things at once.
+const REPLAYS_PER_ADDRESS: u32 = 20;
+/// Requests with the code of a member or a scrutineer, per address and minute. A hall may read its notices at the same time.
+const CODES_PER_ADDRESS: u32 = 600;
+/// By then, either limit allows another request.
+const RETRY_AFTER: Duration = Duration::from_secs(5);
+
+/// Somebody who asks about a guarded election.
+pub struct Visitor {
+    /// The client address that rate limits apply to.
+    pub address: String,
+    pub pass: Option<String>,
+    /// Whether they administer this server. They need no pass, since they can read its store.
+    pub is_administrator: bool,
+}
+
+impl Visitor {
+    fn may_see(&self, record: &Guarded) -> bool {
+        let has = |needed: &String| self.pass.as_ref().is_some_and(|pass| constant_time_eq(pass.as_bytes(), needed.as_bytes()));
+        record.is_announced && (self.is_administrator || record.pass.as_ref().is_none_or(has))
+    }
+}
+
+/// The rate limits on visitors, by address.
+pub(super) struct Visits {
+    replays: Buckets<String>,
+    codes: Buckets<String>,
+}
+
+impl Default for Visits {
+    fn default() -> Self {
+        Self { replays: Buckets::new(per_minute(REPLAYS_PER_ADDRESS)), codes: Buckets::new(per_minute(CODES_PER_ADDRESS)) }
+    }
+}
+
+fn take_turn(buckets: &Buckets<String>, address: &str) -> Result<(), Problem> {
+    if buckets.take_one(&address.to_owned()) {
+        return Ok(());
+    }
+    Err(Problem::too_many("too many requests about guarded elections from this address", RETRY_AFTER))
+}
+
+/// An election or a meeting that a visitor may see.
+pub struct PublicElection {
+    record: Guarded,
+    replayed: Arc<Replayed>,
+}
+
+impl PublicElection {
+    pub fn replayed(&self) -> &Replayed {
+        &self.replayed
+    }
+
+    pub const fn units(&self) -> RollUnits {
+        self.record.units
+    }
+
+    /// The election itself, or the votes on the meeting's agenda.
+    pub fn counts(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
+        self.all().filter(|one| !one.is_meeting())
+    }
+
+    /// Finds the election or meeting, or one of its votes.
+    pub fn find(&self, id: &str) -> Result<&Arc<ElectionState>, Problem> {
+        let wanted = id.parse::<ElectionId>().ok();
+        self.all().find(|one| Some(one.id()) == wanted).ok_or_else(|| unknown_election(id))
+    }
+
+    /// Looks a ballot up by its hash or its code.
+    pub async fn ballot(&self, name: &str) -> Result<GuardedBallot, Problem> {
+        let name: BallotName = name.parse()?;
+        let found = self.counts().find_map(|one| name.find_in(one).map(|found| (Arc::clone(one), found)));
+        let unknown = || Problem::new(Code::UnknownBallot, "this server has not seen such a ballot in this election");
+        let (election, (hash, position)) = found.ok_or_else(unknown)?;
+        let recorded_at = self.replayed.times.get(&position.height).ok_or_else(|| Problem::internal("a ballot has no block"))?;
+        let mut ballot = GuardedBallot::default();
+        ballot.code = hash.code();
+        ballot.election = election.id().to_string();
+        ballot.title.clone_from(&election.definition().title);
+        ballot.recorded_at = recorded_at.to_string();
+        ballot.is_cancelled = election.phase() == Phase::Cancelled;
+        ballot.counts = tokio::task::spawn_blocking(move || is_current(&election, hash)).await.map_err(Problem::internal)?;
+        Ok(ballot)
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
+        std::iter::once(&self.replayed.election).chain(self.replayed.votes.iter().filter(|vote| is_visible(vote, true)))
+    }
+
+    fn check_bundle(&self) -> Result<(), Problem> {
+        check_bundle_is_public(&self.replayed.election, &self.replayed.votes)
+    }
+}
+
+/// Whether neither a later ballot nor one on paper has replaced this one. It visits every voter.
+fn is_current(election: &ElectionState, ballot: BallotHash) -> bool {
+    election.online_voices().any(|voice| {
+        election.voter(&voice.member).and_then(|voter| voter.counted).is_some_and(|counted| counted.hash == ballot)
+            && !election.paper().is_some_and(|paper| paper.is_settled() && paper.has_replaced_ballot(&voice.member))
+    })
+}
+
+impl Guard {
+    /// Returns an election or a meeting. One that the visitor may not see gets the problem of one that does not exist.
+    pub async fn public(&self, id: &str, visitor: &Visitor) -> Result<PublicElection, Problem> {
+        let known = id.parse::<ElectionId>().map_err(|_| unknown_election(id))?;
+        let record =
+            self.storage.find(known).await?.filter(|record| visitor.may_see(record)).ok_or_else(|| unknown_election(id))?;
+        self.admit_replay(&record, &visitor.address)?;
+        let replayed = self.replayed(&record).await?;
+        Ok(PublicElection { record, replayed })
+    }
+
+    /// Describes an election or a meeting, without any result.
+    pub async fn describe(&self, public: &PublicElection) -> Result<GuardedElection, Problem> {
+        let (record, election) = (&public.record, &public.replayed.election);
+        let home = self.storage.home(&record.home).await?;
+        let mut shown = GuardedElection::default();
+        shown.id = record.id.to_string();
+        shown.title.clone_from(&election.definition().title);
+        shown.phase = election.phase().to_string();
+        shown.is_meeting = election.is_meeting();
+        shown.genesis = public.replayed.opening.genesis.digest().to_string();
+        shown.home_name = home.name;
+        shown.home_url = home.url;
+        shown.partner_name = home.own_name;
+        shown.key = record.key.map(|key| key.to_string()).unwrap_or_default();
+        shown.followed_until = public.replayed.last.timestamp.to_string();
+        shown.roll_size = election.roll_size();
+        shown.roll_pinned_at = record.roll.pinned_at.map(|at| at.to_string());
+        shown.is_roll_late = record.roll.is_late;
+        shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();
+        shown.standing = record.standing();
+        shown.counts = public.counts().map(|one| count_model(one)).collect();
+        shown.has_bundle = public.check_bundle().is_ok();
+        shown.statement = record.statements.get(&record.id).map(|statement| statement.note.clone());
+        shown.erase_by = record.erase_by().to_string();
+        shown.telling = self.telling(record).await?;
+        Ok(shown)
+    }
+
+    /// Streams the bundle, unless it is held back.
+    pub fn bundle(&self, public: &PublicElection) -> Result<BoxStream<'static, io::Result<Vec<u8>>>, Problem> {
+        public.check_bundle()?;
+        Ok(self.bundle_of(&public.replayed))
+    }
+
+    /// Counts a request that has the code of a member or a scrutineer, and returns the id that it names.
+    pub async fn admit_code(&self, id: &str, address: &str) -> Result<ElectionId, Problem> {
+        take_turn(&self.visits.codes, address)?;
+        let id = id.parse::<ElectionId>().map_err(|_| Code::UnknownNotice)?;
+        let record = self.storage.find(id).await?.ok_or(Code::UnknownNotice)?;
+        self.admit_replay(&record, address).map(|()| id)
+    }
+
+    fn admit_replay(&self, record: &Guarded, address: &str) -> Result<(), Problem> {
+        if self.at_hand(record).is_some() { Ok(()) } else { take_turn(&self.visits.replays, address) }
+    }
+}
+
+fn count_model(election: &ElectionState) -> GuardedCount {
+    let mut count = GuardedCount::default();
+    count.id = election.id().to_string();
+    count.title.clone_from(&election.definition().title);
+    count.phase = election.phase().to_string();
+    count.voted = Turnout::of(election).voted;
+    count
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::time::Timestamp;
+
+    use super::*;
+
+    #[test]
+    fn a_visitor_needs_the_announcement_and_any_pass() {
+        let may_see = |is_announced, needed: Option<&str>, pass: Option<&str>, is_administrator| {
+            let new = Guarded::new(ElectionId([1; 16]), "home", Timestamp::default(), None);
+            let record = Guarded { is_announced, pass: needed.map(str::to_owned), ..new };
+            Visitor { address: String::new(), pass: pass.map(str::to_owned), is_administrator }.may_see(&record)
+        };
+        assert!(may_see(true, None, None, false) && !may_see(false, None, None, true));
+        assert!(may_see(true, Some("a"), Some("a"), false) && may_see(true, Some("a"), None, true));
+        assert!(!may_see(true, Some("a"), Some("b"), false) && !may_see(true, Some("a"), None, false));
+    }
+}
