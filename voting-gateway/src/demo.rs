@@ -6,6 +6,7 @@
 //! Seeding is idempotent, and resumes after an interruption.
 
 mod meeting;
+pub(crate) mod partner;
 #[cfg(feature = "openid")]
 mod provider;
 
@@ -32,6 +33,7 @@ use crate::released_problem;
 use crate::roll::Voter;
 use crate::state::GatewayState;
 
+pub use self::partner::partnered_id;
 #[cfg(feature = "openid")]
 pub use self::provider::DemoProvider;
 
@@ -67,10 +69,15 @@ pub(crate) async fn seed_shared(state: &GatewayState) -> Result<(), Problem> {
     if is_of_earlier_release { seed_accounts_and_elections(state, GUARDED + 1).await } else { seed_all(state).await }
 }
 
-async fn seed_accounts_and_elections(state: &GatewayState, elections: u8) -> Result<(), Problem> {
+pub(crate) async fn seed_accounts(state: &GatewayState) -> Result<(), Problem> {
     for (email, name, password, role) in ACCOUNTS {
         state.create_account(email, name, password, &[role], PasswordRule::Demo).await.map_err(Problem::internal)?;
     }
+    Ok(())
+}
+
+async fn seed_accounts_and_elections(state: &GatewayState, elections: u8) -> Result<(), Problem> {
+    seed_accounts(state).await?;
     for number in 0..elections {
         seed_election(state, number).await?;
     }

@@ -24,11 +24,16 @@ use crate::{address, state};
 Examples:
   voting dev                                  http://localhost:8000; resumes with its stored data
   voting dev --ephemeral --port 8080          nothing is kept
+  voting dev --partner                        with a second server that holds half the key
   voting dev --authorities 7 --quorum majority --data ./network
   voting dev --redis auto                     queue, accounts and sessions on a Redis Cluster of its own
 
 You can vote in four elections: two with open ballots, a secret one, and one that is guarded by trustees. This process simulates those
 trustees, so they guard nothing. There is also a meeting in session, which the administrator chairs.
+
+With --partner, a second demonstration runs at 127.0.0.1 on the next port, and guards a fifth election. It has the same accounts, and
+an outbox of its own. Its first mail asks the scrutineer to approve the members' addresses; after that, it tells them what is recorded
+in their name.
 
 Accounts of the demonstration: alice@example.com (alicepass), bob@example.com (bobpass),
 carol@example.com (carolpass), and the administrator admin@example.com (adminpass).
@@ -47,6 +52,9 @@ pub(crate) struct Args {
     /// Store nothing on disk: all data is lost on exit
     #[arg(long)]
     ephemeral: bool,
+    /// Also start a second server on this machine, pair the two, and open an election that both guard
+    #[arg(long, conflicts_with = "redis")]
+    partner: bool,
     /// Number of authorities of a new network [default: 4]
     #[arg(long, value_name = "N")]
     authorities: Option<usize>,
@@ -79,6 +87,35 @@ struct StartupInfo {
     authorities: usize,
     quorum: u16,
     data: Option<PathBuf>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<PartnerInfo>,
+}
+
+/// The second server of `--partner`.
+#[derive(Debug, Serialize)]
+struct PartnerInfo {
+    url: String,
+    genesis: String,
+    /// The election that both guard, and the partner's page about it.
+    election: String,
+    page: String,
+}
+
+impl PartnerInfo {
+    fn of(server: &Server) -> Option<Self> {
+        let (partner, election) = (server.partner()?, voting_gateway::demo::partnered_id(server.gateway())?);
+        let url = partner.public_url()?.to_owned();
+        let page = format!("{url}/app/guarded/{election}");
+        Some(Self { url, genesis: partner.genesis().digest().to_string(), election: election.to_string(), page })
+    }
+
+    fn rows(&self) -> [(&'static str, String); 3] {
+        [
+            ("partner", format!("{}, with the same accounts", self.url)),
+            ("its page", self.page.clone()),
+            ("its mail", format!("{}/app/outbox", self.url)),
+        ]
+    }
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -89,7 +126,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     let (_servers, redis) = prepare_redis(&args.redis, context).await?;
     context.out.note("starting the authorities …");
-    let builder = Server::builder().demo().listen((args.host, args.port)).chains(args.chains);
+    let builder = if args.partner { Server::builder().demo_partner() } else { Server::builder().demo() };
+    let builder = builder.listen((args.host, args.port)).chains(args.chains);
     let builder = builder.allowed_origins(args.allowed_origin).return_urls(args.return_url);
     let builder = builder.configure(|config| config.witnesses = args.witness).configure_network(|network| {
         network.network = "voting dev".to_owned();
@@ -113,11 +151,12 @@ fn announce(context: &Context, server: &Server) -> Result<()> {
         authorities: epoch.len(),
         quorum: epoch.quorum,
         data: data.map(PathBuf::from),
+        partner: PartnerInfo::of(server),
     };
     let meeting = voting_gateway::demo::meeting_id(server.gateway());
     let kept = data.map_or_else(|| "nothing; all data is lost when it stops".to_owned(), |dir| dir.display().to_string());
     context.out.line(&started, || {
-        let rows = [
+        let mut rows = vec![
             ("address", url.to_owned()),
             ("API", format!("{url}/docs")),
             (
@@ -134,11 +173,12 @@ fn announce(context: &Context, server: &Server) -> Result<()> {
             ("kept in", kept),
             ("voters", "alice@example.com (alicepass), bob@example.com (bobpass), carol@example.com (carolpass)".to_owned()),
             ("admin", "admin@example.com (adminpass)".to_owned()),
-("provider", "Demo University, on the sign-in page; it needs no password".to_owned()),
+            ("provider", "Demo University, on the sign-in page; it needs no password".to_owned()),
             ("meeting", format!("{url}/app/meetings/{meeting}")),
             ("to chair it", format!("{url}/app/admin/meetings/{meeting}")),
             ("sign in", format!("voting login --email alice@example.com{}", address::option(url))),
         ];
+        rows.extend(started.partner.iter().flat_map(PartnerInfo::rows));
         format!(
             "\n  DEMONSTRATION – every key is on this machine and every password is known. Not for a real election.\n\n{}\nStop with Ctrl-C.",
             fields(&rows)

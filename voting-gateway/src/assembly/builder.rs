@@ -10,6 +10,7 @@ use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, LockManager, NodeName, Store, Transport};
 use voting_gateway_settings::defaults;
 
+use super::demo_partner::Part;
 use crate::backup::AUDIT_NAME;
 use crate::backup::copy::CopyPlan;
 use crate::backup::copy::setup::SettingsFile;
@@ -42,6 +43,7 @@ pub struct ServerBuilder {
     pub(super) sign_in: SignIn,
     pub(super) private_webhooks: bool,
     pub(super) private_partners: bool,
+    pub(super) demo_part: Part,
     pub(super) backups: Option<Plan>,
     pub(super) copy: Option<CopyPlan>,
     /// With it, and without `copy`, administrators can set a copy up.
@@ -67,6 +69,7 @@ impl Default for ServerBuilder {
             sign_in: SignIn::default(),
             private_webhooks: false,
             private_partners: false,
+            demo_part: Part::Alone,
             backups: None,
             copy: None,
             server_file: None,
@@ -226,6 +229,8 @@ impl ServerBuilder {
 
     /// Turns the server into a [demonstration](crate::demo), with known passwords, simulated trustees and an outbox in place of
     /// mail. Never use it for a real election.
+    ///
+    /// It guards other servers without a continuous copy. If it listens only on this machine, they may have private addresses.
     pub fn demo(self) -> Self {
         // All local clients share one address.
         let many = defaults::SERVER_CONNECTIONS;
@@ -241,5 +246,14 @@ impl ServerBuilder {
                 ..config.limits
             };
         })
+    }
+
+    /// Like [`Self::demo`], with a second demonstration as its [partner](super::Server::partner), and an
+    /// [election that both guard](crate::demo::partnered_id). This server must [listen](Self::listen).
+    ///
+    /// The partner listens at `127.0.0.1`, on the next port, or on any free one if this server does. It keeps its data in the
+    /// subfolder `partner`, and takes its former port again after a restart.
+    pub fn demo_partner(self) -> Self {
+        Self { demo_part: Part::Home, ..self.demo() }
     }
 }

@@ -8,6 +8,7 @@
 mod authorities;
 mod builder;
 mod clock;
+mod demo_partner;
 mod duties;
 mod error;
 mod in_process;

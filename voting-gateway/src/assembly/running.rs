@@ -51,6 +51,8 @@ pub struct Server {
     notices: Vec<Notice>,
     /// Built on first use, because most servers have no client in their own process.
     in_process: OnceLock<Arc<InProcess>>,
+    /// The second server of a demonstration.
+    partner: Option<Box<Self>>,
 }
 
 /// The copier has a signal of its own, because it stops after everything that may wait for it.
@@ -102,6 +104,7 @@ impl Server {
             copying,
             notices: Vec::new(),
             in_process: OnceLock::new(),
+            partner: None,
         };
         server.spawn(|stop| duties.run(state.clone(), locks, stop));
         if state.practice.is_none() {
@@ -125,6 +128,10 @@ impl Server {
 
     pub(super) fn owning(self, authorities: Authorities) -> Self {
         Self { authorities: Some(authorities), ..self }
+    }
+
+    pub(super) fn beside(self, partner: Self) -> Self {
+        Self { partner: Some(Box::new(partner)), ..self }
     }
 
     pub(super) fn described(self, data: Option<PathBuf>, notices: Vec<Notice>) -> Self {
@@ -215,6 +222,12 @@ impl Server {
         self.copying.as_ref().map(|copying| &copying.monitor)
     }
 
+    /// Returns the second server that [`ServerBuilder::demo_partner`] has started. It stops with this one.
+    #[must_use]
+    pub fn partner(&self) -> Option<&Self> {
+        self.partner.as_deref()
+    }
+
     /// Returns what the server has started without. Show it to the operator.
     #[must_use]
     pub fn notices(&self) -> &[Notice] {
@@ -236,14 +249,23 @@ impl Server {
         let has_failed = self.copying.as_ref().is_some_and(|copying| copying.task.is_finished())
             || self.state.copy_control.get().is_some_and(|control| control.has_failed());
         let copy = has_failed.then(|| "the continuous copy".to_owned());
-        copy.or_else(|| self.authorities.as_ref()?.ended())
+        copy.or_else(|| self.authorities.as_ref()?.ended()).or_else(|| self.partner.as_ref()?.ended())
     }
 
     /// Lets open requests finish, completes the copy, stops the authorities and closes all files.
     ///
     /// # Errors
     /// [`StopError`] if a part had failed, or fails now. Everything is stopped all the same.
-    pub async fn shutdown(self) -> Result<(), StopError> {
+    pub async fn shutdown(mut self) -> Result<(), StopError> {
+        // The partner goes first, or it would report this server as out of reach.
+        let of_partner = match self.partner.take() {
+            Some(partner) => Box::pin(partner.stop_alone()).await,
+            None => Ok(()),
+        };
+        self.stop_alone().await.and(of_partner)
+    }
+
+    async fn stop_alone(self) -> Result<(), StopError> {
         let (mut ended, is_moving) = (self.ended(), self.is_moving());
         self.stop.send_replace(true);
         let finished = tokio::time::timeout(SHUTDOWN_TIMEOUT, futures_util::future::join_all(self.tasks)).await;

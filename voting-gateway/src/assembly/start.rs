@@ -19,6 +19,7 @@ use voting_core::seams::LockManager;
 use super::authorities::Authorities;
 use super::builder::ServerBuilder;
 use super::clock::{GatewayClock, keep_watch};
+use super::demo_partner::{self, Part};
 use super::duties::Duties;
 use super::error::{Notice, StartError};
 use super::running::Server;
@@ -53,7 +54,23 @@ impl ServerBuilder {
     ///
     /// # Errors
     /// [`StartError`] naming the part that failed.
-    pub async fn start(mut self) -> Result<Server, StartError> {
+    pub async fn start(self) -> Result<Server, StartError> {
+        let (part, asked) = (self.demo_part, self.listen);
+        let server = self.start_alone().await?;
+        if part != Part::Home {
+            return Ok(server);
+        }
+        let started = Box::pin(demo_partner::start(&server, asked)).await;
+        match started {
+            Ok(partner) => Ok(server.beside(partner)),
+            Err(error) => {
+                let _ = server.shutdown().await; // the first error matters
+                Err(error)
+            }
+        }
+    }
+
+    pub(super) async fn start_alone(mut self) -> Result<Server, StartError> {
         if self.network.data.as_deref().is_some_and(crate::backup::moving::has_left) {
             return Err(StartError::Moved);
         }
@@ -99,7 +116,7 @@ impl ServerBuilder {
         let listener = TcpListener::bind(address).await.map_err(failed)?;
         // A deployed gateway is one of several, so its own address would be a wrong guess.
         if self.post.public_url.is_none() && self.deployed.is_none() {
-            self.post.public_url = Some(local_url(listener.local_addr().map_err(failed)?));
+            self.post.public_url = Some(self.demo_part.url(listener.local_addr().map_err(failed)?));
             self.config.secure_cookies = false;
         }
         Ok(Some(listener))
@@ -198,7 +215,9 @@ impl ServerBuilder {
             if let Some(data) = &self.network.data {
                 state.welcome.get_or_init(|| Welcome::within(data));
             }
-            if is_demo {
+            if self.demo_part == Part::Partner {
+                demo::seed_accounts(&state).await.map_err(|problem| StartError::Demo(format!("{problem:?}")))?;
+            } else if is_demo {
                 seed(&state, self.locks.clone()).await?;
             }
 

@@ -245,8 +245,11 @@ mod tests {
     }
 
     fn connect_through(handshake: Option<Arc<dyn Handshake>>, pool: &Arc<SlotPool>, bytes: usize) -> DuplexStream {
-        let (ours, theirs) = tokio::io::duplex(WINDOW);
-        let endpoint = Arc::new(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed());
+        connect_to(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed(), handshake, pool)
+    }
+
+    fn connect_to(endpoint: BoxEndpoint<'static>, handshake: Option<Arc<dyn Handshake>>, pool: &Arc<SlotPool>) -> DuplexStream {
+        let ((ours, theirs), endpoint) = (tokio::io::duplex(WINDOW), Arc::new(endpoint));
         let local = SocketAddr::from(([127, 0, 0, 1], 1));
         let hall = SlotPool::new("hall", 0, 0);
         let server = Server { endpoint, handshake, proxies: Arc::default(), hall, local, header_timeout: Duration::from_secs(10) };
@@ -273,6 +276,21 @@ mod tests {
             sleep(Duration::from_secs(121)).await;
         }
         assert_eq!(timeout(Duration::from_secs(11), ask(&mut stream, &REQUEST[..20])).await.unwrap(), "");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_held_request_learns_that_its_client_has_hung_up() {
+        let (sender, mut seats) = tokio::sync::mpsc::unbounded_channel::<Seat>();
+        let hold = move |request: Request| {
+            sender.send(request.extensions().get::<Seat>().unwrap().clone()).unwrap();
+            std::future::pending::<poem::Response>()
+        };
+        let mut stream = connect_to(poem::endpoint::make(hold).boxed(), None, &SlotPool::new("places", 1, 1));
+        stream.write_all(REQUEST).await.unwrap();
+        let seat = seats.recv().await.unwrap();
+        assert!(timeout(Duration::from_secs(1), seat.closed()).await.is_err());
+        drop(stream);
+        timeout(Duration::from_secs(1), seat.closed()).await.unwrap();
     }
 
     /// Waits for one byte. Then it buffers what is written until it is flushed, as TLS does.

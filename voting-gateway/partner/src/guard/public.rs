@@ -7,7 +7,6 @@ use std::time::Duration;
 use futures_util::stream::BoxStream;
 use voting_api::{GuardedBallot, GuardedCount, GuardedElection, RollExtensionModel, RollUnits};
 use voting_core::codec::Canonical as _;
-use voting_core::election::Phase;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
@@ -102,7 +101,6 @@ impl PublicElection {
         ballot.election = election.id().to_string();
         ballot.title.clone_from(&election.definition().title);
         ballot.recorded_at = recorded_at.to_string();
-        ballot.is_cancelled = election.phase() == Phase::Cancelled;
         ballot.counts = tokio::task::spawn_blocking(move || is_current(&election, hash)).await.map_err(Problem::internal)?;
         Ok(ballot)
     }

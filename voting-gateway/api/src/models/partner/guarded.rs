@@ -107,6 +107,4 @@ pub struct GuardedBallot {
     pub recorded_at: String,
     /// False if a later ballot, or one on paper, has replaced it.
     pub counts: bool,
-    /// Whether that election or vote was cancelled. Then no ballot is counted, whatever `counts` says.
-    pub is_cancelled: bool,
 }
