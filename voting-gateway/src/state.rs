@@ -182,6 +182,7 @@ impl GatewayState {
         let members = Arc::new(Members::new(store(), clock()));
         let keyring = Arc::new(Keyring::new(store(), secret, ledgers.clone()));
         let rolls = Arc::new(Rolls::new(store(), clock(), keyring, url(), ledgers.clone(), proposals.clone(), members.clone()));
+        let partners = Arc::new(Partners::new(store(), clock(), secret, ledgers.clone()));
         let mail = Arc::new(Mail::new(
             store(),
             clock(),
@@ -192,8 +193,8 @@ impl GatewayState {
             rolls.clone(),
             organisation.clone(),
             config.office.clone(),
+            partners.clone(),
         ));
-        let partners = Arc::new(Partners::new(store(), clock(), secret, ledgers.clone()));
         let elections = Elections::new(
             store(),
             clock(),

@@ -9,6 +9,7 @@ mod layout;
 mod model;
 mod pages;
 mod particulars;
+mod partner;
 mod pdf;
 mod print;
 pub mod proceedings;
@@ -23,6 +24,7 @@ pub use held::HeldVote;
 pub use language::Language;
 pub use model::*;
 pub use particulars::Particulars;
+pub use partner::Partner;
 pub use units::Units;
 
 impl Minutes {

@@ -1,6 +1,7 @@
 //! What minutes record beyond [`Minutes`](crate::Minutes), which cannot grow.
 
 use crate::held::HeldVote;
+use crate::partner::Partner;
 use crate::proceedings::Proceedings;
 use crate::units::Units;
 
@@ -22,6 +23,8 @@ pub struct Particulars {
     pub proceedings: Proceedings,
     /// Paragraphs that must be read before the results, such as corrections of the wording. They are printed as they are.
     pub remarks: Vec<String>,
+    /// The partner that held half the key. It is named instead of the [trustees](crate::Secrecy::Trustees).
+    pub partner: Option<Partner>,
 }
 
 impl Default for Particulars {
@@ -34,6 +37,7 @@ impl Default for Particulars {
             majorities_include_absent: false,
             proceedings: Proceedings::default(),
             remarks: Vec::new(),
+            partner: None,
         }
     }
 }

@@ -155,6 +155,30 @@ fn a_weak_threshold_is_stated_in_every_language() {
 }
 
 #[test]
+fn a_partner_is_named_instead_of_the_trustees() {
+    let mut particulars = Particulars::default();
+    particulars.partner = Some(Partner::new("Riverside Club", "https://vote.riverside.example/app/guarded/1").for_members(true));
+    particulars.is_single_server = true;
+    let read = |name, minutes: Minutes| {
+        pages_of(name, &minutes.to_pdf_with(Language::ENGLISH, &particulars).unwrap())
+            .concat()
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    let secret = read("partner", election(vec![motion()]));
+    assert_has(&secret, &["Secret ballot. The voting server and its partner, Riverside Club, each held half the key"]);
+    assert_has(&secret, &["https://vote.riverside.example/app/guarded/1", "only for members", "a second source"]);
+    assert!(!secret.contains("Trustees"), "{secret}");
+
+    // A vote by name has no key, although its meeting has a partner.
+    let by_name = Election { count: count(vec![motion()]), ..Election::default() };
+    let by_name = read("partner-by-name", minutes(Subject::Election(by_name)));
+    assert_has(&by_name, &["Open ballot.", "Riverside Club acts as a partner"]);
+    assert!(!by_name.contains("half the key"), "{by_name}");
+}
+
+#[test]
 fn minutes_have_the_organisation_rules_figures_trustees_labelled_hashes_and_lines_to_sign() {
     let text = read("contents", &four_questions(), "en").concat();
     assert_has(&text, &["Thornbury and District", "12 Castle Street, Thornbury, BS35 1HB", "Minutes: Annual elections 2027"]);

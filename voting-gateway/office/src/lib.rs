@@ -24,6 +24,7 @@ pub mod organisation;
 pub mod panics;
 pub mod paper;
 pub mod partner;
+mod partner_words;
 pub mod practice_copy;
 pub mod proposals;
 mod remarks;

@@ -1,6 +1,7 @@
 //! Routes for the minutes of elections and meetings, and for the secretary's text in them.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
@@ -207,7 +208,7 @@ impl MinutesApi {
     #[cfg(feature = "minutes")]
     async fn write(
         &self,
-        election: &ElectionState,
+        election: &Arc<ElectionState>,
         names: BTreeMap<ElectionId, Vec<NamedVote>>,
         text: MinutesText,
         Wishes { headers, language, time_zone, is_editable }: Wishes<'_>,
@@ -228,6 +229,8 @@ impl MinutesApi {
             units,
             is_single_server: self.0.backend().network.is_one_process(),
             replaces: self.0.access.replaced_election(None, election).await?,
+            partner: self.0.partners.of_election(election).await?,
+            now: self.0.clock.now(),
         };
         issuer.minutes(election, Personal { names, text }, reader, if is_editable { Format::Docx } else { Format::Pdf }).await
     }
@@ -235,7 +238,7 @@ impl MinutesApi {
     #[cfg(not(feature = "minutes"))]
     async fn write(
         &self,
-        _: &ElectionState,
+        _: &Arc<ElectionState>,
         _: BTreeMap<ElectionId, Vec<NamedVote>>,
         _: MinutesText,
         _: Wishes<'_>,

@@ -32,6 +32,8 @@ pub struct Draft {
     pub notice: Option<Arc<NoticeText>>,
     /// Paragraphs about corrections and replacements. They need no placeholder either, and come before the link.
     pub remarks: Vec<String>,
+    /// A paragraph that ends with an address, such as that of a partner's recount. It comes after the link.
+    pub further_link: Option<(String, String)>,
     /// Whom the subject names, because others get mail at the same address.
     pub addressee: Option<String>,
     /// Whether a reply reaches the office.
@@ -56,6 +58,7 @@ impl Draft {
             figures: Vec::new(),
             notice: None,
             remarks: Vec::new(),
+            further_link: None,
             addressee: None,
             takes_replies: true,
         }
@@ -111,7 +114,12 @@ impl Draft {
         let (mut blocks, mut has_button) = (Vec::new(), false);
         let (mut notice, mut is_past_link) = (self.notice.as_deref(), false);
         let mut remarks = self.remarks.iter().map(|remark| Block::Paragraph(vec![Span::Text(one_line(remark))]));
+        let mut further_link = self
+            .further_link
+            .as_ref()
+            .map(|(words, link)| Block::Paragraph(vec![Span::Text(format!("{}\n", one_line(words))), Span::Link(one_line(link))]));
         for paragraph in self.template.text.split("\n\n").filter(applies) {
+            blocks.extend(further_link.take_if(|_| is_past_link));
             if ["{period}", "{link}", "{result}", "{contact}"].into_iter().any(|placeholder| paragraph.contains(placeholder)) {
                 blocks.extend(remarks.by_ref());
             }
@@ -137,7 +145,7 @@ impl Draft {
                 }
             }
         }
-        blocks.extend(remarks);
+        blocks.extend(remarks.chain(further_link));
         if let Some(notice) = notice {
             self.add_notice(&mut blocks, notice);
         }
@@ -250,6 +258,18 @@ mod tests {
                 let text = written(draft).text;
                 assert!(text.contains("/typed") && text.lines().any(|line| line == "ABCDE-FGHJK"), "{text}");
             }
+        }
+    }
+
+    #[test]
+    fn a_further_link_follows_the_first_whatever_the_text() {
+        let further_link = Some(("<b>Recount</b>:".to_owned(), "https://partner.example/1".to_owned()));
+        for (own, before) in [("{link}\n\nGoodbye", "#ABCDE-FGHJK"), ("Hello", "Hello")] {
+            let (template, further_link) = (Template { subject: "Result".into(), text: own.into() }, further_link.clone());
+            let Letter { text, html, .. } =
+                written(Draft { template, further_link, ..draft("mail-result", Language::ENGLISH, "", "") });
+            assert!(text.contains(&format!("{before}\n\n<b>Recount</b>:\nhttps://partner.example/1")), "{text}");
+            assert!(html.contains("&lt;/b&gt;:<br>\n<a href=\"https://partner.example/1\""), "{html}");
         }
     }
 

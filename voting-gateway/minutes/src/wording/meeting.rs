@@ -4,13 +4,14 @@ use super::{Words, in_a_line};
 use crate::document::{Block, Column, Role, Row, Section, Table};
 use crate::held::HeldVote;
 use crate::model::{Count, End, Headcount, Meeting, NamedBallot, Secrecy, Vote};
+use crate::partner::Partner;
 use crate::proceedings::{Attendance, Ballot, Entry, Item, Proceedings};
 
 /// More questions than this get a further table of names, since their columns would be too narrow to read.
 const MAX_CHOICE_COLUMNS: usize = 4;
 
 impl Words {
-    pub(super) fn meeting(self, meeting: &Meeting, proceedings: &Proceedings) -> Section {
+    pub(super) fn meeting(self, meeting: &Meeting, proceedings: &Proceedings, partner: Option<&Partner>) -> Section {
         let Proceedings { place, announced, attendance, entries, .. } = proceedings;
         let mut facts: Vec<_> =
             (!place.is_empty()).then(|| self.fact("minutes-meeting-place", place.clone())).into_iter().collect();
@@ -28,7 +29,8 @@ impl Words {
         facts.extend(missed_quorum.clone().map(|quorum| self.fact("minutes-facts-quorum", quorum)));
         if !matches!(meeting.secrecy, Secrecy::Open) && meeting.votes.iter().any(|vote| vote.is_secret) {
             let is_mixed = meeting.votes.iter().any(|vote| matches!(&vote.end, End::Counted { count, .. } if count.is_mixed));
-            facts.extend(self.secrecy("minutes-meeting-secret-votes", &meeting.secrecy, is_mixed));
+            let halves = partner.map(|partner| self.halves_of_meeting(partner, meeting));
+            facts.extend(self.secrecy("minutes-meeting-secret-votes", &meeting.secrecy, halves, is_mixed));
         }
         facts.extend(self.incidents(&meeting.incidents));
         let is_over = meeting.is_cancelled || meeting.closed.is_some();

@@ -5,6 +5,7 @@ mod decision;
 mod figures;
 mod held;
 mod meeting;
+mod partner;
 mod question;
 mod secretary;
 mod votes;
@@ -14,6 +15,7 @@ use voting_wording::Language;
 use crate::document::{Block, Document, Role, Section};
 use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Time, Verification};
 use crate::particulars::Particulars;
+use crate::partner::Partner;
 use crate::proceedings::Entry;
 use crate::units::Units;
 
@@ -29,14 +31,16 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
         majorities_include_absent,
         ref proceedings,
         ref remarks,
+        ref partner,
     } = *particulars;
+    let partner = partner.as_ref();
     let words =
         Words { texts, units, has_weak_threshold, majorities_include_absent, is_on_amendment: false, awaits_casting_vote: false };
     let title = texts.say("minutes-title", &[("title", &minutes.title)]);
     let mut opening = vec![Block::Text(Role::Title, title.clone()), Block::Text(Role::Body, minutes.description.clone())];
     let (body, hashes, chair) = match &minutes.subject {
         Subject::Election(election) => {
-            opening.extend(words.election(election));
+            opening.extend(words.election(election, partner));
             (
                 words.questions(&election.count, &proceedings.entries),
                 words.hashes(&election.count),
@@ -44,7 +48,7 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
             )
         }
         Subject::Meeting(meeting) => {
-            opening.extend(words.meeting(meeting, proceedings));
+            opening.extend(words.meeting(meeting, proceedings, partner));
             (words.body(meeting, proceedings, held), Vec::new(), "minutes-sign-chair")
         }
     };
@@ -61,7 +65,9 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
         // Right under the heading, because it qualifies the instructions.
         closing.insert(1, words.paragraph(Role::Body, caveat));
     }
-    closing.extend(is_single_server.then(|| words.paragraph(Role::Note, "minutes-verify-single-server")));
+    closing.extend(partner.map(|partner| words.partners_page(partner)));
+    let signatures = if partner.is_some() { "minutes-partner-single-server" } else { "minutes-verify-single-server" };
+    closing.extend(is_single_server.then(|| words.paragraph(Role::Note, signatures)));
     closing.extend(words.units_for_auditors());
     closing.push(Block::Signatures(vec![
         texts.text("minutes-sign-place"),
@@ -101,13 +107,14 @@ impl Words {
         self.texts.period(on_the_clock(from), on_the_clock(to))
     }
 
-    fn election(self, election: &Election) -> Section {
+    fn election(self, election: &Election, partner: Option<&Partner>) -> Section {
         let Election { opened, closed, entitled, voted, secrecy, count, .. } = election;
         let period = opened.as_ref().zip(closed.as_ref()).map(|(from, to)| self.period(from, to));
         let mut facts: Vec<_> = period.map(|period| self.fact("minutes-facts-voting", period)).into_iter().collect();
         facts.push(self.fact("minutes-facts-entitled", self.headcount(*entitled)));
         facts.push(self.fact("minutes-facts-voted", self.turnout(*voted, entitled.people)));
-        facts.extend(self.secrecy("minutes-facts-ballot", secrecy, count.is_mixed));
+        let halves = partner.map(|partner| self.halves_of_election(partner));
+        facts.extend(self.secrecy("minutes-facts-ballot", secrecy, halves, count.is_mixed));
         facts.extend(self.incidents(&count.incidents));
         let warning = election.is_unpublished.then(|| self.paragraph(Role::Strong, "minutes-unpublished"));
         warning.into_iter().chain([Block::Facts(facts)]).collect()
@@ -157,11 +164,13 @@ impl Words {
         (!conditions.is_empty()).then(|| self.texts.say(key, &[("conditions", &conditions)]))
     }
 
-    fn secrecy(self, label: &str, secrecy: &Secrecy, is_mixed: bool) -> Vec<Fact> {
-        let (mut level, trustees) = match secrecy {
-            Secrecy::Open => (self.texts.text("minutes-secrecy-open"), None),
-            Secrecy::Server => (self.texts.text("minutes-secrecy-server"), None),
-            Secrecy::Trustees { names, threshold } => {
+    /// `halves` says that a partner held half the key. It stands in for the list of trustees.
+    fn secrecy(self, label: &str, secrecy: &Secrecy, halves: Option<String>, is_mixed: bool) -> Vec<Fact> {
+        let (mut level, trustees) = match (secrecy, halves) {
+            (Secrecy::Open, _) => (self.texts.text("minutes-secrecy-open"), None),
+            (Secrecy::Server, _) => (self.texts.text("minutes-secrecy-server"), None),
+            (Secrecy::Trustees { .. }, Some(halves)) => (halves, None),
+            (Secrecy::Trustees { names, threshold }, None) => {
                 let level = self
                     .texts
                     .say("minutes-secrecy-trustees", &[("threshold", &threshold.to_string()), ("count", &names.len().to_string())]);

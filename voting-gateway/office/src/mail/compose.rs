@@ -143,6 +143,7 @@ async fn with_link(
     if kind == Kind::Result {
         let scale = mail.rolls.units(election).await.scale();
         draft.figures = mail.figures(election.id(), scale, language).to_vec();
+        mail.add_partner(&mut draft, election.id()).await?;
     }
     draft.addressee = addressee(mail, election, voter).await?;
     Ok(draft)

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use voting_api::{AgendaItem, AgendaKind, AmendmentModel, DecisionModel, DecisionOutcome, Scale};
 use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
 use voting_core::state::{ElectionState, LedgerState, Position, Record};
 
 use super::service::Mail;
-use super::template::{Caption, CastingVote, Figures, Language, Results};
+use super::template::{Caption, CastingVote, Draft, Figures, Language, Results};
+use crate::partner_words::PartnerWords;
 use crate::{agenda, decision_words};
 
 /// With more changes than this, an amendment's wording is easier to read than their list.
@@ -28,6 +30,18 @@ impl Mail {
             }
             results.finish()
         })
+    }
+
+    /// Adds what an election's partner has reported so far, and the address of its recount. An organiser's text cannot omit them.
+    pub(super) async fn add_partner(&self, draft: &mut Draft, id: ElectionId) -> Result<(), StoreError> {
+        let state = self.ledgers.chains().of(id).replica.state();
+        let Some(election) = state.election(id) else { return Ok(()) };
+        let partner = self.partners.of_election(election).await;
+        let Some(partner) = partner.map_err(|problem| StoreError::Unavailable(format!("{problem:?}")))? else { return Ok(()) };
+        let words = PartnerWords { state: &state, election, partner: &partner, language: draft.language, zone: self.post().zone() };
+        draft.remarks.extend(words.reservations(self.clock.now()));
+        draft.further_link = Some((words.introduction(), partner.page.clone()));
+        Ok(())
     }
 }
 

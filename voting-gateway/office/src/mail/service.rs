@@ -14,6 +14,7 @@ use super::{Outbox, Post};
 use crate::accounts::People;
 use crate::ledger::Ledgers;
 use crate::organisation::Organisation;
+use crate::partner::Partners;
 use crate::roll::Rolls;
 
 /// Mail to voters and account holders. Everything goes through a queue on the store, which [`run`](super::run) works off.
@@ -30,6 +31,7 @@ pub struct Mail {
     pub(super) ledgers: Arc<Ledgers>,
     pub(super) rolls: Arc<Rolls>,
     pub(super) organisation: Arc<Organisation>,
+    pub(super) partners: Arc<Partners>,
     /// The configured name, which stands in until the organisation has a profile.
     pub(super) office: String,
     /// Worded notices and results. The height of the ledger stands for everything on it.
@@ -49,12 +51,27 @@ impl Mail {
         rolls: Arc<Rolls>,
         organisation: Arc<Organisation>,
         office: String,
+        partners: Arc<Partners>,
     ) -> Self {
         post.measure_closed(false); // until a delivery fails
         let configured = Arc::new(post);
         let loaded = Mutex::new((None, Arc::clone(&configured)));
         let (notice_texts, results) = (Recent::new(), Recent::new());
-        Self { store, clock, secret, configured, loaded, people, ledgers, rolls, organisation, office, notice_texts, results }
+        Self {
+            store,
+            clock,
+            secret,
+            configured,
+            loaded,
+            people,
+            ledgers,
+            rolls,
+            organisation,
+            partners,
+            office,
+            notice_texts,
+            results,
+        }
     }
 
     /// Returns the transport and its settings. An administrator may change them at any time, at any gateway.

@@ -8,14 +8,15 @@ mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
 use chrono_tz::Tz;
-use voting_api::{MinutesText, ReplacedElection, ResultAccount, RollUnits, Scale};
+use voting_api::{ElectionPartner, MinutesText, PASS_FRAGMENT, ReplacedElection, ResultAccount, RollUnits, Scale};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::{ElectionState, QuorumCount};
 use voting_core::time::Timestamp;
 use voting_gateway_mail::template;
 use voting_minutes::{
-    Count, Election, Headcount, Incident, Language, Logo, Minutes, Particulars, Quorum, Secrecy, Subject, Time, Units, Verification,
+    Count, Election, Headcount, Incident, Language, Logo, Minutes, Particulars, Partner, Quorum, Secrecy, Subject, Time, Units,
+    Verification,
 };
 
 use self::course::Course;
@@ -25,6 +26,7 @@ use crate::elections::corrections::corrections;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::counted_voters;
 use crate::organisation::{Colour, Organisation};
+use crate::partner_words::PartnerWords;
 use crate::problem::Problem;
 use crate::remarks;
 
@@ -65,6 +67,9 @@ pub struct Issuer<'a> {
     pub is_single_server: bool,
     /// What the election replaces, as far as every reader may know it.
     pub replaces: Option<ReplacedElection>,
+    /// The partner of the election, or of its meeting.
+    pub partner: Option<ElectionPartner>,
+    pub now: Timestamp,
 }
 
 impl Issuer<'_> {
@@ -103,6 +108,11 @@ impl Issuer<'_> {
         let state = self.ledgers.chains().of(election.id()).replica.state();
         let (corrected, words) = (corrections(&state, election.id()), template::Language::of(reader.language.tag()));
         particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words.unwrap_or_default(), reader.zone);
+        if let Some(partner) = &self.partner {
+            let worded = PartnerWords { state: &state, election, partner, language: words.unwrap_or_default(), zone: reader.zone };
+            particulars.remarks.extend(worded.reservations(self.now));
+            particulars.partner = Some(without_pass(partner));
+        }
         if !election.is_meeting() {
             if let Some(meeting) = election.meeting_id().and_then(|id| state.election(id)) {
                 let course = Course { reader, state: &state, meeting, called: Vec::new(), text: &personal.text };
@@ -215,6 +225,12 @@ impl Reader {
         let at = self.zone.from_utc_datetime(&utc.naive_utc());
         Time { date: (at.year(), at.month(), at.day()), clock: (at.hour(), at.minute()), zone: at.format("%Z").to_string() }
     }
+}
+
+/// Minutes are filed and passed on, so they do not open a members-only page.
+fn without_pass(ElectionPartner { partner, page, .. }: &ElectionPartner) -> Partner {
+    let address = page.split_once(PASS_FRAGMENT).map(|(address, _)| address);
+    Partner::new(partner.name.as_str(), address.unwrap_or(page)).for_members(address.is_some())
 }
 
 /// The minutes apply the roll's units themselves.

@@ -1,0 +1,70 @@
+result-partner-key = Der Wahlserver und sein Partner, { $partner }, hatten je eine Hälfte des Schlüssels. Keiner von beiden konnte allein einen Stimmzettel entschlüsseln.
+result-partner-meeting-key = Für geheime Abstimmungen hatten der Wahlserver und sein Partner, { $partner }, je eine Hälfte des Schlüssels. Keiner von beiden konnte allein einen Stimmzettel entschlüsseln.
+result-partner-by-name = Namentliche Abstimmungen sind nicht geheim.
+result-partner-page = { $partner } wirkt als Partner mit einem eigenen Server mit. Unter dieser Adresse können Sie das Ergebnis mit der dortigen Nachzählung vergleichen:
+result-partner-objections = Mitglieder, die dem widersprechen, was in ihrem Namen festgehalten wurde, laut Meldungen von { $partner } bis { $at }: { $count }.
+result-partner-objections-of-meeting = Diese Zahl gilt für die ganze Versammlung.
+result-partner-objections-stay = Durch einen Widerspruch fällt kein Stimmzettel aus der Zählung.
+
+result-partner-alarm = Der Partner, { $partner }, hat am { $at } Alarm geschlagen.
+result-partner-alarm-in-vote = Dies betrifft nur „{ $title }“.
+result-partner-alarm-losses = Verlorene Stimmzettel: { $ballots }.
+result-partner-alarm-accepted = Die Administration des Partners hat dies am { $at } akzeptiert.
+result-partner-alarm-earlier = Frühere Alarme, die auf der Seite des Partners stehen: { $count }.
+result-partner-cause-restored = Der Wahlserver war aus einer Sicherung wiederhergestellt worden und hatte Einträge verloren, die der Partner schon geprüft hatte.
+result-partner-cause-rolled-back = Der Wahlserver hatte Einträge verloren, die der Partner schon geprüft hatte, und verzeichnete keine Wiederherstellung, die das erklärt hätte.
+result-partner-cause-second-history = Der Wahlserver war auf einen Stand vor einer Auszählung zurückgegangen, die der Partner mit entschlüsselt hatte.
+result-partner-cause-changed-weight = Stimmgewicht oder Gruppen einer Person wichen von dem Wählerverzeichnis ab, das bei Beginn der Abstimmung festgeschrieben wurde.
+result-partner-cause-unknown-voter = Jemand hatte einen Schlüssel oder einen Papierstimmzettel, stand aber bei Beginn der Abstimmung nicht im Wählerverzeichnis und wurde auch nicht öffentlich nachgetragen.
+result-partner-cause-other-terms = Die Abstimmung nannte den Partner und seinen Schlüssel nicht wie vereinbart.
+result-partner-cause-closed-early = Nach der Uhr des Partners wurde die Abstimmung vor Ablauf der Frist beendet.
+result-partner-cause-too-few-voters = Eine Frage hatten weniger als drei verschiedene Personen beantwortet. Ihr Ergebnis hätte gezeigt, wie sie gestimmt haben.
+result-partner-cause-invalid-history = Der Partner konnte nicht bestätigen, was der Wahlserver geschickt hatte.
+result-partner-cause-vanished = Der Wahlserver hatte dem Partner gemeldet, dass er diese Abstimmung nicht mehr kennt.
+result-partner-cause-partner-restored = Der Server des Partners war aus einer Sicherung wiederhergestellt worden und hatte vielleicht vergessen, dass er schon eine Auszählung mit entschlüsselt hatte.
+result-partner-cause-key-missing = Dem Partner fehlte seine Hälfte des Schlüssels.
+result-partner-cause-other = Der Grund steht auf der Seite des Partners.
+
+minutes-partner-secret = Geheime Stimmabgabe.
+minutes-partner-members-only = Diese Seite ist nur für Mitglieder. Sie erreichen sie über den Link beim Ergebnis auf dem Wahlserver.
+minutes-partner-single-server = Alle Instanzen laufen auf einem Server. Hinter ihren Signaturen steht also nur, wer ihn betreibt. Die Seite des Partners ist eine zweite Quelle.
+
+mail-troubles-partners-button = Seite „Partner“ öffnen
+
+mail-troubles-partner-headline = Der Partner Ihres Wahlservers kann nicht mitwirken
+mail-troubles-partner-problem = Der Partner, der die Hälfte des Schlüssels hat, meldet sich nicht, hat keine funktionierende Kopie oder hat Alarm geschlagen.
+mail-troubles-partner-voters = Sie können wie gewohnt abstimmen, aber ihre geheimen Stimmzettel lassen sich ohne den Partner nicht auszählen.
+mail-troubles-partner-action = Rufen Sie die Administration des Partners an. Die Seite „Partner“ zeigt, woran es liegt. Eine wartende Auszählung läuft von selbst weiter, sobald der Partner bereit ist.
+mail-troubles-partner-over = Ihr Wahlserver wartet nicht mehr auf seinen Partner
+mail-troubles-partner-outcome = Der Partner ist wieder bereit, oder keine Wahl braucht ihn mehr.
+
+mail-troubles-guarding-headline = Ihr Wahlserver kann als Partner nicht mitwirken
+mail-troubles-guarding-problem = Er schützt die Wahlen einer anderen Organisation, erreicht aber deren Server nicht, hat keine funktionierende Kopie oder hat Alarm geschlagen.
+mail-troubles-guarding-voters = Die geheimen Stimmzettel der anderen Organisation lassen sich ohne Ihren Server nicht auszählen. Die Stimmabgabe hängt nicht von ihm ab.
+mail-troubles-guarding-action = Sehen Sie auf der Seite „Partner“ nach, woran es liegt, und rufen Sie die Administration der anderen Organisation an. Akzeptieren Sie einen Alarm erst, wenn Sie seine Ursache kennen: Ihre Entscheidung wird veröffentlicht.
+mail-troubles-guarding-over = Ihr Wahlserver meldet als Partner keine Störung mehr
+mail-troubles-guarding-outcome = Er kann wieder mitwirken, oder die betroffene Wahl ist vorbei.
+
+mail-troubles-away-subject = { $organiser } hat den Kontakt zu Ihrem Wahlserver verloren
+mail-troubles-away-heading = Wir haben den Kontakt zu Ihrem Wahlserver verloren
+mail-troubles-away-button = Ihre Seite „Partner“ öffnen
+mail-troubles-away-text =
+    Guten Tag,
+
+    Ihr Wahlserver unter { $partner } schützt die Wahlen von { $organiser }, meldet sich aber nicht mehr bei uns. Unsere Mitglieder können weiter abstimmen, doch ihre geheimen Stimmzettel lassen sich erst auszählen, wenn er wieder da ist.
+
+    Bitte prüfen Sie, ob er läuft und ob er { $server } erreicht. Danach holt er von selbst auf.
+
+    { $link }
+
+    Diese E-Mail kommt von unserem Server, weil Ihrer Sie nicht warnen kann, wenn er ausgefallen ist. Wir schreiben noch einmal, sobald er wieder da ist.
+
+mail-troubles-back-subject = Behoben: Ihr Wahlserver hat wieder Kontakt zu { $organiser }
+mail-troubles-back-heading = Ihr Wahlserver ist wieder da
+mail-troubles-back-button = Ihre Seite „Partner“ öffnen
+mail-troubles-back-text =
+    Guten Tag,
+
+    Ihr Wahlserver unter { $partner } hat wieder Kontakt zu { $organiser }. Vielen Dank.
+
+    { $link }
