@@ -1,4 +1,6 @@
-//! Watches the copy and the disk, and mails the administrators about every [trouble](crate::troubles).
+//! Watches the copy, the disk and the partner, and mails the administrators about every [trouble](crate::troubles).
+
+mod partner;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -10,6 +12,7 @@ use tokio::time::{sleep, timeout};
 use tracing::warn;
 use voting_cluster::shutdown;
 
+use self::partner::PartnerAlarm;
 use crate::mail::{Bulletin, Readers};
 use crate::state::GatewayState;
 use crate::troubles::{Diary, Moment, Space, Timetable, Trouble};
@@ -56,6 +59,7 @@ struct Alarm {
     diary: Diary,
     timetable: Timetable,
     readers: Readers,
+    partner: PartnerAlarm,
     /// This time and the following ones are monotonic.
     readers_due: Duration,
     next_round: BTreeMap<Trouble, Duration>,
@@ -67,7 +71,8 @@ impl Alarm {
         let diary = Diary::new(data.as_deref(), Arc::clone(&state.backend().store));
         let timetable = Timetable::resume(diary.read().await, now);
         let (readers, next_round) = (Readers::default(), BTreeMap::new());
-        Self { state, data, diary, timetable, readers, readers_due: now.monotonic, next_round, lags_since: None }
+        let partner = PartnerAlarm::new(state.clone(), now.monotonic).await;
+        Self { state, data, diary, timetable, readers, partner, readers_due: now.monotonic, next_round, lags_since: None }
     }
 
     async fn look(&mut self, space: Option<Space>, now: Moment) {
@@ -76,6 +81,7 @@ impl Alarm {
         }
         self.check_copy(now);
         self.check_disk(space);
+        self.partner.look(now.monotonic).await;
         let current = self.state.troubles.current();
         for trouble in Trouble::ALL {
             let detail = current.get(&trouble);

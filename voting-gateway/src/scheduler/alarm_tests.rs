@@ -6,6 +6,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use async_trait::async_trait;
 use parking_lot::Mutex;
 use voting_cluster::store::MemoryStore;
+use voting_core::crypto::PublicKey;
+use voting_core::ids::Digest;
 use voting_core::seams::{KeyClass, ManualClock, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
 
@@ -14,7 +16,9 @@ use crate::accounts::Role;
 use crate::assembly::{Server, ServerBuilder};
 use crate::backup::copy::{CopyPlan, RecoveryKey, open_place};
 use crate::mail::{Letter, Post, PostError, Postman};
+use crate::partner::PairingRecord;
 use crate::settings::CopySettings;
+use crate::troubles::News;
 
 const MINUTE: u64 = 60;
 const DAY: u64 = 24 * 60 * MINUTE;
@@ -187,4 +191,53 @@ async fn a_full_disk_neither_prevents_the_mail_nor_repeats_it() {
     store.is_broken.store(false, Ordering::SeqCst);
     let mut restarted = club.alarm(Some(data.path()), MINUTE).await;
     assert!(club.mails(&mut restarted, FULL, &[MINUTE, 10 * MINUTE]).await.is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_partners_administrator_hears_once_that_it_is_away_and_once_that_it_is_back() {
+    let club = Club::start(Server::builder(), "en").await;
+    let (state, taken) = (club.server.gateway(), || std::mem::take(&mut *club.inbox.letters.lock()));
+    let pairing = PairingRecord {
+        id: "1".to_owned(),
+        key: PublicKey([0; 32]),
+        genesis: Digest::ZERO,
+        name: "Riverside".to_owned(),
+        url: "https://vote.riverside.example".to_owned(),
+        contact: Some("rita@riverside.example".to_owned()),
+        words: Vec::new(),
+        created_at: Timestamp::default(),
+        is_confirmed: true,
+        is_confirmed_there: true,
+        is_ending: false,
+        ended_at: None,
+        shares_addresses: false,
+        scrutineer: None,
+        has_copy: true,
+    };
+    state.partners.insert(&pairing).await.unwrap();
+    let (away, nobody) = (BTreeMap::from([(pairing.id.clone(), pairing)]), BTreeMap::new());
+
+    let mut first = PartnerAlarm::new(state.clone(), Duration::ZERO).await;
+    first.tell(&away, at(0).monotonic).await.unwrap();
+    let mut restarted = PartnerAlarm::new(state.clone(), Duration::ZERO).await;
+    restarted.tell(&away, at(DAY).monotonic).await.unwrap();
+    let gone = taken();
+    assert_eq!(names(&gone), ["Riverside"]);
+    assert_eq!(gone[0].address, "rita@riverside.example");
+    assert!(gone[0].text.contains("https://vote.riverside.example/app/admin/partners"), "{}", gone[0].text);
+
+    let _visit = state.partners.visit("1");
+    restarted.tell(&nobody, at(DAY + 1).monotonic).await.unwrap();
+    restarted.tell(&away, at(DAY + 30 * MINUTE).monotonic).await.unwrap();
+    let back = taken();
+    assert_eq!(names(&back), ["Riverside"], "the next absence comes too soon for a mail");
+    assert!(back[0].subject.starts_with("Resolved: "), "{}", back[0].subject);
+
+    let readers = state.mail.readers().await.unwrap();
+    for trouble in [Trouble::Partner, Trouble::Guarding] {
+        let bulletin = Bulletin { trouble, news: News::Begun, detail: "" };
+        assert!(state.mail.send_bulletin(bulletin, &readers.accounts[0], &readers).await);
+        let text = taken().remove(0).text;
+        assert!(text.contains("“Partners”:\nhttps://vote.example.org/app/admin/partners"), "{text}");
+    }
 }

@@ -1,4 +1,4 @@
-//! Mails that tell administrators of the server's own troubles.
+//! Mails that tell administrators of the server's own troubles, and a partner's administrator that their server is away.
 //!
 //! They bypass the queue, and need nothing from the store once their [`Readers`] are known, because its disk may be full.
 
@@ -10,8 +10,11 @@ use super::service::Mail;
 use super::template::{Draft, Values};
 use super::{Letter, PostError, Retry, compose};
 use crate::accounts::{Account, Role, is_placeholder};
+use crate::partner::PairingRecord;
 use crate::secrets::random_bytes;
 use crate::troubles::{News, Trouble};
+
+const PARTNERS_PAGE: &str = "/app/admin/partners";
 
 /// The administrators who have an address, and the organisation that writes to them.
 #[derive(Default)]
@@ -44,10 +47,28 @@ impl Mail {
             return false;
         }
         let letter = self.bulletin_draft(bulletin, account).letter(&readers.organisation, (&account.name, account.mail_address()));
+        self.send_at_once(letter, bulletin.trouble).await
+    }
+
+    /// Tells a partner's administrator that their server is away, or back. Returns `false` if it should be tried again.
+    pub async fn tell_partner(&self, pairing: &PairingRecord, is_back: bool) -> Result<bool, StoreError> {
+        let post = self.current().await?;
+        let Some(address) = pairing.contact.as_deref().filter(|_| post.can_send()) else { return Ok(false) };
+        let values = Values::from([
+            ("partner", pairing.url.clone()),
+            ("server", compose::page(self, "")),
+            ("link", format!("{}{PARTNERS_PAGE}", pairing.url)),
+        ]);
+        let draft = Draft::new(if is_back { "mail-troubles-back" } else { "mail-troubles-away" }, post.language(), values);
+        let letter = compose::signed(self, draft, (&pairing.name, address)).await?;
+        Ok(self.send_at_once(letter, Trouble::Partner).await)
+    }
+
+    async fn send_at_once(&self, letter: Letter, trouble: Trouble) -> bool {
         let id = format!("h.{}", HEXLOWER.encode(&random_bytes::<12>().unwrap_or_default()));
         let Err(error) = self.hand_over_despite_store(&Letter { id, ..letter }).await.map_err(PostError::from) else { return true };
         let status = super::cause::codes_in(&error.to_string());
-        tracing::warn!(trouble = ?bulletin.trouble, status, "an administrator could not be mailed");
+        tracing::warn!(?trouble, status, "an administrator could not be mailed");
         Retry::of(&error) == Retry::Never
     }
 
@@ -59,6 +80,8 @@ impl Mail {
             Trouble::Clock => "mail-troubles-clock",
             Trouble::Certificate => "mail-troubles-certificate",
             Trouble::Webhook => "mail-troubles-webhook",
+            Trouble::Partner => "mail-troubles-partner",
+            Trouble::Guarding => "mail-troubles-guarding",
         };
         let text = |key: &str| language.text(&format!("{section}-{key}"));
         let ballots_wait = trouble == Trouble::Copy && self.ledgers.copy_report().is_some_and(|copy| copy.waits);
@@ -67,6 +90,7 @@ impl Mail {
             News::Lasts => ("mail-troubles-begun", language.say("mail-troubles-reminder", &[("headline", &text("headline"))])),
             News::Over => ("mail-troubles-over", text("over")),
         };
+        let is_pairing = matches!(trouble, Trouble::Partner | Trouble::Guarding);
         let values = Values::from([
             ("name", account.name.clone()),
             ("organiser", self.office.clone()),
@@ -77,8 +101,9 @@ impl Mail {
             ("action", text("action")),
             ("outcome", text("outcome")),
             ("detail", detail.to_owned()),
-            ("link", compose::page(self, "/app/admin")),
+            ("link", compose::page(self, if is_pairing { PARTNERS_PAGE } else { "/app/admin" })),
         ]);
-        Draft { takes_replies: false, ..Draft::new(frame, language, values) }
+        let draft = Draft { takes_replies: false, ..Draft::new(frame, language, values) };
+        if is_pairing { Draft { button: language.text("mail-troubles-partners-button"), ..draft } } else { draft }
     }
 }

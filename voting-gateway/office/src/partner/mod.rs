@@ -6,9 +6,11 @@ mod contact;
 mod records;
 mod service;
 mod storage;
+mod trouble;
 
 pub use contact::Visit;
 pub use records::{Guarding, PairingRecord};
 pub use service::Partners;
 pub(crate) use service::{away, refusal};
 pub use storage::{INVITATION_PATH, TAG, is_record};
+pub use trouble::{PartnerTrouble, Patience, Reliance};

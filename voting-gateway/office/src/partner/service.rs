@@ -31,7 +31,7 @@ pub struct Partners {
     storage: Storage,
     /// Passes are derived from it.
     secret: [u8; 32],
-    ledgers: Arc<Ledgers>,
+    pub(super) ledgers: Arc<Ledgers>,
     contacts: Arc<Contacts>,
 }
 
