@@ -39,7 +39,7 @@ pub struct TodayItem {
     /// Omitted if no time is set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
-    /// For `server-trouble`: `copy`, `disk`, `clock` or `certificate`.
+    /// For `server-trouble`: its kind, such as `copy`, `disk` or `partner`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
 }
@@ -60,6 +60,8 @@ impl TodayItem {
 pub enum TodayKind {
     /// The server has a trouble. Only administrators get this.
     ServerTrouble,
+    /// The partner has raised an alarm, and will not help to count.
+    PartnerStopped,
     /// A meeting is in session.
     MeetingInSession,
     /// Somebody else has asked to add voters.
@@ -74,6 +76,8 @@ pub enum TodayKind {
     CountPaper,
     /// Voting has closed, and the count waits for an organiser.
     CountVotes,
+    /// Voting has closed, and the count waits for the partner. It goes on by itself once that has done its part.
+    PartnerAwaited,
     /// A result is not published automatically, because it would reveal individual votes.
     HeldResult,
     /// The result is certified, and waits for an organiser.
