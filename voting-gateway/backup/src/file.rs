@@ -151,6 +151,7 @@ impl Totals {
                 | RecordKind::MinutesText
                 | RecordKind::Nominations
                 | RecordKind::Organisation
+                | RecordKind::Partner
                 | RecordKind::Letters(_)
                 | RecordKind::Retention
                 | RecordKind::RollChange

@@ -11,7 +11,7 @@ use crate::members::storage as members;
 use crate::minutes_text::storage as minutes_text;
 use crate::nominations::storage as nominations;
 use crate::store::BUCKETS;
-use crate::{accounts, keyring, roll, teams, webhooks};
+use crate::{accounts, guard, keyring, partner, roll, teams, webhooks};
 
 /// The kinds of record in a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,6 +48,8 @@ pub(crate) enum RecordKind {
     Mail,
     /// The endpoint of a webhook, or one of its deliveries.
     Webhook,
+    /// A pairing in either direction, or what belongs to an election that one guards.
+    Partner,
 }
 
 /// Classifies a key. Returns `None` if it does not belong in a backup.
@@ -84,6 +86,12 @@ pub(crate) fn classify(tag: &str, path: &str) -> Option<RecordKind> {
     }
     if tag == webhooks::TAG {
         return webhooks::is_record(path).then_some(RecordKind::Webhook);
+    }
+    if tag == partner::TAG {
+        return partner::is_record(path).then_some(RecordKind::Partner);
+    }
+    if tag == guard::TAG {
+        return guard::is_record(path).then_some(RecordKind::Partner);
     }
     if files::is_key(tag, path) {
         return Some(RecordKind::File);

@@ -46,6 +46,8 @@ impl<'a> Records<'a> {
         for bucket in BUCKETS.chars() {
             sections.extend([files::RECORD_PREFIX, files::PART_PREFIX].map(|prefix| (files::tag(bucket), prefix)));
         }
+        // Only a restore of the ledger tells a partner that it may have forgotten a decryption.
+        sections.extend((scope == Scope::Server).then(|| (crate::guard::TAG.to_owned(), "")));
         sections.extend(mail::GLOBAL_RECORDS.map(|(tag, prefix)| (tag.to_owned(), prefix)));
         for election in elections {
             sections.extend(mail::ELECTION_PREFIXES.map(|prefix| (mail::tag_of(*election), prefix)));
@@ -54,6 +56,7 @@ impl<'a> Records<'a> {
         sections.push((minutes_text::TAG.to_owned(), minutes_text::PATH_PREFIX));
         sections.extend(nominations::PREFIXES.map(|prefix| (nominations::TAG.to_owned(), prefix)));
         sections.push((crate::organisation::TAG.to_owned(), ""));
+        sections.push((crate::partner::TAG.to_owned(), ""));
         sections.extend(elections.iter().map(|election| (roll::holders::tag(*election), "")));
         let retained = [retention::COPIES_PATH, retention::ELECTION_PREFIX, retention::PERIOD_PATH];
         sections.extend(retained.map(|prefix| (retention::TAG.to_owned(), prefix)));
@@ -68,16 +71,17 @@ impl<'a> Records<'a> {
         sections.push((custody::TAG.to_owned(), ""));
         sections.push((mail::TRUSTEE_RECORDS.0.to_owned(), mail::TRUSTEE_RECORDS.1));
         sections.push((webhooks::TAG.to_owned(), ""));
-        let page_len = |prefix: &str| {
+        let page_len = |tag: &str, prefix: &str| {
             if [members::PART_PREFIX, files::PART_PREFIX, minutes_text::PATH_PREFIX].contains(&prefix)
                 || nominations::PREFIXES.contains(&prefix)
+                || tag == crate::guard::TAG
             {
                 LARGE_PAGE_LEN
             } else {
                 PAGE_LEN
             }
         };
-        let pager = |(tag, prefix): (String, &str)| Pager::new(store, &tag, prefix).with_page_len(page_len(prefix));
+        let pager = |(tag, prefix): (String, &str)| Pager::new(store, &tag, prefix).with_page_len(page_len(&tag, prefix));
         Self { sections: sections.into_iter().rev().map(pager).collect() }
     }
 

@@ -159,7 +159,7 @@ impl Restorer<'_> {
         let kind = classify(key.tag(), key.path());
         let roll = match kind {
             Some(RecordKind::Voter(election) | RecordKind::Letters(election)) => Some(election),
-            Some(RecordKind::CopySetup | RecordKind::Webhook) => None,
+            Some(RecordKind::CopySetup | RecordKind::Partner | RecordKind::Webhook) => None,
             Some(RecordKind::Mailing) => {
                 value.value = mail::mailing(&value.value, self.made)?;
                 None
