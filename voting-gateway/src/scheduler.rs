@@ -26,6 +26,7 @@ use voting_core::time::Timestamp;
 use voting_gateway_office::panics::{caught, keep_running};
 
 use crate::elections::disclosure::Disclosure;
+use crate::elections::partnered::is_decrypted_by_servers;
 use crate::elections::preconditions;
 use crate::mail;
 use crate::problem::Problem;
@@ -148,7 +149,7 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
     // The request to close cannot count such an election itself, and leaves an order instead.
     let is_counted_later = match definition.secrecy.level() {
         SecrecyLevel::Open => election.paper().is_some(),
-        level => level == SecrecyLevel::Secret,
+        _ => is_decrypted_by_servers(definition),
     };
     let is_vote = election.meeting_id().is_some();
     match election.phase() {

@@ -74,7 +74,7 @@ pub use letters::{LETTERS_PATH, Reach};
 pub use lineage::Lineage;
 pub use links::{AccessCode, CodeOwner};
 pub use list::{check_name, check_rows, parse};
-pub(crate) use max_weight::{check_mixable, check_weight};
+pub(crate) use max_weight::{check_guardable, check_mixable, check_weight};
 pub(crate) use nominee::NomineePass;
 pub use participant::Participant;
 pub use plan::Unlisted;

@@ -9,8 +9,8 @@ use poem::http::HeaderMap;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
-use voting_api::VotingStatus;
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, NewContest, NewElection};
+use voting_api::{ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
 use voting_core::count::{QuorumOf, Settings, Ties};
 use voting_core::crypto::PublicKey;
@@ -28,7 +28,7 @@ use super::models::{
 };
 use super::paging::{Paging, chronological};
 use super::questions::requested_question;
-use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
+use super::sealing::{Keys, default_secrecy, name_partner, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
@@ -132,7 +132,8 @@ impl ElectionsApi {
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
     async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
-        let (new, chain) = (body.0, self.0.monitor.least_busy_chain());
+        let (mut new, chain) = (body.0, self.0.monitor.least_busy_chain());
+        name_partner(&self.0, new.partner, &mut new.secrecy, &mut new.sealing).await?;
         let id = match Key::of(headers)? {
             Some(key) => {
                 let check = |id| self.charter(id, new.clone(), None, &[]).map(drop);
@@ -195,6 +196,7 @@ impl ElectionsApi {
         let expected = expected_context(if_match.0.as_deref())?;
         let earlier = self.0.rolls.drafted_audiences(&election).await?;
         let mut new = body.0;
+        name_partner(&self.0, new.partner, &mut new.secrecy, &mut new.sealing).await?;
         let members_only = new.members_only;
         self.0.nominations.keep_open(&election, new.contests.as_deref_mut().unwrap_or_default()).await?;
         let (charter, audiences) = self.charter(id, new, Some(&election), &earlier)?;
@@ -229,11 +231,14 @@ impl ElectionsApi {
 
     /// Publish an election
     ///
-    /// For those who run the election. Fixes the definition and the roll. If it has other trustees than the server, the first call starts the key
+    /// For those who run the election. Fixes the definition and the roll. If people are among its trustees, the first call starts the key
     /// ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
     /// publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
     /// `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll`,
     /// `nominations_open`, `too_few_candidates` or `invalid_definition`. Publishing a replacement cancels the election that it replaces.
+    ///
+    /// With a partner, one call does everything, and changes the `context` by adding the partner's key. It may fail with
+    /// `no_partner`, `partner_away` or `partner_refuses`, and can always be repeated, also with the same `If-Match`.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -302,7 +307,8 @@ impl ElectionsApi {
     /// For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
     /// to resume after an interruption. An election with trustees is counted later, once they have decrypted the tally. If the
     /// server holds the key, it decrypts at once, and cancels an election in which nobody voted. If a mix takes long, or no
-    /// quorum is available to certify the count, the gateway finishes later by itself.
+    /// quorum is available to certify the count, the gateway finishes later by itself. The same goes for an election with a
+    /// partner, also if that is away. It is cancelled if it has fewer ballots than its minimum.
     ///
     /// A result that reveals how people voted is held until `POST /elections/{id}/publish-result`. Deprecated: a second `close`
     /// publishes it too, unless it has `hold_revealing=true` or the first one's `Idempotency-Key`. Never retry without one of them.
@@ -431,8 +437,11 @@ impl ElectionsApi {
         outcome: Result<(), Problem>,
     ) -> Result<(), Problem> {
         let has_reached = |now: Arc<ElectionState>| match now.phase() {
-            // Closing cancels a secret election in which nobody voted.
-            Phase::Cancelled if goal == Phase::Closed => now.closed_height().is_some() && now.voted() == 0,
+            // Closing cancels a secret election in which nobody voted, and one with a partner in which too few did.
+            Phase::Cancelled if goal == Phase::Closed => {
+                let has_too_few = now.voted() == 0 || now.cancel_reason() == Some(ServerReason::TooFewBallots.as_str());
+                now.closed_height().is_some() && has_too_few
+            }
             Phase::Cancelled => goal == Phase::Cancelled,
             phase => phase >= goal,
         };
@@ -725,7 +734,7 @@ fn list_item(election: &ElectionState, status: VoterStatus) -> ElectionListItem 
 }
 
 /// Describes what an election's state says, the same for every caller.
-fn public_model(election: &ElectionState) -> Election {
+pub(super) fn public_model(election: &ElectionState) -> Election {
     let (id, definition, terms, turnout) = (election.id(), election.definition(), election.terms(), Turnout::of(election));
     let mut shown = Election::default();
     shown.id = id.to_string();

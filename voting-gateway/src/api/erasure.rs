@@ -50,6 +50,7 @@ impl ErasureApi {
         let report = self.0.erasures.erase(&election).await?;
         let mut status = self.0.erasures.public_status(election.id());
         status.report = Some(report);
+        status.awaited_partner = self.0.erasures.awaited_partner(&election).await?;
         (status.former_copies, status.buckets) = self.0.erasures.places(Some(&election)).await?;
         Ok(Json(status))
     }

@@ -20,6 +20,7 @@ use voting_core::time::Timestamp;
 use super::elections::ElectionsApi;
 use super::models::{SecrecyRule, TimingRule};
 use super::paging::{Paging, chronological};
+use super::sealing::name_partner;
 use crate::accounts::Role;
 use crate::codes::Code;
 use crate::idempotency::Key;
@@ -93,7 +94,8 @@ impl MeetingsApi {
     #[oai(path = "/meetings", method = "post", operation_id = "createMeeting")]
     async fn create(&self, headers: &HeaderMap, body: Json<NewMeeting>) -> Result<CreateResponse, Problem> {
         let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
-        let (new, chain) = (body.0, self.0.monitor.least_busy_chain());
+        let (mut new, chain) = (body.0, self.0.monitor.least_busy_chain());
+        name_partner(&self.0, new.partner, &mut new.secrecy, &mut new.trustees).await?;
         let audiences = declared_beside(Vec::new(), new.audiences.as_deref().unwrap_or_default())?;
         let (place, rules) = (new.place.as_deref(), new.rules);
         let check = |id| self.charter(id, &new, None).and_then(|_| needs_proceedings(place, rules)).map(drop);
@@ -160,6 +162,8 @@ impl MeetingsApi {
     #[oai(path = "/meetings/:id", method = "put", operation_id = "replaceMeeting")]
     async fn replace(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMeeting>) -> Result<MeetingResponse, Problem> {
         let meeting = as_meeting(self.0.access.require_manager(headers, &id).await?.1)?;
+        let mut body = body.0;
+        name_partner(&self.0, body.partner, &mut body.secrecy, &mut body.trustees).await?;
         let charter = self.charter(meeting.id(), &body, Some(&meeting))?;
         let audiences = match &body.audiences {
             Some(declared) => self.0.meetings.declaring(&meeting, declared).await?,
@@ -179,6 +183,7 @@ impl MeetingsApi {
     ///
     /// For those who run the meeting. Fixes its rules and its roll. Links then work, proxies can be granted, and votes can be opened
     /// ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
+    /// With a partner, one call does both, as when publishing an election.
     #[oai(path = "/meetings/:id/announce", method = "post", operation_id = "announceMeeting")]
     async fn announce(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
         let id = self.confirmed(headers, &id).await?;

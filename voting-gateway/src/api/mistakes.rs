@@ -46,6 +46,8 @@ impl MistakesApi {
         let (id, order) = self.0.elections.choose_replacement(&earlier, &body.0)?;
         note_about(&format!("election {id}"));
         if self.0.ledgers.chains().election(id).is_none() {
+            // An election must not be stopped for a replacement that cannot be set up.
+            self.0.elections.next_partner(earlier.definition()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         } else {
             // The draft's team may have changed since an earlier attempt.

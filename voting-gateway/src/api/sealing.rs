@@ -1,31 +1,75 @@
 //! Converts an election's secrecy and trustees from and to API models.
 
+use voting_api::PartnerName;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Trustee, Trustees};
 use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{NewSealing, NewTrustee, SealingModel, SecrecyRule, TrusteeModel};
 use crate::codes::Code;
-use crate::elections::trustees::{Invitations, SERVER_MIN_BALLOTS};
+use crate::elections::trustees::{Invitations, SERVER_MIN_BALLOTS, is_partner, is_person};
 use crate::problem::Problem;
+use crate::state::GatewayState;
 
 /// Chooses each trustee's key: the given one, or a placeholder.
 pub(super) struct Keys<'a> {
     invitations: Invitations<'a>,
-    /// The placeholders in the previous draft. A client may send one back, possibly under another name.
+    /// The placeholders in the previous draft, and its partner's key. A client may send one back, possibly under another name.
     placeholders: Vec<PublicKey>,
 }
 
 impl<'a> Keys<'a> {
     pub(super) fn new(invitations: Invitations<'a>, before: Option<&ElectionState>) -> Self {
         let trustees = before.and_then(|election| election.definition().secrecy.trustees());
-        let awaited = trustees.iter().flat_map(|trustees| &trustees.trustees).filter(|trustee| invitations.is_awaited(trustee));
+        let awaited = trustees
+            .iter()
+            .flat_map(|trustees| &trustees.trustees)
+            .filter(|trustee| invitations.is_awaited(trustee) || is_partner(trustee));
         Self { invitations, placeholders: awaited.map(|trustee| trustee.key).collect() }
     }
 
     fn of(&self, name: &str, key: Option<PublicKey>) -> PublicKey {
         key.filter(|key| !self.placeholders.contains(key)).unwrap_or_else(|| self.invitations.placeholder(name))
     }
+}
+
+/// Turns a request's `partner` into the trustees that it stands for. A client that does not know the field sends those itself.
+pub(super) async fn name_partner(
+    state: &GatewayState,
+    partner: Option<bool>,
+    rule: &mut Option<SecrecyRule>,
+    sealing: &mut Option<NewSealing>,
+) -> Result<(), Problem> {
+    check_partner_fits(partner, *rule, sealing.as_ref())?;
+    if partner != Some(true) {
+        return Ok(());
+    }
+    if state.practice.is_some() {
+        return Err(Problem::new(Code::NoPartner, "a practice has no partner: let this server hold the key"));
+    }
+    let names = [SERVER_TRUSTEE.to_owned(), state.elections.active_partner().await?.to_string()];
+    let trustees = names.into_iter().map(|name| NewTrustee { name, key: None }).collect();
+    let min_ballots = sealing.as_ref().and_then(|given| given.min_ballots);
+    *sealing = Some(NewSealing { threshold: Some(2), min_ballots, trustees });
+    *rule = Some(SecrecyRule::Sealed);
+    Ok(())
+}
+
+fn check_partner_fits(partner: Option<bool>, rule: Option<SecrecyRule>, sealing: Option<&NewSealing>) -> Result<(), Problem> {
+    let names = || sealing.into_iter().flat_map(|given| &given.trustees).map(|trustee| trustee.name.as_str());
+    let names_partner = |name: &str| PartnerName::parse(name).is_some();
+    let reason = match partner {
+        Some(false) if names().any(names_partner) => "it is false, but the partner is among the trustees",
+        Some(true) if rule == Some(SecrecyRule::Open) => "open ballots have no key that a partner could share",
+        Some(true) if names().any(|name| !names_server(name) && !names_partner(name)) => {
+            "the key is shared either with the partner or among trustees: choose one of the two"
+        }
+        Some(true) if sealing.and_then(|given| given.threshold).is_some_and(|threshold| threshold != 2) => {
+            "this server and its partner are both needed to decrypt: omit the threshold"
+        }
+        _ => return Ok(()),
+    };
+    Err(Problem::invalid_field("partner", reason))
 }
 
 /// Returns the secrecy that a request specifies, or `None` if it leaves it to the default.
@@ -110,7 +154,7 @@ pub(super) fn sealing_model(
         active: ceremony.is_none_or(|ceremony| ceremony.active().contains(&number)),
         decrypted: has_decrypted(number),
         awaited: (is_draft && invitations.is_awaited(trustee)).then_some(true),
-        link: (trustee.name != SERVER_TRUSTEE).then(|| link(&trustee.name)).flatten(),
+        link: is_person(trustee).then(|| link(&trustee.name)).flatten(),
     };
     SealingModel {
         threshold: trustees.threshold,
@@ -125,5 +169,24 @@ pub(super) fn sealing_model(
         authorities: fixed.map(|seal| seal.authorities.to_string()),
         challenged: sealed.map_or(0, SealedState::challenged),
         decrypted: election.tally().is_some(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_partner_goes_with_the_server_and_nobody_else() {
+        let fits = |partner, rule, threshold, names: &[&str]| {
+            let trustees = names.iter().map(|name| NewTrustee { name: (*name).to_owned(), key: None }).collect();
+            check_partner_fits(partner, rule, Some(&NewSealing { threshold, min_ballots: None, trustees })).is_ok()
+        };
+        let both = [SERVER_TRUSTEE, "Partner: Club (https://club.example)"];
+        assert!(fits(None, None, Some(2), &both) && fits(Some(true), Some(SecrecyRule::Sealed), Some(2), &both));
+        assert!(!fits(Some(false), None, None, &both));
+        assert!(!fits(Some(true), None, Some(1), &both));
+        assert!(!fits(Some(true), None, None, &[SERVER_TRUSTEE, "Ada"]));
+        assert!(!fits(Some(true), Some(SecrecyRule::Open), None, &[]));
     }
 }

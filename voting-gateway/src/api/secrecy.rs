@@ -5,12 +5,14 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::payload::Json;
 use voting_api::full::SecrecyModel;
-use voting_core::election::{Phase, SERVER_TRUSTEE, SecrecyLevel};
+use voting_core::election::Phase;
 use voting_core::state::{ElectionState, SealedState};
 
 use super::elections::expected_context;
 use super::models::{DueModel, MixModel, NewTerms, TrusteeDuty};
 use crate::elections::KeySource;
+use crate::elections::partnered::is_guarded_by_people;
+use crate::elections::trustees::is_person;
 use crate::ledger::visibility::unknown_election;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -30,7 +32,7 @@ impl SecrecyApi {
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SecrecyModel>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.ledgers.election(&id, true)?;
-        if election.sealed().is_none() && election.definition().secrecy.level() != SecrecyLevel::Guarded {
+        if election.sealed().is_none() && !is_guarded_by_people(election.definition()) {
             self.0.access.election_for(caller.as_ref(), &id).await?;
         }
         Ok(Json(secrecy_model(&election)))
@@ -39,7 +41,8 @@ impl SecrecyApi {
     /// Choose how a draft's trustees get their key
     ///
     /// For those who run the election. Both choices need format version 2, which older clients cannot read. Replacing the draft
-    /// keeps the choice while it fits. `If-Match` works as when replacing a draft.
+    /// keeps the choice while it fits. `If-Match` works as when replacing a draft. An election with a partner always has the short
+    /// ceremony, and shares no key.
     #[oai(path = "/elections/:id/secrecy", method = "put", operation_id = "setSecrecy")]
     async fn set(
         &self,
@@ -102,7 +105,7 @@ fn secrecy_model(election: &ElectionState) -> SecrecyModel {
 /// Returns the visits of a trustee who is always the first to come: one for their key, and one for each step.
 fn visits(election: &ElectionState) -> u8 {
     let trustees = election.definition().secrecy.trustees().into_iter().flat_map(|all| &all.trustees);
-    match trustees.filter(|trustee| trustee.name != SERVER_TRUSTEE).count() {
+    match trustees.filter(|trustee| is_person(trustee)).count() {
         _ if election.terms().key_record().is_some() => 0,
         0 => 0,
         // There is nobody to wait for, so one visit covers the whole ceremony.

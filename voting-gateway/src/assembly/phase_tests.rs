@@ -1,11 +1,16 @@
 //! Requests that race for an election's phases, on a real server.
 
+use voting_api::ServerReason;
 use voting_client::{Choice, Draft, Question};
-use voting_core::election::Phase;
+use voting_core::crypto::SigningKey;
+use voting_core::election::{Phase, Secrecy, Trustee, Trustees};
+use voting_core::ids::{Digest, ElectionId};
 
 use super::Server;
 use crate::codes::Code;
 use crate::elections::phases::Publish;
+use crate::partner::PairingRecord;
+use crate::state::GatewayState;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_request_that_is_overtaken_after_it_has_read_the_election_still_succeeds() {
@@ -36,4 +41,77 @@ async fn a_request_that_is_overtaken_after_it_has_read_the_election_still_succee
     }
     assert_eq!(now().phase(), Phase::Published);
     server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_announcement_with_a_partner_can_be_repeated_and_two_ballots_are_not_counted() {
+    let server = Server::builder().start().await.unwrap();
+    let draft = Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob"]));
+    let election = server.office().create(draft).await.unwrap();
+    let (state, key) = (server.gateway(), SigningKey::from_seed([1; 32]));
+    let (elections, now) = (&state.elections, || state.ledgers.chains().election(election.id()).unwrap());
+    let pairing = active_pairing(state, &key);
+    let mut charter = now().charter();
+    let mut both = charter.definition.secrecy.trustees().unwrap().trustees.clone();
+    both.push(Trustee { name: pairing.trustee().to_string(), key: key.public() });
+    charter.definition.secrecy = Secrecy::Sealed(Trustees::of(both, None, None));
+    assert!(elections.replace_draft(&now(), charter.clone(), &[], None).await.unwrap_err().is(Code::NoPartner));
+    state.partners.insert(&pairing).await.unwrap();
+    elections.replace_draft(&now(), charter, &[], None).await.unwrap();
+    assert!(elections.publish(&now(), None).await.unwrap_err().is(Code::EmptyRoll), "the partner is not asked for that");
+    election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+
+    let (seen, _visit) = (now(), state.partners.visit(&pairing.id));
+    let publish = || elections.publish(&seen, Some(seen.context()));
+    tokio::select! {
+        outcome = futures_util::future::try_join(publish(), publish()) => assert!(outcome.is_ok(), "{outcome:?}"),
+        () = hold_ceremony_as_partner(state, &pairing.id, election.id(), key) => panic!("the ledger has stopped"),
+    }
+    assert_eq!(now().phase(), Phase::Scheduled);
+    assert_ne!(now().context(), seen.context(), "the key came from the partner, not with the draft");
+    elections.publish(&now(), Some(seen.context())).await.unwrap();
+    assert!(elections.publish(&now(), Some(Digest::ZERO)).await.unwrap_err().is(Code::ChangedMeanwhile));
+
+    elections.open(&now()).await.unwrap();
+    for link in election.invitations().await.unwrap().iter().take(2) {
+        server.voter(link).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
+    }
+    elections.close(&now(), Publish::OnceWarned).await.unwrap();
+    assert_eq!(now().cancel_reason(), Some(ServerReason::TooFewBallots.as_str()));
+    server.shutdown().await.unwrap();
+}
+
+fn active_pairing(state: &GatewayState, key: &SigningKey) -> PairingRecord {
+    PairingRecord {
+        id: "riverside".to_owned(),
+        key: key.public(),
+        genesis: Digest::ZERO,
+        name: "Riverside Club".to_owned(),
+        url: "https://riverside.example".to_owned(),
+        contact: None,
+        words: Vec::new(),
+        created_at: state.clock.now(),
+        is_confirmed: true,
+        is_confirmed_there: true,
+        is_ending: false,
+        ended_at: None,
+        shares_addresses: false,
+        scrutineer: None,
+        has_copy: true,
+    }
+}
+
+async fn hold_ceremony_as_partner(state: &GatewayState, pairing: &str, id: ElectionId, key: SigningKey) {
+    let (mut changes, mut heights) = (state.partners.changes(), state.ledgers.chains().of(id).replica.heights());
+    loop {
+        state.partners.deliver_key(pairing, id, Ok(key.public()));
+        state.elections.act_as_trustee(state.ledgers.chains().election(id).unwrap(), key.clone()).await.unwrap();
+        let news = tokio::select! {
+            news = changes.changed() => news,
+            news = heights.changed() => news,
+        };
+        if news.is_err() {
+            return;
+        }
+    }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use voting_core::entry::{Act, VerifiedEntry};
 use voting_core::state::{ElectionState, Position, SealedState};
 
+use super::partnered::has_partner;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -19,6 +20,10 @@ impl Elections {
 
     /// Stops waiting for the trustees who have not taken part in the ceremony's current phase.
     pub async fn end_ceremony_phase(&self, election: &ElectionState) -> Result<(), Problem> {
+        if has_partner(election.definition()) {
+            let detail = "the key cannot be made without the partner: announce the election again when its server is back";
+            return Err(Problem::new(Code::WrongPhase, detail));
+        }
         // End only the phase that the caller saw. The next one may wait for other trustees.
         let seen = sealed(election)?.ceremony_phase();
         let is_there = |now: Option<&ElectionState>| match now.and_then(ElectionState::sealed).map(SealedState::ceremony_phase) {

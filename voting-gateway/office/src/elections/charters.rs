@@ -14,6 +14,7 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
 use super::custody::{is_server_alone, server_in};
+use super::partnered::{has_partner, is_guarded_by_people};
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::ActCheck;
@@ -47,8 +48,8 @@ impl Elections {
         self.define_new(self.with_ceremony(charter, is_short, None).await?).await
     }
 
-    /// Like [`Self::create`], for a charter with the trustees of an earlier election. If they guarded it, they use its key again.
-    /// Otherwise the server makes a new one, as it does for every election.
+    /// Like [`Self::create`], for a charter with the trustees of an earlier election. If people guarded it, they use its key again.
+    /// Otherwise the server and its partner make a new one, as they do for every election.
     pub(super) async fn create_like(
         &self,
         mut charter: Charter,
@@ -56,8 +57,9 @@ impl Elections {
         earlier: &ElectionState,
     ) -> Result<(), Problem> {
         let id = charter.definition.id;
+        self.inherit_partner(&mut charter.definition).await?;
         self.rolls.draft_audiences(id, audiences, None).await?;
-        if earlier.definition().secrecy.level() == SecrecyLevel::Guarded {
+        if is_guarded_by_people(earlier.definition()) {
             return self.define_new(self.with_kept_key_of(charter, earlier)?).await;
         }
         if let Secrecy::Sealed(trustees) = &mut charter.definition.secrecy {
@@ -147,12 +149,13 @@ impl Elections {
         is_short: bool,
         before: Option<&ElectionState>,
     ) -> Result<Charter, Problem> {
+        self.assign_partner(&mut definition, before).await?;
         self.assign_server_key(&mut definition, before).await?;
         let is_short = match definition.secrecy {
             Secrecy::Open => false,
             // Nobody sees this ceremony, so it is no reason for a newer format.
             Secrecy::Sealed(_) if is_server_alone(&definition) => definition.is_mixed() || terms.quorum().is_some(),
-            Secrecy::Sealed(_) => is_short,
+            Secrecy::Sealed(_) => is_short || has_partner(&definition),
         };
         let key_terms = if is_short { Terms::short_ceremony() } else { Terms::default() };
         Ok(Charter { definition, terms: terms.with_key_terms_of(&key_terms) })
@@ -222,6 +225,8 @@ fn with_key_of(Charter { definition, terms }: Charter, earlier: &ElectionState) 
     let secrecy = earlier.definition().secrecy.clone();
     match earlier.sealed().map(|sealed| sealed.ceremony()).filter(|ceremony| ceremony.outcome().is_some()) {
         _ if earlier.id() == definition.id => refused("is this very election"),
+        _ if has_partner(earlier.definition()) => refused("has a partner, which makes a new key for every election"),
+        _ if has_partner(&definition) => refused("cannot lend its key to a draft that has a partner: choose trustees first"),
         _ if secrecy.level() != SecrecyLevel::Guarded => refused("is not guarded by trustees, so it has no key to share"),
         // Its key may have been the reason.
         _ if earlier.phase() == Phase::Cancelled => refused("was cancelled"),

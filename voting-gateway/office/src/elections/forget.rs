@@ -1,12 +1,13 @@
 //! Destroys the secrets of an election that is erased, and says which ones the server cannot destroy.
 
 use voting_core::crypto::PublicKey;
-use voting_core::election::{Phase, SERVER_TRUSTEE};
+use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState};
 
 use super::custody::server_in;
 use super::service::Elections;
+use super::trustees::is_person;
 use crate::codes::Code;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::members::roll_id;
@@ -49,11 +50,11 @@ impl Elections {
             Some((_, key)) if shared_keys(&self.ledgers.chains().snapshot(), &election).contains(&key) => ServerKey::Shared,
             Some((_, key)) => self.custody.destroy_key(&key).await.map(|()| ServerKey::Destroyed)?,
         };
-        let names = election.definition().secrecy.trustees().into_iter().flat_map(|all| &all.trustees).map(|it| it.name.clone());
+        let trustees = election.definition().secrecy.trustees().into_iter().flat_map(|all| &all.trustees);
         Ok(Forgotten {
             pseudonyms: keyring.is_own(id),
             server_key,
-            trustees: names.filter(|name| name != SERVER_TRUSTEE).collect(),
+            trustees: trustees.filter(|trustee| is_person(trustee)).map(|trustee| trustee.name.clone()).collect(),
         })
     }
 }

@@ -9,6 +9,8 @@ pub mod custody;
 pub mod disclosure;
 pub mod forget;
 mod opened;
+pub mod partnered;
+mod partnered_publication;
 pub mod phases;
 pub mod preconditions;
 mod proceedings;

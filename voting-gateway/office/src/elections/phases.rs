@@ -4,8 +4,9 @@
 //!  create ─▶ draft ─▶ publish ─▶ open ─▶ close ─▶ certify_result ─▶ publish_result
 //! ```
 
+use voting_api::PartnerName;
 use voting_core::codec::Canonical as _;
-use voting_core::election::{Phase, SecrecyLevel, Timing};
+use voting_core::election::{Phase, Timing};
 use voting_core::entry::Act;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
@@ -13,6 +14,7 @@ use voting_core::time::Timestamp;
 
 use super::custody::{is_server_alone, server_in};
 use super::disclosure::Disclosure;
+use super::partnered::is_decrypted_by_servers;
 use super::preconditions;
 use super::server_trustee::{has_nothing_to_count, lacks_only_server};
 use super::service::Elections;
@@ -21,6 +23,7 @@ use crate::ledger::has_reached;
 use crate::ledger::members::roll_id;
 use crate::ledger::visibility::DELETED_REASON;
 use crate::problem::Problem;
+use crate::roll::Size;
 
 /// Whether closing an election publishes its result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,11 +51,14 @@ impl Elections {
         self.ledgers.act_if(election.id(), Act::Cancel { reason: DELETED_REASON.to_owned() }, &is_draft).await
     }
 
-    /// Publishes an election, or starts the ceremony if it needs other trustees than the server. It must still have the `expected`
+    /// Publishes an election, or starts the ceremony if it needs people as trustees. It must still have the `expected`
     /// context, or else that of `election`.
     pub async fn publish(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
         let id = election.id();
         self.rolls.keyring().check_stored(id).await?;
+        if let Some((partner, _)) = PartnerName::of(election.definition()) {
+            return Box::pin(self.publish_with_partner(election, &partner, expected)).await;
+        }
         // A program that expects a ceremony publishes a second time after it.
         if election.phase() == Phase::Scheduled
             && is_server_alone(election.definition())
@@ -80,21 +86,17 @@ impl Elections {
         }
     }
 
-    async fn advance_publication(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
-        let changed = |now: &ElectionState| match expected {
-            Some(_) => Problem::draft_changed(now.context()),
-            None => Problem::new(
-                Code::ChangedMeanwhile,
-                "somebody else changed the election at the same time, so it was not announced: check it, then try again",
-            ),
-        };
-        let can_be_held = |election: &ElectionState, roll| {
-            self.check_may_replace(election.id())?;
-            self.check_trustees(election)?;
-            preconditions::check(election, roll, self.clock.now())
-        };
+    pub(super) async fn advance_publication(&self, election: &ElectionState, expected: Option<Digest>) -> Result<(), Problem> {
+        let changed = |now: &ElectionState| changed_meanwhile(now, expected);
+        let can_be_held = |election: &ElectionState, roll| self.check_can_be_held(election, roll);
         let (id, context) = (election.id(), expected.unwrap_or_else(|| election.context()));
         self.rolls.publish_election(id, context, changed, can_be_held, Box::pin(self.make_way_for(id))).await
+    }
+
+    pub(super) fn check_can_be_held(&self, election: &ElectionState, roll: Size) -> Result<(), Problem> {
+        self.check_may_replace(election.id())?;
+        self.check_trustees(election)?;
+        preconditions::check(election, roll, self.clock.now())
     }
 
     /// Opens an election, unless its end has passed, or the server has lost its key.
@@ -111,11 +113,13 @@ impl Elections {
     }
 
     /// Checks that the server still has the election's secret, and its key if the ballots could not be counted without it.
+    /// The same goes for its partner's key, as far as the partner has said.
     pub async fn check_countable(&self, election: &ElectionState) -> Result<(), Problem> {
         let active = election.sealed().map_or(0, |sealed| sealed.ceremony().active().len());
         if election.definition().secrecy.trustees().is_some_and(|trustees| usize::from(trustees.threshold) >= active) {
             self.server_key(election).await?;
         }
+        self.check_partner_has_key(election).await?;
         self.rolls.secret(roll_id(election)).await.map(drop)
     }
 
@@ -124,7 +128,7 @@ impl Elections {
         self.ledgers.act_unless(election.id(), Act::Prolong { until }, &|now| now.closes_at() == until).await
     }
 
-    /// Closes an election and counts it, unless that needs trustees or takes long.
+    /// Closes an election and counts it, unless that needs people or takes long.
     ///
     /// An election with paper stays closed until its paper is counted. The scheduler then does the rest.
     pub async fn close(&self, before: &ElectionState, publish: Publish) -> Result<(), Problem> {
@@ -135,8 +139,8 @@ impl Elections {
             self.ledgers.advance(before, Phase::Closed).await?;
         }
         let closed = now()?;
-        let is_secret = closed.definition().secrecy.level() == SecrecyLevel::Secret;
-        if closed.phase() == Phase::Closed && (is_secret || closed.awaits_paper() || lacks_only_server(&closed)) {
+        let needs_nobody = is_decrypted_by_servers(closed.definition());
+        if closed.phase() == Phase::Closed && (needs_nobody || closed.awaits_paper() || lacks_only_server(&closed)) {
             self.order_count(&closed, publishes).await?;
         }
         if has_nothing_to_count(&closed) || closed.awaits_paper() {
@@ -202,6 +206,17 @@ fn check_stays_hidden(election: Option<&ElectionState>) -> Result<(), Problem> {
         return Err(Problem::new(Code::WrongPhase, "this vote is counted: announce its outcome or publish it, or repeat it"));
     }
     Ok(())
+}
+
+/// Returns the refusal to publish a draft that is no longer the one that the request has seen.
+pub(super) fn changed_meanwhile(now: &ElectionState, expected: Option<Digest>) -> Problem {
+    match expected {
+        Some(_) => Problem::draft_changed(now.context()),
+        None => Problem::new(
+            Code::ChangedMeanwhile,
+            "somebody else changed the election at the same time, so it was not announced: check it, then try again",
+        ),
+    }
 }
 
 /// Whether an election is published with the context that a request to publish `seen` expects.

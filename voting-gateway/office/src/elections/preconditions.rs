@@ -7,7 +7,7 @@ use voting_core::time::Timestamp;
 
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::roll::{Size, check_mixable, check_weight};
+use crate::roll::{Size, check_guardable, check_mixable, check_weight};
 
 /// Checks that an election can be held with its roll.
 pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
@@ -29,6 +29,7 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
         );
         return Err(Problem::new(Code::RollBelowMinBallots, detail));
     }
+    check_guardable(definition, roll.voters)?;
     check_mixable(election, roll)?;
     check_weight(definition, roll)
 }

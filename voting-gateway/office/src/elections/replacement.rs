@@ -61,7 +61,8 @@ impl Elections {
         let current = || self.ledgers.chains().election(id);
         if current().is_none() {
             self.rolls.copy_audiences(earlier, id, &|_| true).await?;
-            let (charter, terms) = (self.replacement_charter(earlier, id, standing), earlier.terms());
+            let (mut charter, terms) = (self.replacement_charter(earlier, id, standing), earlier.terms());
+            self.inherit_partner(&mut charter.definition).await?;
             // Trustees who were spared a ceremony, or half of one, get the short one.
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
         }

@@ -14,13 +14,14 @@ use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{debug, info, warn};
 use voting_cluster::shutdown;
 use voting_core::crypto::{HashRng, SigningKey};
-use voting_core::election::{Phase, Precedence, SecrecyLevel, Timing};
+use voting_core::election::{Phase, Precedence, Timing};
 use voting_core::entry::{Entry, TrusteeAct};
 use voting_core::ids::ElectionId;
 use voting_core::state::{Duty, ElectionState, Restore};
 use voting_core::time::Timestamp;
 
 use super::custody::{CountOrder, server_in};
+use super::partnered::{awaits_partner, has_partner, is_decrypted_by_servers, too_few_voters};
 use super::service::Elections;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -32,8 +33,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const RETRY_DELAY: Duration = Duration::from_secs(3);
 /// How long a request to close waits for the decryption. The certification must still fit into the request's timeout.
 const CLOSE_WAIT: Duration = Duration::from_secs(15);
-/// The public reason for cancelling an election that has nothing to decrypt.
+/// How much of that time it waits for a partner that is in touch. The scheduler finishes a count that takes longer.
+const PARTNER_WAIT: Duration = Duration::from_secs(10);
+/// The public reasons for cancelling an election that has nothing to decrypt.
 const NO_BALLOTS: &str = voting_api::ServerReason::NobodyVoted.as_str();
+const TOO_FEW_BALLOTS: &str = voting_api::ServerReason::TooFewBallots.as_str();
 
 impl Elections {
     /// Does the server's duties in all elections until `stop` becomes true.
@@ -82,7 +86,8 @@ impl Elections {
     async fn take_turn(&self, id: ElectionId) -> Result<(), Problem> {
         while let Some(election) = self.ledgers.chains().election(id) {
             if has_nothing_to_count(&election) {
-                return self.cancel(id, NO_BALLOTS.to_owned()).await;
+                let reason = if election.voted() == 0 { NO_BALLOTS } else { TOO_FEW_BALLOTS };
+                return self.cancel(id, reason.to_owned()).await;
             }
             let Some(duty) = server_duty(&election) else { break };
             let must_wait = match duty {
@@ -138,7 +143,7 @@ impl Elections {
         Ok(Some(self.custody.key(&public).await?.ok_or(Code::ServerKeyMissing)?))
     }
 
-    /// Holds the ceremony of an election whose only trustee is the server.
+    /// Takes the server's steps of a ceremony, until that is over or waits for another trustee.
     pub async fn hold_ceremony(&self, id: ElectionId) -> Result<(), Problem> {
         loop {
             let before = self.ledgers.chains().election(id).map(|election| election.digest());
@@ -150,17 +155,27 @@ impl Elections {
         }
     }
 
-    /// Tells the server to count a closed election, and waits a while if it needs nobody else for that.
-    pub(super) async fn order_count(&self, election: &ElectionState, publishes: bool) -> Result<(), Problem> {
+    /// Tells the server to count a closed election, and waits a while if it needs no person for that.
+    pub(super) async fn order_count(&self, election: &Arc<ElectionState>, publishes: bool) -> Result<(), Problem> {
         let id = election.id();
         self.server_key(election).await?;
         self.custody.set_order(id, CountOrder { publishes, restores: election.restores().len() }).await?;
         self.work_for_server.notify_one();
-        let (mut heights, until) = (self.ledgers.chains().of(id).replica.heights(), Instant::now() + CLOSE_WAIT);
-        let is_busy = |now: Arc<ElectionState>| server_duty(&now).is_some() || has_nothing_to_count(&now);
-        while self.ledgers.chains().election(id).is_some_and(is_busy) {
-            if !matches!(timeout_at(until, heights.changed()).await, Ok(Ok(()))) {
+        let (mut heights, began) = (self.ledgers.chains().of(id).replica.heights(), Instant::now());
+        let expects_partner = self.expects_partner(election).await?;
+        let patience = |now: Arc<ElectionState>| {
+            if server_duty(&now).is_some() || has_nothing_to_count(&now) {
+                return Some(CLOSE_WAIT);
+            }
+            (expects_partner && awaits_partner(&now)).then_some(PARTNER_WAIT)
+        };
+        while let Some(wait) = self.ledgers.chains().election(id).and_then(patience) {
+            if !matches!(timeout_at(began + wait, heights.changed()).await, Ok(Ok(()))) {
                 break;
+            }
+            // After the partner's mix, it is the server's turn again.
+            if expects_partner {
+                self.work_for_server.notify_one();
             }
         }
         Ok(())
@@ -186,17 +201,23 @@ pub(super) fn lacks_only_server(election: &ElectionState) -> bool {
 }
 
 /// Whether an election that the server would count has closed without a ballot. No sums can then be decrypted, so it is cancelled.
+/// So is one with a partner that has fewer than its minimum, which its organiser could not have lowered to 1.
 pub(super) fn has_nothing_to_count(election: &ElectionState) -> bool {
+    let definition = election.definition();
     let has_no_paper = election.paper().is_none_or(|paper| paper.is_settled() && paper.counted() == 0);
+    let is_below_minimum = || definition.secrecy.trustees().is_some_and(|trustees| election.voted() < trustees.min_ballots);
     election.phase() == Phase::Closed
         && !election.is_meeting()
-        && election.voted() == 0
         && has_no_paper
-        && election.definition().secrecy.level() == SecrecyLevel::Secret
+        && is_decrypted_by_servers(definition)
+        && (election.voted() == 0 || (has_partner(definition) && is_below_minimum()))
 }
 
 fn server_duty(election: &ElectionState) -> Option<Duty> {
     if !matches!(election.phase(), Phase::Ready | Phase::Closed) {
+        return None;
+    }
+    if has_partner(election.definition()) && too_few_voters(election) {
         return None;
     }
     let (server, _) = server_in(election.definition())?;
@@ -212,7 +233,7 @@ fn is_another_mixing(election: &ElectionState, now: Timestamp) -> bool {
 ///
 /// A lost history may have closed the election with other ballots, and the difference of two results reveals votes. People remember
 /// what they have decrypted, but a restored server does not. So it leaves the decision to a person, unless every other trustee must
-/// take part anyway.
+/// take part anyway. That does not excuse it with a partner, whose operator could complete both counts.
 fn restores_to_acknowledge(election: &ElectionState) -> Option<usize> {
     let definition = election.definition();
     let could_have_closed = |restore: &Restore| {
@@ -223,5 +244,5 @@ fn restores_to_acknowledge(election: &ElectionState) -> Option<usize> {
         |restore: &Restore| restore.phase == Phase::Closed && election.terms().paper() == Some(Precedence::PaperWins);
     let last = election.restores().iter().rposition(|restore| could_have_closed(restore) || could_have_settled(restore))?;
     let (threshold, active) = (definition.secrecy.trustees()?.threshold, election.sealed()?.ceremony().active().len());
-    (threshold == 1 || active > usize::from(threshold)).then_some(last + 1)
+    (threshold == 1 || active > usize::from(threshold) || has_partner(definition)).then_some(last + 1)
 }

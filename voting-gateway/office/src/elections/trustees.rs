@@ -5,6 +5,7 @@
 //! election with a placeholder cannot be published, and the placeholders' private keys are never used.
 
 use data_encoding::BASE64URL_NOPAD;
+use voting_api::PartnerName;
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::{Charter, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, Trustee, Trustees};
 use voting_core::ids::{Digest, ElectionId};
@@ -66,16 +67,25 @@ impl<'a> Invitations<'a> {
         Secrecy::Sealed(Trustees { threshold: 1, min_ballots: SERVER_MIN_BALLOTS, trustees: vec![server] })
     }
 
-    /// Whether a trustee has sent no key yet.
+    /// Whether a trustee has sent no key yet. Nobody waits for a partner's: it comes with the announcement.
     pub fn is_awaited(self, trustee: &Trustee) -> bool {
-        trustee.key == self.placeholder(&trustee.name)
+        !is_partner(trustee) && trustee.key == self.placeholder(&trustee.name)
     }
 
     /// Returns the index of the trustee whose link has this code.
     fn index_of(self, trustees: &Trustees, code: &str) -> Option<usize> {
         let has_code = |trustee: &Trustee| constant_time_eq(self.code(&trustee.name).as_bytes(), code.as_bytes());
-        trustees.trustees.iter().position(|trustee| trustee.name != SERVER_TRUSTEE && has_code(trustee))
+        trustees.trustees.iter().position(|trustee| is_person(trustee) && has_code(trustee))
     }
+}
+
+/// Whether a trustee is neither this server nor its partner. Only people have links, get mail and make visits.
+pub fn is_person(trustee: &Trustee) -> bool {
+    trustee.name != SERVER_TRUSTEE && !is_partner(trustee)
+}
+
+pub fn is_partner(trustee: &Trustee) -> bool {
+    PartnerName::parse(&trustee.name).is_some()
 }
 
 /// An invited trustee and their election.

@@ -81,7 +81,16 @@ impl Erasures {
                 status.due_at = self.period().await?.and_then(|period| period.due_at(&owner)).map(|at| at.to_string());
             }
         }
+        status.awaited_partner = self.awaited_partner(&owner).await?;
         Ok(status)
+    }
+
+    /// Names the partner of an erased election or meeting, until it has confirmed that it has erased its part too.
+    pub async fn awaited_partner(&self, root: &ElectionState) -> Result<Option<String>, Problem> {
+        if self.ledgers.erased_at(root.id()).is_none() {
+            return Ok(None);
+        }
+        self.elections.partner_with_data(root).await
     }
 
     /// Names the former places of the copy, and its buckets, that may still hold an election's personal data, or anybody's.

@@ -27,7 +27,7 @@ const TOO_FEW_BALLOTS: &str = voting_api::ServerReason::TooFewBallots.as_str();
 const MEETING_CANCELLED: &str = voting_api::ServerReason::MeetingCancelled.as_str();
 
 impl Meetings {
-    /// Publishes a meeting, so that its links work. With trustees, the first call only starts their ceremony.
+    /// Publishes a meeting, so that its links work. With people as trustees, the first call only starts their ceremony.
     pub async fn announce(&self, id: ElectionId) -> Result<(), Problem> {
         let meeting = self.current(id)?;
         match meeting.phase() {

@@ -11,6 +11,7 @@ use super::held::{announced_at, is_held, verdicts};
 use super::warnings::warning;
 use crate::agenda::{self, audience_name, quorum_status};
 use crate::elections::corrections::corrections;
+use crate::elections::partnered::{has_partner, too_few_voters};
 use crate::ledger::visibility::{counted_voters, is_visible};
 
 /// Describes a meeting in this state of its chain, and each of its votes with `describe`.
@@ -131,7 +132,7 @@ pub(super) fn obstacle(vote: &ElectionState) -> Option<VoteObstacle> {
         return Some(VoteObstacle::Paper);
     }
     let trustees = vote.definition().secrecy.trustees().filter(|_| vote.tally().is_none())?;
-    if vote.voted() < trustees.min_ballots {
+    if vote.voted() < trustees.min_ballots || (has_partner(vote.definition()) && too_few_voters(vote)) {
         return Some(VoteObstacle::Ballots);
     }
     (vote.definition().secrecy.level() == SecrecyLevel::Guarded).then_some(VoteObstacle::Trustees)

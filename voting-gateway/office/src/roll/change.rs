@@ -38,7 +38,7 @@ use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::state::{ElectionState, Refusal};
 
 use super::audience::Strictness;
-use super::max_weight::{check_mixable, check_weight};
+use super::max_weight::{check_guardable, check_mixable, check_weight};
 use super::plan::Edit;
 use super::progress::Progress;
 use super::scales::stored_scale;
@@ -120,6 +120,7 @@ impl Rolls {
             check_weight(election.definition(), size)?;
             // A draft's rules can still be changed to suit its roll.
             if election.phase() != Phase::Draft {
+                check_guardable(election.definition(), size.voters)?;
                 check_mixable(&election, size)?;
             }
             let act = match edit {
@@ -196,17 +197,8 @@ impl Rolls {
                 _ => return Err(Refusal::Phase { phase, action: "publishing it" }.into()),
             };
             let free = self.end_pending(id).await?;
-            let stated = election.roll();
-            let is_frozen = election.frozen_roll().is_some();
-            let size = match stated {
-                // On a frozen roll, only the certified voters may vote.
-                Roll { voters, weight } if is_frozen => {
-                    Size { voters, weight: weight.unwrap_or(voters), scale: stored_scale(store, id).await?.unwrap_or_default() }
-                }
-                _ => weigh(store, id).await?,
-            };
+            let (size, is_weighed) = size_to_publish(store, &election).await?;
             check(&election, size)?;
-            let is_weighed = is_frozen || stated == size.roll();
             if is_weighed && !self.assignment_step(&election, free, Strictness::Publication).await? {
                 continue;
             }
@@ -228,6 +220,23 @@ impl Rolls {
             }
         }
         Err(Problem::new(Code::ActSequence, "others keep changing this election; check it and try again"))
+    }
+
+    /// Makes the checks of [`Self::publish_election`] ahead of it, and returns the size of the roll.
+    pub(crate) async fn check_publishable(
+        &self,
+        id: ElectionId,
+        check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
+    ) -> Result<Size, Problem> {
+        let _one_at_a_time = self.lock.lock().await;
+        let election = self.current_election(id)?;
+        let free = self.end_pending(id).await?;
+        let (size, is_weighed) = size_to_publish(self.store.as_ref(), &election).await?;
+        check(&election, size)?;
+        if is_weighed {
+            self.assignment_step(&election, free, Strictness::Publication).await?;
+        }
+        Ok(size)
     }
 
     /// Completes or discards a pending change from any gateway. Returns the store condition for starting the next one.
@@ -312,6 +321,18 @@ async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, St
         }
         _ => weigh(store, election.id()).await,
     }
+}
+
+/// Returns the size with which a roll would be published, and whether the ledger has it.
+async fn size_to_publish(store: &dyn Store, election: &ElectionState) -> Result<(Size, bool), StoreError> {
+    let (id, stated) = (election.id(), election.roll());
+    // On a frozen roll, only the certified voters may vote.
+    if election.frozen_roll().is_some() {
+        let scale = stored_scale(store, id).await?.unwrap_or_default();
+        return Ok((Size { voters: stated.voters, weight: stated.weight.unwrap_or(stated.voters), scale }, true));
+    }
+    let size = weigh(store, id).await?;
+    Ok((size, stated == size.roll()))
 }
 
 /// Checks that late voters can be added.

@@ -1,6 +1,8 @@
 //! Adds forgotten voters after publication, with two-person approval.
 //!
 //! The ledger makes their number, the time and the reason public. Only the roll names them. The audit log names the two people.
+//!
+//! Nothing else changes who is on a published roll, or their weights and groups. A partner relies on that, and stops for good otherwise.
 
 use serde::{Deserialize, Serialize};
 use voting_core::entry::MAX_REASON_BYTES;
@@ -10,6 +12,7 @@ use voting_core::text::check_line;
 
 use super::change::check_extendable;
 use super::issue::refused_list;
+use super::max_weight::check_guardable;
 use super::plan::Edit;
 use super::progress::Progress;
 use super::service::Rolls;
@@ -87,6 +90,7 @@ impl Rolls {
             1..=MAX_LATE_VOTERS => {}
             more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),
         }
+        check_guardable(election.definition(), election.roll_size() + voters.len() as u64)?;
         self.assign_late_voters(election, &mut voters).await?;
         Ok(LateVoters { voters, reason: reason.to_owned(), are_invited: false })
     }

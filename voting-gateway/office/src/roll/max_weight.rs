@@ -1,6 +1,6 @@
-//! Limits a roll to what the trustees of a sealed election can mix and decrypt.
+//! Limits a roll to what the trustees of a sealed election can mix and decrypt, and to what a partner can follow.
 
-use voting_api::Scale;
+use voting_api::{PartnerName, Scale};
 use voting_core::election::{BallotForm, ElectionDefinition};
 use voting_core::sealed::MAX_TOTAL;
 use voting_core::sealed::mix::MAX_MIXED_BALLOTS;
@@ -9,6 +9,18 @@ use voting_core::state::ElectionState;
 use super::Size;
 use crate::codes::Code;
 use crate::problem::Problem;
+
+/// The roll goes to a partner in one message, which has room for this many. The partner itself sets a lower limit for a draft.
+const MAX_GUARDED_VOTERS: u64 = 100_000;
+
+/// Checks that an election's partner, if it has one, can still be sent a roll with this many voters.
+pub(crate) fn check_guardable(definition: &ElectionDefinition, voters: u64) -> Result<(), Problem> {
+    if voters <= MAX_GUARDED_VOTERS || PartnerName::of(definition).is_none() {
+        return Ok(());
+    }
+    let detail = format!("a partner cannot guard an election with {voters} voters: that is more than {MAX_GUARDED_VOTERS}");
+    Err(Problem::new(Code::PartnerRefuses, detail))
+}
 
 /// Checks that the sealed tally can still be decrypted if everyone on the roll votes.
 pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {

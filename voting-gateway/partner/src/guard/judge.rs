@@ -17,7 +17,7 @@ use super::history::{self, Seen};
 use super::record::{Guarded, HomeRecord, Statement};
 use super::replayed::Replayed;
 use super::roll::{self, Verdict, Voters};
-use super::trustee::too_few_voters;
+use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
 
 /// Two clocks may differ by this much. A close that is less early only waits for the deadline.

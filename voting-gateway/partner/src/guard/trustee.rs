@@ -1,13 +1,12 @@
 //! The partner's work as a trustee, and the conditions on which it decrypts.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use tracing::info;
 use voting_api::{GuardAlarmKind, GuardWait};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::{HashRng, SigningKey};
-use voting_core::election::{Phase, Timing, Trustees};
+use voting_core::election::Timing;
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
 use voting_core::ids::ChainId;
 use voting_core::sealed::mix::MixStep;
@@ -18,6 +17,7 @@ use super::follow::Following;
 use super::history::{name_of, own_entries, read_page};
 use super::record::{Decrypted, Guarded};
 use super::replayed::Replayed;
+use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::wire::Bytes;
@@ -148,15 +148,4 @@ fn promise_of(election: &ElectionState) -> Option<Decrypted> {
         ballots_hash: election.sealed()?.ballots_hash()?.to_string(),
         fixed_at: settled_at.or(election.closed_height())?,
     })
-}
-
-/// Whether a count is due that would show how fewer than three people have answered a question. A holder of proxies is one person.
-pub(super) fn too_few_voters(election: &ElectionState) -> bool {
-    let has_too_few = |contest: usize| {
-        let mut people = BTreeSet::new();
-        let mut voices = election.online_voices().filter(|voice| election.terms().may_answer(contest, voice.entitlement));
-        let has_enough = voices.any(|voice| people.insert(voice.person) && people.len() as u64 >= Trustees::DEFAULT_MIN_BALLOTS);
-        !has_enough && !people.is_empty() && !election.has_unopened_ballots(contest)
-    };
-    election.phase() == Phase::Closed && !election.duties().is_empty() && (0..election.definition().contests.len()).any(has_too_few)
 }

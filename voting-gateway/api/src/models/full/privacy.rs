@@ -76,6 +76,10 @@ pub struct ErasureStatus {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub buckets: Vec<String>,
+    /// The name of the election's partner, from the erasure until the partner has confirmed its own. It may still have its half
+    /// of the key, the roll, and any names and addresses that it was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub awaited_partner: Option<String>,
 }
 
 /// What the server stores about one member. It never says how they voted.

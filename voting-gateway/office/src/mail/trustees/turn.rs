@@ -1,11 +1,11 @@
 //! Reads from the ledger whom a sealed election is waiting for.
 
 use serde::{Deserialize, Serialize};
-use voting_core::election::{Phase, SERVER_TRUSTEE, Trustee};
+use voting_core::election::{Phase, Trustee};
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::state::{Duty, ElectionState, SealedState};
 
-use crate::elections::trustees::Invitations;
+use crate::elections::trustees::{Invitations, is_person};
 
 /// What somebody is asked to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,10 +43,10 @@ pub(super) fn round(election: &ElectionState) -> u32 {
     u32::try_from(begun.count()).unwrap_or(u32::MAX)
 }
 
-/// Returns the trustees other than the server, with their numbers.
+/// Returns the trustees other than the server and its partner, with their numbers.
 pub(super) fn people(election: &ElectionState) -> impl Iterator<Item = (u16, &Trustee)> {
     let trustees = election.definition().secrecy.trustees().into_iter().flat_map(|trustees| &trustees.trustees);
-    (1..).zip(trustees).filter(|(_, trustee)| trustee.name != SERVER_TRUSTEE)
+    (1..).zip(trustees).filter(|(_, trustee)| is_person(trustee))
 }
 
 /// Returns the trustees who can act now.

@@ -62,7 +62,8 @@ impl Meetings {
     }
 
     /// Puts the draft with this [charter](Self::copied_charter) on the ledger, with the groups of the earlier meeting.
-    pub async fn begin_copy(&self, earlier: &ElectionState, charter: Charter) -> Result<(), Problem> {
+    pub async fn begin_copy(&self, earlier: &ElectionState, mut charter: Charter) -> Result<(), Problem> {
+        self.elections.inherit_partner(&mut charter.definition).await?;
         let announced = Announced::of(earlier, self.ledgers.votes_of(earlier));
         let audiences = self.rolls.copy_audiences(earlier, charter.definition.id, &|name| announced.needs(name)).await?;
         // They are stored already. `create` would refuse one whose rule does not fit today's member list.

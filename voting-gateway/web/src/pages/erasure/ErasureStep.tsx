@@ -36,14 +36,14 @@ export default function ErasureStep({ id }: { id: string }): ReactElement {
   );
 }
 
-function Report({ at, report, former_copies: copies, buckets }: ErasureStatus & { at: string }): ReactElement {
+function Report({ at, report, former_copies: copies, buckets, awaited_partner: partner }: ErasureStatus & { at: string }): ReactElement {
   const t = useTranslations('erasure.done');
   const region = useRegion();
   if (report === undefined) return <p role="status">{t('going')}</p>;
   return (
     <div className="stack-tight" role="status">
       <p>{t('summary', { at: formatDateTime(at, region), count: report.voters })}</p>
-      <Remains remains={report.remains} copies={copies} buckets={buckets} />
+      <Remains remains={report.remains} copies={copies} buckets={buckets} partner={partner} />
     </div>
   );
 }

@@ -10,10 +10,12 @@ interface RemainsProps {
   copies?: string[];
   /** The buckets that the copy is or was in. */
   buckets?: string[];
+  /** The partner, until it has confirmed its own erasure. */
+  partner?: string | undefined;
 }
 
 /** Lists what the server could not erase. */
-export function Remains({ remains, rolls = [], copies = [], buckets = [] }: RemainsProps): ReactElement {
+export function Remains({ remains, rolls = [], copies = [], buckets = [], partner }: RemainsProps): ReactElement {
   const t = useTranslations('erasure.remains');
   return (
     <>
@@ -26,6 +28,7 @@ export function Remains({ remains, rolls = [], copies = [], buckets = [] }: Rema
       {remains.map((remainder) => (
         <p key={remainder}>{t(remainder)}</p>
       ))}
+      {partner !== undefined && <p>{t('partner', { partner })}</p>}
       {copies.map((place) => (
         <p key={place}>{t('copy', { place })}</p>
       ))}
