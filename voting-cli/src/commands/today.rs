@@ -92,6 +92,8 @@ fn sentence(item: &TodayItem) -> String {
         TodayKind::OpenVoting => "Open voting".to_owned(),
         TodayKind::DecideNominations => with_count("Decide on nominations"),
         TodayKind::CloseNominations => "The deadline has passed: close the nominations".to_owned(),
+        TodayKind::PartnerStopped => "Find out why the partner has stopped".to_owned(),
+        TodayKind::PartnerAwaited => "The count is waiting for the partner".to_owned(),
         TodayKind::TrusteesAwaited => "Remind the trustees".to_owned(),
         TodayKind::Announce => "The key is ready: announce it".to_owned(),
         TodayKind::MailResult => "Email the result".to_owned(),

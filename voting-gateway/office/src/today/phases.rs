@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use voting_api::{NO_END, NO_START, OpenCall, TodayItem, TodayKind};
-use voting_core::election::{Phase, SecrecyLevel, Timing};
+use voting_core::election::{Phase, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use crate::agenda::venue;
 use crate::elections::disclosure::Disclosure;
+use crate::elections::partnered::is_guarded_by_people;
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// A meeting needs its last preparations this long before it begins.
@@ -35,9 +36,9 @@ pub(super) fn timed(kind: TodayKind, election: &ElectionState, at: Timestamp) ->
     item
 }
 
-/// Whether people guard the election. The server needs no reminder of its own duties as a trustee.
+/// Whether people guard the election. Neither the server nor its partner needs a reminder of its duties as a trustee.
 pub(super) fn is_guarded(election: &ElectionState) -> bool {
-    election.definition().secrecy.level() == SecrecyLevel::Guarded
+    is_guarded_by_people(election.definition())
 }
 
 pub(super) fn awaits_trustees(election: &ElectionState) -> bool {

@@ -13,6 +13,7 @@ use super::mailings::{lacks_result, missed, missing_links, stuck};
 use super::phases::{DAY, awaits_trustees, counted, is_guarded, is_held, item, progress, step, timed};
 use crate::accounts::Account;
 use crate::elections::Elections;
+use crate::elections::partnered::awaits_partner;
 use crate::erasure::Erasures;
 use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_visible;
@@ -73,6 +74,7 @@ impl Desk<'_> {
                     today.under_way.push(progress(&election, call));
                 }
             }
+            today.needs.extend(self.with_partner(&election).await?);
             today.needs.extend(self.decisions(&election, account).await?);
             // A draft's mailing is its call for nominations.
             let mailings = self.mail.mailings(election.id()).await?;
@@ -107,6 +109,16 @@ impl Desk<'_> {
             _ => false,
         };
         if are_trustees_awaited { Some(item(TodayKind::TrusteesAwaited, election)) } else { step(election, now) }
+    }
+
+    /// Says whether an election's partner has stopped, or a count is waiting for it.
+    async fn with_partner(&self, election: &Arc<ElectionState>) -> Result<Option<TodayItem>, Problem> {
+        let Some(partner) = self.elections.partner_of(election).await? else { return Ok(None) };
+        if partner.standing.is_stopped {
+            return Ok(Some(item(TodayKind::PartnerStopped, election)));
+        }
+        let is_awaited = awaits_partner(election) || self.ledgers.votes_of(election).iter().any(|vote| awaits_partner(vote));
+        Ok(is_awaited.then(|| item(TodayKind::PartnerAwaited, election)))
     }
 
     /// Returns the requests that wait for a decision of `account`.

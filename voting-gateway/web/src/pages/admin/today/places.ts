@@ -22,6 +22,8 @@ const PLACES: Record<ListedKind, readonly [ofElection: string, ofMeeting?: strin
   'open-voting': [''],
   'decide-nominations': ['/nominations'],
   'close-nominations': ['/nominations'],
+  'partner-stopped': ['', ''],
+  'partner-awaited': ['', ''],
   'trustees-awaited': ['', ''],
   announce: ['', ''],
   'mail-result': ['/mail', '/minutes'],
