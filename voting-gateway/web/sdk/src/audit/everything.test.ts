@@ -11,7 +11,7 @@ import { addedChain, trustRootOf } from '../ballot/testing.js';
 import { ballotHash } from '../sealing/index.js';
 import { type Bundle, readBundle, writeBundle } from './bundle.js';
 import { decodeEntry, entryCodec } from './entries.js';
-import { type AuditRequest, type Progress, verifyEverything } from './everything.js';
+import { type AuditRequest, type Progress, verifyCopy, verifyEverything } from './everything.js';
 import { Fault } from './fault.js';
 import { digestOf, leafOf } from './hashing.js';
 import { ballotsIn, codeIn, replayLedger } from './ledger.js';
@@ -48,6 +48,19 @@ const bundleWith = (change: (bundle: Bundle) => void): Uint8Array => {
 };
 /** The blocks of a bundle with ballots, by place. */
 const castBlocks = (bundle: Bundle) => bundle.blocks.filter(({ items }) => items.some((item) => 'own' in item && item.own[0] === 2));
+
+describe('a partner’s copy', () => {
+  const copied = (exchanged: Record<string, Uint8Array | null> = {}, asked: object = {}) =>
+    verifyCopy({ ...world.request(), genesis: world.genesisDigest, ...asked }, world.gateway({ [CHECKPOINT]: null, ...exchanged }), quiet);
+
+  it('is verified without a board, against the given genesis and what its page shows', async () => {
+    expect((await copied()).ledger).toMatchObject({ ballots: 4, counted: 3, compared: true });
+    await expect(copied({}, { genesis: '00'.repeat(32) })).rejects.toMatchObject({ code: 'other_network' });
+    await expect(copied({}, { definition: definitionOf({ title: 'Another' }) })).rejects.toMatchObject({ code: 'other_definition' });
+    const shown = text(JSON.stringify({ ...world.published(), report: '00' }));
+    await expect(copied({ [RESULTS]: shown })).rejects.toMatchObject({ code: 'shown_report' });
+  });
+});
 
 describe('an election that was counted', () => {
   it('holds, with what was found told, and progress on the way', async () => {

@@ -114,7 +114,14 @@ interface AuditOutcome {
 interface ReplayedElection {
   board: Omit<AuditSummary, 'ledger'>;
   /** Null if the user may not see the ballots. */
-  ledger: { bundle: Bundle; replay: MeetingReplay | VoteReplay; definition: Definition } | null;
+  ledger: ReplayedLedger | null;
+}
+
+/** A bundle that holds, with its election or the requested vote of its meeting. */
+interface ReplayedLedger {
+  bundle: Bundle;
+  replay: MeetingReplay | VoteReplay;
+  definition: Definition;
 }
 
 /** The first half of {@link verifyEverything}. Trustees continue from it by themselves, and do without the code for results. */
@@ -152,15 +159,35 @@ export async function replayElection(request: AuditRequest, fetchBytes: FetchByt
   require(phaseIndex(replay.phase) >= phaseIndex(request.phase), 'ledger', 'older_bundle', { detail: replay.phase });
   compareBoard(board, ballots);
   if (replay.phase !== 'open' && board.checkpoint.size > ballots.length) throw withBallotCodes(new Fault('complete', 'not_in_ledger'), missingFromBundle(ballots, board));
-  const { definition } = replay;
-  require(definition !== null && isShown({ definition, terms: replay.terms }, request), 'life', 'other_definition');
-  return { board: summary(), ledger: { bundle, replay, definition } };
+  return { board: summary(), ledger: { bundle, replay, definition: shownDefinition(replay, request) } };
 }
 
 export async function verifyEverything(request: AuditRequest, fetchBytes: FetchBytes, onProgress: OnProgress): Promise<AuditOutcome> {
   const { board, ledger: replayed } = await replayElection(request, fetchBytes, onProgress);
   if (!replayed) return { verified: { ...board, ledger: null }, sums: null };
-  const { bundle, replay, definition } = replayed;
+  const { ledger, sums } = await verifyCounts(replayed, fetchBytes, onProgress);
+  return { verified: { ...board, ledger }, sums };
+}
+
+/** The election to verify from a copy of its ledger, such as a partner's. `genesis` is the digest of the one to trust. */
+export type CopyRequest = Omit<AuditRequest, 'trusted'> & { genesis: string };
+
+/** A copy comes without a board. */
+export type CopySummary = { genesis: string; ledger: LedgerSummary };
+
+/** Verifies a bundle, and the results that are shown with it. The bundle itself proves that no entry is missing. */
+export async function verifyCopy(request: CopyRequest, fetchBytes: FetchBytes, onProgress: OnProgress): Promise<CopySummary> {
+  const bytes = await fetchBytes(`/elections/${request.id}/bundle?short=true`);
+  require(bytes !== null, 'ledger', 'no_bundle');
+  const bundle = parseBundle(bytes);
+  const replay = await replayLedger(bundle, request, (done, of) => onProgress({ check: 'ledger', done, of }));
+  require(phaseIndex(replay.phase) >= phaseIndex(request.phase), 'ledger', 'older_bundle', { detail: replay.phase });
+  const { ledger } = await verifyCounts({ bundle, replay, definition: shownDefinition(replay, request) }, fetchBytes, onProgress);
+  return { genesis: request.genesis, ledger };
+}
+
+/** Verifies the count of an election, or those of a meeting's votes. */
+async function verifyCounts({ bundle, replay, definition }: ReplayedLedger, fetchBytes: FetchBytes, onProgress: OnProgress) {
   const step = (check: Check, done: number, of: number): Promise<void> => onProgress({ check, done, of });
   const { sums, certified, parts, mixed, compared } = await verifyResult(replay, bundle, fetchBytes, step);
   const isVote = replay instanceof VoteReplay;
@@ -186,7 +213,7 @@ export async function verifyEverything(request: AuditRequest, fetchBytes: FetchB
     totals: certified?.map((sums, at) => totalsOf(sums, replay.unopenedIn(at)?.weight ?? 0n)) ?? null,
     compared,
   };
-  return { verified: { ...board, ledger }, sums };
+  return { ledger, sums };
 }
 
 type Step = (check: Check, done: number, of: number) => Promise<void>;
@@ -280,8 +307,16 @@ function withBallotCodes(fault: Fault, codes: readonly string[]): Fault {
   return fault;
 }
 
+type Shown = Pick<AuditRequest, 'definition' | 'statutes'>;
+
+/** Returns the ledger's definition, which must be the one that the user was shown. */
+function shownDefinition({ definition, terms }: ElectionReplay, shown: Shown): Definition {
+  require(definition !== null && isShown({ definition, terms }, shown), 'life', 'other_definition');
+  return definition;
+}
+
 /** Whether the user was shown this charter. The terms for its key are not shown. */
-function isShown(charter: Charter, { definition, statutes }: AuditRequest): boolean {
+function isShown(charter: Charter, { definition, statutes }: Shown): boolean {
   try {
     const { shortCeremony, sharedKey } = charter.terms;
     const terms = { shortCeremony, sharedKey, ...(statutes ?? statutesOf(definition, charter.terms)) };

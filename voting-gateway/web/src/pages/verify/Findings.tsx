@@ -1,10 +1,11 @@
 /** Lists the passed checks and, once certified, the sums. */
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled } from 'voting-sdk/api/phases';
 import { Scale } from 'voting-sdk/api/scale';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
-import type { AuditSummary, LedgerSummary } from 'voting-sdk/audit/everything';
+import type { AuditSummary, CopySummary, LedgerSummary } from 'voting-sdk/audit/everything';
 import { formOf } from 'voting-sdk/ballot/form';
 import { formatDecimal, formatNumber } from '../../ui/format';
 import { Icon } from '../../ui/Icon';
@@ -19,11 +20,13 @@ import { MeetingFindings, VoteFacts } from './VoteFindings';
 
 interface FindingsProps {
   election: Election;
-  verified: AuditSummary;
+  verified: AuditSummary | CopySummary;
   seconds: number;
+  /** The organisation that holds the election, if this server is only its partner. */
+  home?: string;
 }
 
-export function Findings({ election, verified, seconds }: FindingsProps) {
+export function Findings({ election, verified, seconds, home }: FindingsProps) {
   const t = useTranslations('verify');
   const locale = useRegion();
   const { ledger } = verified;
@@ -53,11 +56,11 @@ export function Findings({ election, verified, seconds }: FindingsProps) {
           </li>
         ))}
       </ul>
-      <Operators />
-      {ledger && <p>{t(ledger.isFrozen ? 'frozen' : 'notFrozen')}</p>}
+      {home === undefined ? <Operators /> : <p>{t('copy.operator', { home })}</p>}
+      {ledger && <p>{ledger.isFrozen ? t('frozen') : home === undefined ? t('notFrozen') : t('copy.notFrozen', { home })}</p>}
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
-      {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} />}
+      {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} hasBoards={home === undefined} />}
       {ledger?.proceedings && <ProceedingFindings proceedings={ledger.proceedings} />}
       {ledger?.vote && <VoteFacts vote={ledger.vote} scale={scale} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
@@ -74,6 +77,8 @@ type Translator = ReturnType<typeof useTranslations<'verify'>>;
 /** Says who could read ballots. The ledger has confirmed the election's trustees, and is withheld only if it is open. */
 function secrecyOf({ sealing }: Election, ledger: LedgerSummary | null, t: Translator): string {
   const level = ledger?.secrecy ?? 'open';
+  const partner = level === 'guarded' && partnerOf(sealing);
+  if (partner) return t(ledger?.votes ? 'secrecy.meeting.partner' : 'secrecy.partner', { name: partner.name });
   const withServer = level === 'guarded' && sealing?.trustees.some(({ name }) => name === SERVER_TRUSTEE);
   const threshold = sealing?.threshold ?? 0;
   return [
@@ -83,19 +88,21 @@ function secrecyOf({ sealing }: Election, ledger: LedgerSummary | null, t: Trans
   ].join(' ');
 }
 
-function sentences({ contests, sealing }: Election, { signers, authorities: all, onBoard, ledger }: AuditSummary, t: Translator): string[] {
-  const board = t('found.board', { signers: signers.length, all, count: onBoard });
-  if (ledger === null) return [board];
+function sentences({ contests, sealing }: Election, verified: FindingsProps['verified'], t: Translator): string[] {
+  const { ledger } = verified;
+  const hasBoard = 'signers' in verified;
+  const board = hasBoard ? [t('found.board', { signers: verified.signers.length, all: verified.authorities, count: verified.onBoard })] : [];
+  if (ledger === null) return board;
   const { blocks, voters, ballots, counted, sealed, tests, parts, totals, compared, mixes, secrecy, audiences = [], paper } = ledger;
   if (ledger.votes) return [t('found.meeting', { blocks }), t('found.members', { count: voters }), t('found.votes', { count: ledger.votes.length })];
-  if (isCancelled(ledger.phase)) return [board, t('found.ledger', { blocks }), t('found.cancelled')];
+  const history = [...board, t(hasBoard ? 'found.ledger' : 'copy.ledger', { blocks })];
+  if (isCancelled(ledger.phase)) return [...history, t('found.cancelled')];
   const isMixed = sealed && contests.some(({ method }) => formOf(method) === 'ranking');
-  // Speaking of trustees would make a key that the server holds look guarded.
+  // Speaking of trustees would make a key that the server holds look guarded, and two servers look like people.
   const decryption =
-    secrecy === 'guarded' && !isMixed ? t('found.parts', { count: parts }) : t('found.decrypted', { done: String(parts >= (sealing?.threshold ?? 1)) });
+    secrecy === 'guarded' && !isMixed && !partnerOf(sealing) ? t('found.parts', { count: parts }) : t('found.decrypted', { done: String(parts >= (sealing?.threshold ?? 1)) });
   return [
-    board,
-    t('found.ledger', { blocks }),
+    ...history,
     ledger.vote ? t('found.entitled') : t('found.voters', { count: voters }),
     t('found.ballots', { count: ballots }),
     ...(ballots > 0 ? [t('found.counted', { count: counted, replaced: ballots - counted - (paper?.replaced ?? 0) })] : []),
@@ -108,7 +115,8 @@ function sentences({ contests, sealing }: Election, { signers, authorities: all,
     ...(sealed && ledger.phase !== 'open' && !paper?.isAlone ? [decryption] : []),
     // A bundle has only the digest of a vote's report, and the browser cannot compute that for rankings and lists.
     ...(totals && !ledger.vote?.result?.some(({ isDecided }) => !isDecided) ? [t('found.result')] : []),
-    ...(totals ? [t(compared ? 'found.compared' : 'found.notCompared')] : []),
+    ...(totals && hasBoard ? [t(compared ? 'found.compared' : 'found.notCompared')] : []),
+    ...(totals && !hasBoard && compared ? [t('copy.compared')] : []),
   ];
 }
 

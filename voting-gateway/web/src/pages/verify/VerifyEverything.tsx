@@ -3,21 +3,21 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
 import type { Election } from 'voting-sdk/api/types';
-import type { Progress, AuditSummary } from 'voting-sdk/audit/everything';
+import type { Progress, AuditSummary, CopySummary } from 'voting-sdk/audit/everything';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Failure } from './Failure';
 import { Findings } from './Findings';
 import { ProgressBar } from './ProgressBar';
-import { Verification } from './verification';
+import { type PartnerCopy, Verification } from './verification';
 
 type State =
   | { at: 'idle' }
   | { at: 'running'; progress: Progress | null }
-  | { at: 'verified'; verified: AuditSummary; seconds: number }
+  | { at: 'verified'; verified: AuditSummary | CopySummary; seconds: number }
   | { at: 'failed'; error: unknown };
 
-export default function VerifyEverything({ election }: { election: Election }) {
+export default function VerifyEverything({ election, copy }: { election: Election; copy?: PartnerCopy }) {
   const t = useTranslations('verify');
   const [state, setState] = useState<State>({ at: 'idle' });
   const [verification] = useState(() => new Verification());
@@ -32,7 +32,8 @@ export default function VerifyEverything({ election }: { election: Election }) {
     const began = performance.now();
     setState({ at: 'running', progress: null });
     try {
-      const verified = await verification.everything(election, (progress) => setState({ at: 'running', progress }));
+      const show = (progress: Progress): void => setState({ at: 'running', progress });
+      const verified = await (copy ? verification.copy(election, copy, show) : verification.everything(election, show));
       setState({ at: 'verified', verified, seconds: (performance.now() - began) / 1_000 });
     } catch (error) {
       setState({ at: 'failed', error });
@@ -49,7 +50,7 @@ export default function VerifyEverything({ election }: { election: Election }) {
       <h2 id="verify-everything" className="h3">
         {t('title')}
       </h2>
-      <p>{t('lead', { sealed: String(election.sealing !== undefined) })}</p>
+      <p>{copy ? t('copy.lead') : t('lead', { sealed: String(election.sealing !== undefined) })}</p>
       {state.at === 'running' ? (
         <>
           <ProgressBar progress={state.progress} />
@@ -59,14 +60,14 @@ export default function VerifyEverything({ election }: { election: Election }) {
         </>
       ) : (
         <div>
-          <Button variant={state.at === 'idle' ? 'primary' : 'secondary'} onClick={() => void start()}>
+          <Button variant={state.at === 'idle' && !copy ? 'primary' : 'secondary'} onClick={() => void start()}>
             {t(state.at === 'idle' ? 'start' : 'again')}
           </Button>
         </div>
       )}
       {isOver && (
         <div ref={outcome} tabIndex={-1} className="outcome stack">
-          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} />}
+          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} home={copy?.home} />}
           {state.at === 'failed' && <Failure error={state.error} />}
         </div>
       )}

@@ -7,12 +7,13 @@ import { useVotes } from '../../ui/votes';
 import { Incidents } from './History';
 import { useRulingText } from './ProceedingFindings';
 
-export function MeetingFindings({ votes, scale }: { votes: VoteSummary[]; scale: Scale }) {
+/** A partner has no boards to link to. */
+export function MeetingFindings({ votes, scale, hasBoards = true }: { votes: VoteSummary[]; scale: Scale; hasBoards?: boolean }) {
   return (
     <ol className="stack">
       {votes.map((vote) => (
         <li key={vote.id} className="stack-tight verify-vote">
-          <h3>{vote.call ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
+          <h3>{vote.call && hasBoards ? <Link href={`/app/elections/${vote.id}/board`}>{vote.title}</Link> : vote.title}</h3>
           <VoteFacts vote={vote} scale={scale} />
         </li>
       ))}

@@ -2,7 +2,7 @@
 import { fetchBytes } from '../../api/client';
 import type { Election } from 'voting-sdk/api/types';
 import { runInWorker } from './messages';
-import type { Progress, AuditSummary } from 'voting-sdk/audit/everything';
+import type { Progress, AuditSummary, CopySummary } from 'voting-sdk/audit/everything';
 import { Fault } from 'voting-sdk/audit/fault';
 import type { ChallengedBallot } from 'voting-sdk/audit/challenged';
 import { isKnownNetwork } from '../../services/network';
@@ -14,6 +14,16 @@ export function requireKnownNetwork(genesis: string): void {
   if (!isKnownNetwork(genesis)) throw new Fault('board', 'other_network');
 }
 
+/** Another organisation's election, as this server has it as their partner. */
+export interface PartnerCopy {
+  /** The organisation that holds the election. */
+  home: string;
+  /** The digest of its genesis, which this server has pinned. */
+  genesis: string;
+  /** Answers the verifier's requests from the copy. */
+  fetchBytes: typeof fetchBytes;
+}
+
 /** Its methods throw a `Fault` if a check fails, or a `Problem` if the verification cannot run. */
 export class Verification {
   private worker: Worker | null = null;
@@ -22,6 +32,12 @@ export class Verification {
   async everything(election: Election, onProgress: (progress: Progress) => void): Promise<AuditSummary> {
     const { id, chain, phase } = election;
     return this.run({ do: 'verify', request: { id, chain, phase, definition: election, trusted: await gateway.trustRoot(id) } }, onProgress);
+  }
+
+  /** Verifies a partner's copy. The genesis is not this server's, so the browser neither pins it nor compares it with its pin. */
+  copy(election: Election, copy: PartnerCopy, onProgress: (progress: Progress) => void): Promise<CopySummary> {
+    const { id, chain, phase } = election;
+    return this.work({ do: 'copy', request: { id, chain, phase, definition: election, genesis: copy.genesis } }, copy.fetchBytes, onProgress);
   }
 
   /** Recomputes the selections of a challenged ballot. */
@@ -35,12 +51,16 @@ export class Verification {
   }
 
   private async run<Answer extends { genesis: string }>(task: Task, onProgress: (progress: Progress) => void): Promise<Answer> {
+    const answer = await this.work<Answer>(task, fetchBytes, onProgress);
+    requireKnownNetwork(answer.genesis);
+    return answer;
+  }
+
+  private async work<Answer>(task: Task, source: typeof fetchBytes, onProgress: (progress: Progress) => void): Promise<Answer> {
     this.cancel();
     this.worker = new Worker(new URL('./verifier.ts', import.meta.url), { type: 'module' });
     try {
-      const answer = await runInWorker<Answer>(this.worker, task, fetchBytes, onProgress);
-      requireKnownNetwork(answer.genesis);
-      return answer;
+      return await runInWorker<Answer>(this.worker, task, source, onProgress);
     } finally {
       this.cancel();
     }

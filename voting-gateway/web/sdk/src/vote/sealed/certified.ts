@@ -34,21 +34,26 @@ export async function verifySealing(
   isKnownNetwork: (genesis: string) => boolean,
   fetchCharter?: FetchCharter,
 ): Promise<CertifiedSealing> {
-  const { id, sealing, chain } = election;
-  const context = await contextOf(election, fetchCharter);
-  if (context === null || !sealing) throw refusal('seal_differs', 'the definition cannot be written');
-  const { key, ceremony_hash: ceremony, roll_root: roll, authorities } = sealing;
-  if (!key || !ceremony || !roll || !authorities) throw refusal('seal_no_key');
-
+  const sealing = sealingOf(election, await contextOf(election, fetchCharter));
   const check = await checkElectionWithRefresh(proof, trusted);
   if (check.verdict !== 'certified') throw refusal('seal_unproven', check.detail);
   if (!isKnownNetwork(check.genesis)) throw refusal('seal_other_network');
-  const hash = hashOf({ parameters: { trustees: sealing.trustees.length, threshold: sealing.threshold }, context, key, ceremony, roll_root: roll, authorities });
-  if (hash === null || check.electionId !== id || check.chain !== chain || check.context !== ballotContext(hash)) throw refusal('seal_differs');
+  const isSame = check.electionId === election.id && check.chain === election.chain && check.context === ballotContext(sealing.electionHash);
+  if (!isSame) throw refusal('seal_differs');
+  return { sealing, context: check.context, signers: check.signers.length, all: check.authorities.length };
+}
 
+/** Returns what an election's ballots are sealed with, if its definition has this context. It verifies nothing. */
+export function sealingOf(election: Election, context: string | null): Sealing {
+  const { id, sealing } = election;
+  if (context === null || !sealing) throw refusal('seal_differs', 'the definition cannot be written');
+  const { key, ceremony_hash: ceremony, roll_root: roll, authorities } = sealing;
+  if (!key || !ceremony || !roll || !authorities) throw refusal('seal_no_key');
+  const hash = hashOf({ parameters: { trustees: sealing.trustees.length, threshold: sealing.threshold }, context, key, ceremony, roll_root: roll, authorities });
+  if (hash === null) throw refusal('seal_differs');
   const contests = contestsOf(election.contests, statutesOf(election));
   if (!contests) throw refusal('seal_differs', 'a question cannot be sealed');
-  return { sealing: { id, electionHash: hash, key, contests }, context: check.context, signers: check.signers.length, all: check.authorities.length };
+  return { id, electionHash: hash, key, contests };
 }
 
 /**

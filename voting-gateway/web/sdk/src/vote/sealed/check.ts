@@ -7,7 +7,7 @@ import { open, type Sealing, seal } from '../../sealing/index.js';
 import { seededRandom } from '../../sealing/random.js';
 import { SealError } from '../../sealing/seal.js';
 import type { Booth } from '../booth.js';
-import { verifySealing } from './certified.js';
+import { sealingOf, verifySealing } from './certified.js';
 import { codeOfTest, type SealTest } from './sealTest.js';
 
 /** What a tested ballot is proved to hold. */
@@ -27,6 +27,14 @@ export async function checkSeal(
 ): Promise<CheckedSeal> {
   const proof = await gateway.electionProof(election.id);
   const { sealing } = await verifySealing(election, proof, trusted, isKnownNetwork, () => gateway.charter(election.id));
+  return checked(test, election, sealing);
+}
+
+/** Does the same for an election from a source that the caller trusts, such as a partner that has verified its whole history. */
+export const checkSealAgainst = (test: SealTest, election: Election): CheckedSeal =>
+  checked(test, election, sealingOf(election, election.context));
+
+function checked(test: SealTest, election: Election, sealing: Sealing): CheckedSeal {
   const [code, held] = [codeOfTest(test), sealAgain(sealing, test)];
   if (held) return { election, code, held };
   throw new Problem({ code: 'other_seal', status: 422, detail: `the ballot ${code} did not contain what this test says` });
