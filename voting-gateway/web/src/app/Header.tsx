@@ -59,7 +59,10 @@ export function Header() {
   const menu = useMenu();
   const { name, logo } = useOrganisation();
   const isOwn = name || logo;
-  const nav = <Nav className={isOwn ? 'nav-inline bar no-print' : 'nav-inline'} label={t('nav.label')} entries={mainEntries(account)} />;
+  // Another organisation's members would take this server's elections, ballots and accounts for their own.
+  const isGuest = account === null && location.startsWith('/app/guarded/');
+  const entries = isGuest ? [] : mainEntries(account);
+  const nav = <Nav className={isOwn ? 'nav-inline bar no-print' : 'nav-inline'} label={t('nav.label')} entries={entries} />;
   return (
     <header className={isOwn ? 'header header-own' : 'header no-print'}>
       <div className="bar">
@@ -80,7 +83,7 @@ export function Header() {
           </>
         )}
         <div className="header-end no-print">
-          {account === null && location !== '/app/login' && location !== '/app/signed-in' && (
+          {account === null && !isGuest && location !== '/app/login' && location !== '/app/signed-in' && (
             <ButtonLink to={loginPath(location)}>
               {t('account.signIn')}
             </ButtonLink>
@@ -91,7 +94,7 @@ export function Header() {
               <span className="menu-name">{account?.name || t('account.menu')}</span>
             </summary>
             <div className="menu-panel">
-              <Nav className="menu-nav" label={t('nav.menuLabel')} entries={mainEntries(account)} />
+              <Nav className="menu-nav" label={t('nav.menuLabel')} entries={entries} />
               {account?.name && (
                 <p>
                   <strong>{account.name}</strong>

@@ -17,6 +17,7 @@ export interface Sections {
   erased: typeof import('../locales/en/erased.json');
   erasure: typeof import('../locales/en/erasure.json');
   files: typeof import('../locales/en/files.json');
+  guarded: typeof import('../locales/en/guarded.json');
   keyboard: typeof import('../locales/en/keyboard.json');
   lapses: typeof import('../locales/en/lapses.json');
   letter: typeof import('../locales/en/letter.json');

@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, inject, it } from 'vitest';
 import { parseSealTest, pathOfTest } from 'voting-sdk/vote/sealed/sealTest';
-import { find, intercept, openElection, options, sees, shownText, upload, visit, voting, votingLink } from './kit';
+import { partnerTestLink } from '../../src/pages/guarded/links';
+import { find, intercept, openElection, options, sees, shownText, stored, upload, visit, voting, votingLink } from './kit';
 
 it('shows what a tested ballot held, finds a lie out, and tells the server nothing', async () => {
   const contests = [
@@ -35,4 +36,17 @@ it('shows what a tested ballot held, finds a lie out, and tells the server nothi
   await sees('The ballot did not contain what the other device says');
   await upload('Open a saved test', name, link.slice(0, -9));
   await sees('This test cannot be read');
+
+  // A partner checks against its own copy, which is here this gateway's election.
+  const pass = 'f0'.repeat(16);
+  localStorage.clear();
+  asked.length = 0;
+  intercept('GET', `/guarded/${id}/elections/${id}`, async (request) =>
+    request.headers.get('x-election-pass') === pass ? Response.json(await stored(id)) : Response.error(),
+  );
+  await visit(partnerTestLink(`/app/guarded/${id}#pass=${pass}`, test));
+  expect(shownText(await find('region', 'This ballot contained:'))).toMatch(/Wait.*Cyd.*Ada/);
+  expect([location.hash, asked, localStorage.getItem('voting.genesis')]).toEqual(['', [], null]);
+  await visit(partnerTestLink(`/app/guarded/${id}#pass=${pass}`, { ...test, plain: { ...test.plain, selections } }));
+  await sees('The ballot did not contain what the other device says');
 });

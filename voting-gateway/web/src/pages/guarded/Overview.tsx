@@ -1,0 +1,52 @@
+/** The partner's page about an election or a meeting: its alarms, its own count, and the means to check them. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useLocale, useTranslations } from 'use-intl';
+import { translated } from 'voting-sdk/api/languages';
+import { useParams } from 'wouter';
+import '../../styles/elections.css';
+import '../../styles/result.css';
+import { Page } from '../../ui/Page';
+import { PhaseChip } from '../elections/PhaseChip';
+import { Alarms } from '../partner/Alarms';
+import { CheckBallot } from './CheckBallot';
+import { ElectionCount, MeetingCounts } from './Counts';
+import { Evidence, Technical } from './Evidence';
+import { Objections, Roll } from './Members';
+import { type GuardedElection, getRules, guardedQuery } from './service';
+import { Found } from './visit';
+
+export default function Overview(): ReactNode {
+  const { id = '' } = useParams();
+  const t = useTranslations('guarded');
+  const query = useQuery(guardedQuery(id));
+  return (
+    <Found query={query} title={t('title')} what="election">
+      {(guarded) => <Guarded guarded={guarded} />}
+    </Found>
+  );
+}
+
+function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
+  const t = useTranslations('guarded');
+  const locale = useLocale();
+  const { id, phase, counts, is_meeting: isMeeting, home_name: home, partner_name: partner } = guarded;
+  // Alarms and figures must not wait for the rules, which add only translations and the means to verify.
+  const rules = useQuery({ queryKey: ['guarded', id, 'rules', phase], queryFn: () => getRules(id, id), placeholderData: keepPreviousData });
+  return (
+    <Page
+      title={rules.data ? translated(rules.data, locale).title : guarded.title}
+      lead={t('lead', { meeting: String(isMeeting), home, partner })}
+      over={<div>{!isMeeting && <PhaseChip phase={phase} />}</div>}
+      narrow
+    >
+      <Alarms standing={guarded.standing} votes={counts} />
+      {isMeeting ? <MeetingCounts guarded={guarded} /> : <ElectionCount guarded={guarded} rules={rules.data} />}
+      <Objections guarded={guarded} />
+      <Roll guarded={guarded} />
+      <CheckBallot guarded={guarded} />
+      <Evidence guarded={guarded} rules={rules} />
+      <Technical guarded={guarded} />
+    </Page>
+  );
+}

@@ -1,0 +1,117 @@
+// What a partner shows to another organisation's members. The test gives its answers; `browser/partner.test.mjs` has a real pair.
+import { expect, it } from 'vitest';
+import type { Schemas } from 'voting-sdk/api/types';
+import { all, allByRole, fill, find, gone, heading, intercept, press, sees, shownText, visit } from './kit';
+
+const ID = 'ab'.repeat(16);
+const CODE = 'c0de'.repeat(8);
+const BALLOT = '0000-0000-0000-0000-0000-0000-0000-0000';
+const AT = '2030-05-01T10:00:00Z';
+const ABOUT = { title: 'Annual meeting', home_name: 'Chess Club' };
+
+const refusal = (status: number, code: string): Response => Response.json({ code, status, title: code, detail: code }, { status });
+
+it('shows alarms first, then each vote and what its count cannot show, and only with the pass', async () => {
+  const pass = 'f0'.repeat(16);
+  const alarm = { id: 'a', kind: 'too-few-voters', at: AT, detail: '', vote: 'b', can_accept: false } as const;
+  const guarded: Schemas['GuardedElection'] = {
+    ...ABOUT,
+    id: ID,
+    phase: 'open',
+    is_meeting: true,
+    home_url: 'https://chess.example',
+    genesis: '11'.repeat(32),
+    partner_name: 'Rowing Club',
+    key: '22'.repeat(32),
+    followed_until: AT,
+    roll_size: 9,
+    is_roll_late: true,
+    roll_extensions: [{ at: AT, voters: 2, weight: 2, reason: 'Joined late' }],
+    standing: { is_stopped: false, alarms: [alarm], objections: 2 },
+    telling: { with_address: 8, without_address: 1, approved_at: AT },
+    counts: [
+      { id: 'a', title: 'Dues', phase: 'tallied', voted: 7 },
+      { id: 'b', title: 'Chair', phase: 'cancelled', voted: 0 },
+    ],
+    has_bundle: false,
+    erase_by: AT,
+  };
+  intercept('GET', `/guarded/${ID}`, (request) =>
+    request.headers.get('x-election-pass') === pass ? Response.json(guarded) : refusal(404, 'unknown_election'),
+  );
+  await visit(`/app/guarded/${ID}`);
+  await sees('cannot show this election', 'h1');
+
+  await visit(`/app/guarded/${ID}#pass=${pass}`);
+  await heading('Annual meeting');
+  await sees('Fewer than three');
+  const inOrder = [
+    'Chess Club runs this meeting. As its partner, Rowing Club',
+    'alarm about “Chair”',
+    'Dues.*but Chess Club has not published the result',
+    'Chair.*was cancelled',
+    '2 members have objected.*1 voter has no email address',
+    'The list of voters came late.*2 voters: “Joined late”',
+    'cannot be verified or downloaded for now',
+  ];
+  expect(shownText()).toMatch(new RegExp(inOrder.join('.*')));
+  expect(allByRole('link', /Check a ballot|Sign in/), 'links to this server’s own pages').toEqual([]);
+
+  const stop = intercept('GET', /\/ballots\//, () => refusal(404, 'unknown_ballot'));
+  await fill('Ballot code', BALLOT);
+  await press('Check');
+  await sees('Rowing Club has no ballot with this code');
+  stop();
+  intercept('GET', /\/ballots\//, () => Response.json({ code: BALLOT, election: 'b', title: 'Chair', recorded_at: AT, counts: true }));
+  await press('Check');
+  await sees('It does not count, because that vote was cancelled.');
+});
+
+it('takes a member’s objection and its withdrawal, also if nothing is recorded', async () => {
+  const nothing = { ballots: 0, proxy_ballots: 0, key_changes: 0, proxies: 0, paper_marks: 0, votes: [], has_objected: false };
+  let notice: Schemas['MemberNotice'] = { ...ABOUT, ...nothing, name: 'Ann', is_meeting: false, is_closed: true, scrutineer: 'Sam', page: '/' };
+  intercept('POST', `/guarded/${ID}/notice`, async (request) =>
+    (await request.json()).code === CODE ? Response.json(notice) : refusal(404, 'unknown_notice'),
+  );
+  intercept('PUT', `/guarded/${ID}/objection`, async (request) => Response.json({ ...notice, has_objected: (await request.json()).objects }));
+  await visit(`/app/guarded/${ID}/notice#${CODE}`);
+  await sees('No ballot was recorded in your name.');
+  await press('But I did vote');
+  await sees('does not remove or add a ballot');
+  await press('Withdraw my objection');
+  await find('button', 'But I did vote');
+
+  notice = { ...notice, ballots: 2, key_changes: 1 };
+  await visit(`/app/guarded/${ID}/notice#${CODE}`);
+  expect(shownText()).toMatch(/2 ballots were cast online.*replaced once.*the scrutineer, Sam.*That was not me/);
+  await visit(`/app/guarded/${ID}/notice#${CODE.slice(1)}`);
+  await heading('This link does not work');
+});
+
+it('lets the scrutineer search a long list, and approve only the version that they have read', async () => {
+  const added = Array.from({ length: 60 }, (_, number) => ({ name: `Zoë ${number}`, email: `m${Math.min(number, 58)}@example.org` }));
+  const counts = { roll_size: 62, unchanged: 0, without_address: 2 };
+  let list: Schemas['ScrutinyList'] = { ...ABOUT, ...counts, version: '1', is_first: true, added, changed: [], removed: [], objections: [] };
+  intercept('POST', `/guarded/${ID}/list`, () => Response.json(list));
+  intercept('POST', `/guarded/${ID}/list/approval`, async (request) =>
+    (await request.json()).version === list.version ? Response.json({ ...list, approved_at: AT }) : refusal(409, 'changed_meanwhile'),
+  );
+  await visit(`/app/guarded/${ID}/list#${CODE}`);
+  await sees('The election has 62 voters, but this list has only 60.');
+  expect(shownText(await find('region', 'Sharing an address (2)'))).toMatch(/Zoë 58.*Zoë 59/);
+  await press('Next');
+  await sees('26 to 50 of 60');
+  await fill('Search for a name or an address', 'zoe 7');
+  expect(all('li', await find('region', 'All members (1)'))).toHaveLength(1);
+
+  const changed = [{ name: 'Ann', email: 'new@example.org', former_email: 'old@example.org' }];
+  list = { ...list, version: '2', is_first: false, added: [], changed, unchanged: 61, objections: [{ name: 'Ben' }] };
+  await press('Approve these addresses');
+  await sees('The list changed while you were reading it');
+  await press('Show the new list');
+  expect(shownText(await find('region', 'Changed (1)'))).toContain('new@example.org Before: old@example.org');
+  await sees('Ben', await find('region', '1 member has objected'));
+  await press('Approve these addresses');
+  await sees('may write to them');
+  await gone(() => allByRole('button', 'Approve these addresses'));
+});
