@@ -19,6 +19,7 @@ import { GoneElection, MissingBallots, Restores } from './elections/Restores';
 import { RuleLines } from './elections/RuleLines';
 import { Start } from './elections/Start';
 import { Erased } from './erasure';
+import { PartnerNote } from './partner';
 import { SealingCard } from './sealed';
 import { pollInterval } from './sealed/sealing';
 import { WayBack } from './shortLink';
@@ -40,6 +41,8 @@ function About({ election: original }: { election: ElectionModel }) {
   const t = useTranslations();
   const election = useTranslated(original);
   const path = `/app/elections/${election.id}`;
+  // Those who can vote read of the partner beside the button.
+  const namesPartner = ['can-vote', 'not-signed-in'].includes(election.standing?.status ?? '');
   useRefetchOnChange(election);
   return (
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
@@ -48,6 +51,7 @@ function About({ election: original }: { election: ElectionModel }) {
       {election.standing?.status !== 'can-vote' && <WayBack />}
       <Remarks of={election} />
       {election.proxies && <Extra part="proxies" election={election} />}
+      <PartnerNote election={election} parts={namesPartner ? ['alarms'] : ['sentence', 'alarms']} />
       <Restores election={election} />
       <Erased election={election} />
       <section className="stack-tight" aria-labelledby="questions">

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import { Suspense } from 'react';
+import { lazy, Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link, useParams } from 'wouter';
 import '../styles/receipt.css';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { useLive } from '../app/live';
 import { canVote, electionQuery } from '../services/elections';
@@ -22,7 +23,10 @@ import { NoStorage } from './elections/Access';
 import { Extra, Remarks } from './elections/Extras';
 import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
+import { PartnerNote } from './partner';
 import { WayBack } from './shortLink';
+
+const Confirmation = lazy(() => import('./partner/Confirmation'));
 
 /** The confirmation page, with the voter's receipt. */
 export default function Receipt() {
@@ -98,6 +102,12 @@ export default function Receipt() {
             <WayBack isMain={!standing?.proxies_left} />
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
             <Stub receipt={found} election={election} />
+            {election && partnerOf(election.sealing) && (
+              <Suspense>
+                <Confirmation election={election} receipt={found} />
+                <PartnerNote election={election} parts={['alarms', 'link']} />
+              </Suspense>
+            )}
             {election && <Remarks of={election} isLater />}
             <MissingBallots election={election} showsReplaced />
             <p className="no-print">

@@ -3,11 +3,13 @@ import { expect, it } from 'vitest';
 import type { Schemas } from 'voting-sdk/api/types';
 import { alter, sees, signIn, visit } from './kit';
 
-it('warns an administrator of a full disk, a failing certificate and a failing webhook', async () => {
+it('warns an administrator of a full disk, a failing certificate, a failing webhook and troubled pairings', async () => {
   const troubles = [
     { kind: 'disk', detail: 'Only 500 MB of 10.0 GB are free.' },
     { kind: 'certificate', detail: 'The authority does not answer.' },
     { kind: 'webhook', detail: 'The webhook to https://club.example/… keeps failing.' },
+    { kind: 'partner', detail: 'Riverside Club is away.' },
+    { kind: 'guarding', detail: 'Hill Club cannot be reached.' },
   ];
   alter<Schemas['ServerTroubles']>('/network/troubles', (healthy) => ({ troubles: [...healthy.troubles, ...troubles] }));
   await signIn('admin');
@@ -15,5 +17,7 @@ it('warns an administrator of a full disk, a failing certificate and a failing w
   await sees('The server is running out of disk space');
   await sees('The server cannot renew its certificate');
   await sees('A webhook keeps failing');
+  await sees('There is a problem with your partner');
+  await sees('There is a problem with elections that you guard');
   expect(document.body.textContent).toContain('For whoever runs the server: Only 500 MB');
 });

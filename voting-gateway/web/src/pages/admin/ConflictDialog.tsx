@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
-import { isChangeable } from './draft';
+import { editedPhase, isChangeable } from './draft';
 import type { Draft } from './model';
 import type { Part } from './merge';
 import type { DraftState, Conflict } from './useDraft';
@@ -11,7 +11,7 @@ import type { DraftState, Conflict } from './useDraft';
 export function ConflictDialog({ state }: { state: DraftState }) {
   const t = useTranslations('admin.overtaken');
   const { conflict, leaveOpen } = state;
-  const phase = conflict?.election.phase ?? 'draft';
+  const phase = conflict ? editedPhase(conflict.election) : 'draft';
   const Body = !isChangeable({ phase }) ? NoLongerDraft : conflict?.parts.length ? ChangedByBoth : phase === 'ready' ? CeremonyStarted : UnreviewedChanges;
   return (
     <Dialog open={conflict !== null} title={t('title', { phase })} onDismiss={leaveOpen}>
@@ -93,7 +93,7 @@ function ChangedByBoth({ state: { draft, settle }, conflict: { election, theirs,
         ))}
       </ul>
       <p>{t('choice')}</p>
-      {election.phase === 'ready' && <p>{t('begun')}</p>}
+      {editedPhase(election) === 'ready' && <p>{t('begun')}</p>}
       <div className="dialog-actions">
         <Button variant="primary" onClick={() => announceAfter(settle('theirs'), t('theirsSaid'))}>
           {t('takeTheirs')}

@@ -3,6 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import { partnerOf } from 'voting-sdk/api/partner';
 import type { Election } from 'voting-sdk/api/types';
 import { Link, useLocation } from 'wouter';
 import { Button } from '../../ui/Button';
@@ -36,6 +37,7 @@ function RunOff({ election, offer: { contest, seats, choices, run_off: existing 
       navigate(phase === 'draft' ? `/app/admin/${id}/edit?step=check` : `/app/admin/${id}`);
     },
   });
+  const name = partnerOf(election.sealing)?.name;
   const busy = starting.isPending;
   const title = t('title', { question: election.contests[contest]?.title ?? '' });
   // After an error, the buttons stay, so that the organiser can try again.
@@ -63,7 +65,10 @@ function RunOff({ election, offer: { contest, seats, choices, run_off: existing 
         onChange={setKeep}
       />
       <p className="muted small">
-        {t('same')} {t(isDated ? 'nextDated' : hasTrustees(election) ? 'nextGuarded' : 'nextOpen')}
+        {t('same')}{' '}
+        {name && !isDated
+          ? t('nextPartner', { name })
+          : t(isDated ? 'nextDated' : hasTrustees(election) ? 'nextGuarded' : 'nextOpen')}
       </p>
       {starting.error && <AdminProblem error={starting.error} />}
       <div className="row">

@@ -14,6 +14,8 @@ import { Icon } from '../../ui/Icon';
 import { LoadedPage } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
+import { Skeleton } from '../../ui/Skeleton';
+import { offerQuery } from '../partner/service';
 import { AdminProblem } from './AdminProblem';
 import type { StoredElection } from './audience';
 import { isSecrecyLimit, STEPS, type Step } from './checklist';
@@ -51,19 +53,23 @@ export default function Wizard() {
   });
   const network = useQuery(networkQuery);
   const office = network.data?.trustees && { ...network.data.trustees, areSimulated: network.data.demo !== undefined };
+  const offer = useQuery(offerQuery);
+  const partner = offer.data?.partner?.name;
   const title = id === undefined ? t('titleNew') : t('titleEdit', { title: '…' });
   return (
     <LoadedPage query={network} title={title}>
       {() =>
-        id === undefined && from === null ? (
-          <Editor election={null} template={null} office={office} />
+        !offer.isFetched ? (
+          <Skeleton />
+        ) : id === undefined && from === null ? (
+          <Editor election={null} template={null} office={office} partner={partner} />
         ) : (
           <LoadedPage query={query} title={title}>
             {(election) =>
               id === undefined ? (
-                <Editor election={null} template={election} office={office} />
+                <Editor election={null} template={election} office={office} partner={partner} />
               ) : isChangeable(election) && !election.meeting ? (
-                <Editor election={election} template={null} office={office} />
+                <Editor election={election} template={null} office={office} partner={partner} />
               ) : (
                 <Redirect to={`/app/admin/${election.id}`} replace />
               )
@@ -85,14 +91,15 @@ interface EditorProps {
   /** The election that a new draft copies. */
   template: StoredElection | null;
   office: DefaultTrustees;
+  partner: string | undefined;
 }
 
-function Editor({ election, template, office }: EditorProps) {
+function Editor({ election, template, office, partner }: EditorProps) {
   const t = useTranslations('admin');
   const [location, navigate] = useLocation();
   const requested = new URLSearchParams(useSearch()).get('step');
   const step = STEPS.find((name) => name === requested) ?? 'basics';
-  const state = useDraft(election, office, () => toast(t('overtaken.joined')), template);
+  const state = useDraft(election, office, () => toast(t('overtaken.joined')), template, partner);
   /** The gateway's refusal, shown at the step where it can be fixed. */
   const [refused, setRefused] = useState<unknown>(null);
   const [list, setList] = useState<VoterList>(NO_LIST);

@@ -53,6 +53,7 @@ export type IssueCode =
   | TrusteeIssue
   | 'noVoters'
   | 'fewVoters'
+  | 'fewForPartner'
   | 'staleAudience'
   | 'emptyAudience'
   | 'smallAudience'
@@ -213,6 +214,6 @@ export function publishIssues(draft: Draft, now: number, voters: RollFacts & { w
   const least = minBallotsOf(draft);
   const awaited = draft.secrecy === 'guarded' ? awaitedOf(draft) : [];
   if (awaited.length > 0) found.push({ step: 'rules', code: 'awaitedTrustees', value: awaited.join(', ') });
-  if (voters.onRoll > 0 && voters.onRoll < least) found.push({ step: 'voters', code: 'fewVoters', value: least });
+  if (voters.onRoll > 0 && voters.onRoll < least) found.push({ step: 'voters', code: draft.secrecy === 'partner' ? 'fewForPartner' : 'fewVoters', value: least });
   return found;
 }

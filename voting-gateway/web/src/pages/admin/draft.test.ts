@@ -272,3 +272,14 @@ describe('the checklist', () => {
     expect(codes(draft({ method: 'dhondt', seats: 101 }))).toEqual([]);
   });
 });
+
+it('keeps a partner in drafts and copies, and asks for three voters', () => {
+  const guarded = draft({}, { secrecy: newDraft(ZONE, NOW, undefined, 'Hill').secrecy, minBallots: 1 });
+  expect(toApi(guarded)).toMatchObject({ secrecy: 'secret', partner: true });
+  expect(publishIssues(guarded, NOW, { onRoll: 2, waiting: false })).toEqual([{ step: 'voters', code: 'fewForPartner', value: 3 }]);
+
+  const sealing = { threshold: 2, min_ballots: 3, trustees: [SERVER_TRUSTEE, 'Partner: Hill (https://hill.example)'].map((name) => ({ name, key: keyOf(1) })) };
+  const stored = { ...answer(guarded), sealing } as Election;
+  expect(isSame(draftFrom(stored, ZONE), guarded)).toBe(true);
+  expect(draftFromTemplate(stored, ZONE, NOW)).toMatchObject({ secrecy: 'partner', partner: 'Hill' });
+});

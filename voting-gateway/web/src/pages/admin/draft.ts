@@ -4,6 +4,7 @@
  */
 import { NO_END, NO_START } from 'voting-sdk/api/dates';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isDraft } from 'voting-sdk/api/phases';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Contest, Election, Method, NewContest, NewElection, TieRule } from 'voting-sdk/api/types';
@@ -29,7 +30,7 @@ type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | '
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save. Only `members_only` keeps its value, and has its own route.
  */
-type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'sealing' | 'paper' | 'proxies' | 'languages'>;
+type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'partner' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'partner' | 'sealing' | 'paper' | 'proxies' | 'languages'>;
 type ContestRequest = Required<Omit<NewContest, Settings | Extras>> & Pick<NewContest, Settings> & { [Field in Extras]: NewContest[Field] };
 
 let keys = 0;
@@ -114,7 +115,7 @@ export function usualDates(zone: string, now: number): Pick<Draft, 'opens' | 'cl
   return { opens: atWall(`${day(1)}T08:00`), closes: atWall(`${day(8)}T20:00`) };
 }
 
-export function newDraft(zone: string, now: number, office?: DefaultTrustees): Draft {
+export function newDraft(zone: string, now: number, office?: DefaultTrustees, partner?: string): Draft {
   return {
     title: '',
     description: '',
@@ -124,8 +125,9 @@ export function newDraft(zone: string, now: number, office?: DefaultTrustees): D
     timing: 'fixed',
     results: 'after-close',
     revote: 'first-counts',
-    // An office that has appointed trustees wants them to guard its elections.
-    secrecy: office && !office.areSimulated ? 'guarded' : 'secret',
+    // An office that has a partner, or has appointed trustees, wants them to guard its elections.
+    secrecy: partner !== undefined ? 'partner' : office && !office.areSimulated ? 'guarded' : 'secret',
+    partner,
     ...sealingDraft(office),
     paper: null,
     proxies: null,
@@ -176,6 +178,9 @@ function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft 
 /** Whether an election can still be changed. */
 export const isChangeable = ({ phase }: Pick<Election, 'phase'>): boolean => isDraft(phase);
 
+/** Returns the phase that matters to an editor. No person's work is lost if a ceremony with the partner begins again. */
+export const editedPhase = ({ phase, sealing }: Pick<Election, 'phase' | 'sealing'>): string => (phase === 'ready' && partnerOf(sealing) ? 'draft' : phase);
+
 export function draftFrom(election: StoredElection, zone: string, office?: DefaultTrustees): Draft {
   return {
     title: election.title,
@@ -194,9 +199,11 @@ export function draftFrom(election: StoredElection, zone: string, office?: Defau
   };
 }
 
-function secrecyFrom(election: Election, office: DefaultTrustees): Pick<Draft, 'secrecy' | 'trustees' | 'threshold' | 'minBallots'> {
+function secrecyFrom(election: Election, office: DefaultTrustees): Pick<Draft, 'secrecy' | 'partner' | 'trustees' | 'threshold' | 'minBallots'> {
   const { sealing } = election;
   if (!sealing) return { secrecy: 'open', ...sealingDraft(office) };
+  const partner = partnerOf(sealing)?.name;
+  if (partner !== undefined) return { secrecy: 'partner', partner, ...sealingDraft(office) };
   if (hasTrustees(election)) return { secrecy: 'guarded', ...sealingDraft(sealing) };
   return { secrecy: 'secret', ...sealingDraft(office), minBallots: nullIfDefault(sealing.min_ballots, defaultMinBallots('secret')) };
 }
@@ -211,7 +218,7 @@ export function draftFromTemplate(election: StoredElection, zone: string, now: n
 }
 
 /** Returns the API's secrecy fields. */
-export function secrecyOf(draft: Draft): Pick<ElectionRequest, 'secrecy' | 'sealing'> {
+export function secrecyOf(draft: Draft): Pick<ElectionRequest, 'secrecy' | 'partner' | 'sealing'> {
   const min_ballots = minBallotsOf(draft);
   switch (draft.secrecy) {
     case 'open':
@@ -219,6 +226,8 @@ export function secrecyOf(draft: Draft): Pick<ElectionRequest, 'secrecy' | 'seal
     case 'secret':
       // The short form has no room for a minimum.
       return draft.minBallots === null ? { secrecy: 'secret' } : { secrecy: 'sealed', sealing: { threshold: 1, min_ballots, trustees: [{ name: SERVER_TRUSTEE }] } };
+    case 'partner':
+      return { secrecy: 'secret', partner: true };
     case 'guarded':
       return { secrecy: 'sealed', sealing: { threshold: thresholdOf(draft), min_ballots, trustees: trusteesOf(draft) } };
   }

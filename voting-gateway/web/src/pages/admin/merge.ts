@@ -10,7 +10,7 @@ const FIELDS = {
   description: ['description'],
   questions: ['questions'],
   dates: ['opens', 'closes', 'timing'],
-  secrecy: ['secrecy', 'trustees', 'threshold', 'minBallots'],
+  secrecy: ['secrecy', 'partner', 'trustees', 'threshold', 'minBallots'],
   results: ['results'],
   revote: ['revote'],
   paper: ['paper'],

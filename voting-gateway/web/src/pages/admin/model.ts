@@ -6,6 +6,9 @@ import type { ProxyRules } from '../meeting/api';
 import type { Moment } from './moment';
 import type { SettingValues } from './settings';
 
+/** `partner`: guarded by this server and its partner, and by nobody else. */
+export type Level = SecrecyLevel | 'partner';
+
 export interface Draft {
   title: string;
   description: string;
@@ -18,7 +21,9 @@ export interface Draft {
   results: Visibility;
   revote: Revote;
   /** Only the user changes this. A draft that cannot have its level has an issue, and is not saved. */
-  secrecy: SecrecyLevel;
+  secrecy: Level;
+  /** The partner's name, if that level can be chosen or was chosen earlier. It is never sent. */
+  partner?: string;
   /** They and the threshold apply only if the level is `guarded`. */
   trustees: TrusteeDraft[];
   threshold: number | null;

@@ -12,6 +12,7 @@ const STEP_OF: ReadonlyMap<string, Step> = new Map([
   ['mix_weight', 'voters'],
   ['roll_not_weighed', 'voters'],
   ['secrecy_unsaid', 'rules'],
+  ['no_partner', 'rules'],
 ]);
 
 /** The steps of fields, by the start of their paths. The first match counts. */
@@ -21,7 +22,7 @@ const STEP_OF_FIELD: readonly [RegExp, Step][] = [
   [/^(title|description)$/, 'basics'],
   [/^languages/, 'check'],
   [/^(start|end)_date$/, 'dates'],
-  [/^(sealing|secrecy|short_ceremony|key_of|paper|proxies)/, 'rules'],
+  [/^(sealing|secrecy|partner|short_ceremony|key_of|paper|proxies)/, 'rules'],
 ];
 
 export const stepOfField = (field: string): Step | null => STEP_OF_FIELD.find(([start]) => start.test(field))?.[1] ?? null;

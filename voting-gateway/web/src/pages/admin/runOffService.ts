@@ -4,6 +4,7 @@ import type { Election, Schemas } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 import { getElectionDetails } from '../../services/elections';
+import { editedPhase } from './draft';
 import { openVoting, publishDraft } from './service';
 
 export type RunOffOffer = Schemas['RunOffOffer'];
@@ -26,7 +27,7 @@ export const draftRunOff = (id: string, body: NewRunOff): Promise<Election> =>
 
 /** Takes a run-off as far as it can go without trustees or the clock. It continues wherever an earlier attempt stopped. */
 export async function advance(runOff: Election): Promise<Election> {
-  if (runOff.phase === 'draft') await publishDraft(runOff);
+  if (editedPhase(runOff) === 'draft') await publishDraft(runOff);
   const now = await getElectionDetails(runOff.id);
   return now.phase === 'scheduled' && now.timing === 'officer' ? openVoting(now.id) : now;
 }

@@ -1,4 +1,5 @@
 /** Computes an election's task list, from its questions to its result. */
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, type Phase, phaseIndex } from 'voting-sdk/api/phases';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import type { Messages } from '../../i18n/messages';
@@ -69,7 +70,7 @@ const task = (name: TaskName, state: TaskState, note: Note = {}, actions: TaskAc
 /** Returns the tasks that apply to an election. */
 export function tasksOf(inputs: TaskInputs): Task[] {
   const { election, mails, nominations } = inputs;
-  // The server alone needs no task of the organiser's.
+  // The server, alone or with its partner, needs no task of the organiser's.
   const sealing = hasTrustees(election) ? election.sealing : undefined;
   const isNominating = nominations !== undefined && nominations.step !== 'closed';
   const all = [
@@ -144,7 +145,8 @@ function keyTask(sealing: Sealing, { election: { phase }, secrecy, issues }: Tas
 function publishTask({ election, secrecy, issues }: TaskInputs): Task {
   const { phase, sealing } = election;
   if (hasReached(phase, 'scheduled')) return task('publish', 'done', { textKey: 'public' });
-  if (!sealing || !hasTrustees(election) || secrecy?.shared_key) return task('publish', 'todo', { textKey: 'check' }, ['check', 'edit'], issues.filter(isRule));
+  const textKey = phase === 'ready' && partnerOf(sealing) ? 'interrupted' : 'check';
+  if (!sealing || !hasTrustees(election) || secrecy?.shared_key) return task('publish', 'todo', { textKey }, ['check', 'edit'], issues.filter(isRule));
   return isKeyMade(sealing, phase) ? task('publish', 'todo', {}, ['ceremony', 'edit']) : task('publish', 'later');
 }
 
@@ -232,7 +234,9 @@ function countTask({ election, voted }: TaskInputs): Task {
   const { phase, timing, sealing } = election;
   if (hasReached(phase, 'tallied')) return task('count', 'done');
   if (phase !== 'closed' || election.awaits_paper || hasTrustees(election)) return task('count', 'later');
-  if (sealing) return task('count', 'going', hasTooFew({ ...election, voted }) ? { textKey: 'tooFew', count: voted, of: sealing.min_ballots } : { textKey: 'alone' });
+  if (sealing && hasTooFew({ ...election, voted })) return task('count', 'going', { textKey: 'tooFew', count: voted, of: sealing.min_ballots });
+  // The overview says above the list whether the partner is there.
+  if (sealing) return task('count', 'going', partnerOf(sealing) && !sealing.decrypted ? {} : { textKey: 'alone' });
   return timing === 'officer' && !election.paper ? task('count', 'todo', { textKey: 'certify' }, ['certify']) : task('count', 'going', { textKey: 'alone' }, ['certify']);
 }
 

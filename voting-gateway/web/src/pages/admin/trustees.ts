@@ -51,8 +51,8 @@ export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): Schemas['NewT
 /** Returns the decryption threshold, with the default applied. */
 export const thresholdOf = (draft: Draft): number => draft.threshold ?? safeThreshold(trusteesOf(draft));
 
-/** Returns the fewest ballots that may be decrypted, with the default applied. */
-export const minBallotsOf = (draft: Draft): number => draft.minBallots ?? defaultMinBallots(draft.secrecy);
+/** Returns the fewest ballots that may be decrypted, with the default applied. A partner accepts no other. */
+export const minBallotsOf = (draft: Draft): number => (draft.secrecy === 'partner' ? null : draft.minBallots) ?? defaultMinBallots(draft.secrecy);
 
 export type TrusteeIssue = 'noTrustees' | 'serverAlone' | 'trusteeName' | 'trusteeKey' | 'sameTrustee' | 'longTrustee' | 'threshold';
 

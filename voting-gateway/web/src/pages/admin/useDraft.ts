@@ -6,6 +6,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Election, NewElection } from 'voting-sdk/api/types';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { KeyTerms } from '../../services/secrecy';
 import { setMembersOnly } from '../../services/visibility';
@@ -13,7 +14,7 @@ import { localZone } from '../../ui/format';
 import { hasAudiences, hasSameAudiences, type StoredElection } from './audience';
 import { draftIssues, type Issue } from './checklist';
 import { draftCreator } from './creation';
-import { draftFrom, draftFromTemplate, isSame, newDraft, toApi } from './draft';
+import { draftFrom, draftFromTemplate, editedPhase, isSame, newDraft, toApi } from './draft';
 import { usualTerms, withTerms } from './keyTerms';
 import type { Draft, QuestionDraft } from './model';
 import { getStoredElection, publishDraft, replaceElection, weighedQuery, withAudiences } from './service';
@@ -36,6 +37,8 @@ export interface DraftState {
   draft: Draft;
   /** The default trustees. */
   office: DefaultTrustees;
+  /** The name of the partner that can guard the draft, or else of the one that it names. */
+  partner: string | undefined;
   change: (changes: Partial<Draft>) => void;
   /** Changes a question as it is by then. An upload may end after its question was edited or moved. */
   changeQuestion: (key: string, changes: (question: QuestionDraft) => Partial<QuestionDraft>) => void;
@@ -81,18 +84,18 @@ const isConflict = (error: unknown): boolean => error instanceof AudienceChanged
 const MAX_SAVE_ATTEMPTS = 5;
 
 /** Returns the initial draft: the saved one, a copy of the template, or an empty one. */
-function firstDraft(election: StoredElection | null, office: DefaultTrustees, template: StoredElection | null): Draft {
+function firstDraft(election: StoredElection | null, office: DefaultTrustees, template: StoredElection | null, partner?: string): Draft {
   const zone = localZone();
   if (election) return withSecrecyPreference(election, draftFrom(election, zone, office));
-  return template ? draftFromTemplate(asTemplate(template), zone, Date.now(), office) : newDraft(zone, Date.now(), office);
+  return template ? draftFromTemplate(asTemplate(template), zone, Date.now(), office) : newDraft(zone, Date.now(), office, partner);
 }
 
-/** Manages a draft. The callback runs when a save has merged another organiser's changes. */
-export function useDraft(election: StoredElection | null, office: DefaultTrustees, onMerged?: () => void, template: StoredElection | null = null): DraftState {
+/** Manages a draft. The callback runs when a save has merged another organiser's changes. `partner` names this server's, if it has one. */
+export function useDraft(election: StoredElection | null, office: DefaultTrustees, onMerged?: () => void, template: StoredElection | null = null, partner?: string): DraftState {
   const queries = useQueryClient();
   /** The last known version on the server. A save succeeds only if it is still current. */
   const [base, setBase] = useState(election);
-  const [draft, setDraft] = useState(() => firstDraft(election, office, template));
+  const [draft, setDraft] = useState(() => firstDraft(election, office, template, partner));
   const [known, setKnown] = useState(() => (election ? { ...draft, secrecy: draftFrom(election, draft.zone).secrecy } : draft));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<unknown>(null);
@@ -170,14 +173,21 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
     const mayBegin = last?.phase === 'draft' && last.sealing !== undefined;
     if (last === null || !(mayBegin || hasAudiences(last))) return;
     const newest = await getStoredElection(last.id);
-    if (mayBegin && newest.phase === 'ready') throw conflictWith(newest);
+    if (mayBegin && editedPhase(newest) === 'ready') throw conflictWith(newest);
     if (!hasSameAudiences(last, newest)) throw new AudienceChanged();
   };
 
   /** Publishes exactly the version that the user has seen. */
   const publishSeen = async (seen: StoredElection): Promise<void> => {
     if (!hasSameAudiences(seen, await withAudiences(seen))) throw new AudienceChanged();
-    await publishDraft(seen);
+    try {
+      await publishDraft(seen);
+    } catch (error) {
+      // An announcement that stops halfway has put the partner's key into the draft. That is not another organiser's change.
+      const newest = draft.secrecy === 'partner' && !isConflict(error) && (await getStoredElection(seen.id).catch(() => null));
+      if (newest && editedPhase(newest) === 'draft' && isSame(draftOf(seen), draftOf(newest))) rebase(newest);
+      throw error;
+    }
   };
 
   /** Saves a draft, merging concurrent changes unless they conflict. */
@@ -197,7 +207,7 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
         if (last === null || tries === MAX_SAVE_ATTEMPTS) throw error;
         last = await newestAfter(error, last.id);
         const conflictError = conflictWith(last);
-        if (conflictError.by.parts.length > 0 || last.phase !== 'draft') throw conflictError;
+        if (conflictError.by.parts.length > 0 || editedPhase(last) !== 'draft') throw conflictError;
         next = merge(sidesOf(last), 'mine');
       }
     }
@@ -206,6 +216,7 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
   return {
     draft,
     office,
+    partner: partner ?? draft.partner,
     change: (changes) => setDraft((before) => ({ ...before, ...changes })),
     changeQuestion: (key, changes) =>
       setDraft((before) => ({ ...before, questions: before.questions.map((one) => (one.key === key ? { ...one, ...changes(one) } : one)) })),
@@ -231,7 +242,9 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
       };
       try {
         await attempt(async () => {
-          const { saved, isMerged } = base === null || isDirty ? await put(base, draft) : { saved: base, isMerged: false };
+          // The user has seen the name of the present partner, which saving puts into the draft.
+          const hasFormerPartner = draft.secrecy === 'partner' && partner !== undefined && partnerOf(base?.sealing)?.name !== partner;
+          const { saved, isMerged } = base === null || isDirty || hasFormerPartner ? await put(base, draft) : { saved: base, isMerged: false };
           if (isMerged) requireReview(saved);
           await publishSeen(saved).catch(async (error: unknown) => requireReview(await newestAfter(error, saved.id)));
         });

@@ -1,4 +1,5 @@
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
@@ -7,7 +8,9 @@ import { Notice } from '../../ui/Notice';
 /** Tells a voter who can learn their choice. `before` is a sentence that goes first. */
 export function Secrecy({ election, before }: { election: Election; before?: string }) {
   const t = useTranslations('election');
-  const level = secrecyLevel(election);
+  const name = partnerOf(election.sealing)?.name;
+  const level = name ? 'secret' : secrecyLevel(election);
+  const holder = name ? t('secrecy.partner', { name }) : t('secrecy.operator');
   if (!election.weights_may_reveal) {
     // The gateway warns of revealing weights only until voting ends. After that, its silence promises nothing.
     const hasEnded = isOver(election.phase) || isCancelled(election.phase);
@@ -15,7 +18,7 @@ export function Secrecy({ election, before }: { election: Election; before?: str
       <p>
         {before && `${before} `}
         {!hasEnded && t(`secrecy.${level}`)}
-        {level === 'secret' && ` ${t('secrecy.operator')}`}
+        {level === 'secret' && ` ${holder}`}
         {hasWeakThreshold(election) && ` ${t('secrecy.weak')}`}
         {!isCancelled(election.phase) && isMixed(election) && ` ${t('secrecy.mixed')}`}
       </p>
@@ -25,7 +28,7 @@ export function Secrecy({ election, before }: { election: Election; before?: str
     <>
       <Notice tone="warning" title={t('weightsTitle')}>
         <p>{t('weightsBody')}</p>
-        {level === 'secret' && <p>{t('secrecy.operator')}</p>}
+        {level === 'secret' && <p>{holder}</p>}
         {hasWeakThreshold(election) && <p>{t('secrecy.weak')}</p>}
       </Notice>
       {before && <p>{before}</p>}

@@ -21,7 +21,8 @@ export const erasureQuery = (id: string) =>
 export const organisersErasureQuery = (id: string) =>
   queryOptions({
     ...erasureQuery(id),
-    refetchInterval: ({ state: { data } }) => (data?.erased_at !== undefined && data.report === undefined ? POLL_MS : false),
+    refetchInterval: ({ state: { data } }) =>
+      data?.erased_at !== undefined && (data.report === undefined || data.awaited_partner) ? POLL_MS : false,
   });
 
 /** Returns when an election's personal data was erased, if it was. */

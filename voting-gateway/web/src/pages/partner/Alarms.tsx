@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import type { Schemas } from 'voting-sdk/api/types';
 import type { MessageKey } from '../../i18n/messages';
 import { Section } from '../../i18n/sections';
+import '../../styles/result.css';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { TimeText } from '../../ui/TimeText';
@@ -64,9 +65,11 @@ export function AlarmCause({ alarm: { kind, detail, losses } }: { alarm: Alarm }
       {losses && (
         <div>
           <p>{t.rich('partner.losses.since', { time: () => <TimeText iso={losses.since} /> })}</p>
-          <ul className="bullets">
+          <ul className="bulleted">
             <li>{t('partner.losses.ballots', { count: losses.ballots })}</li>
-            {OTHER_LOSSES.map((what) => losses[what] > 0 && <li key={what}>{t(`partner.losses.${what}`, { count: losses[what] })}</li>)}
+            {OTHER_LOSSES.map(
+              (what) => losses[what] > 0 && <li key={what}>{t(`partner.losses.${what}`, { count: losses[what] })}</li>,
+            )}
           </ul>
         </div>
       )}

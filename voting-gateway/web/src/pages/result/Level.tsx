@@ -1,4 +1,5 @@
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 
@@ -7,6 +8,7 @@ export function Level({ election }: { election: Election }) {
   const t = useTranslations('result.level');
   const caveats = useTranslations('election.secrecy');
   const { threshold = 0, trustees = [] } = election.sealing ?? {};
-  const level = t(secrecyLevel(election), { threshold, count: trustees.length });
+  const name = partnerOf(election.sealing)?.name;
+  const level = name ? t('partner', { name }) : t(secrecyLevel(election), { threshold, count: trustees.length });
   return [level, hasWeakThreshold(election) && caveats('weak'), isMixed(election) && t('mixed')].filter(Boolean).join(' ');
 }

@@ -29,6 +29,7 @@ import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { PaperWait } from '../paper';
+import { PartnerNote } from '../partner';
 import { ResultNote, SealingCard } from '../sealed';
 import { isHidden, pollInterval } from '../sealed/sealing';
 import { withTextsOf } from './account';
@@ -72,6 +73,7 @@ function Cancelled({ election }: { election: Election }) {
         <p>{t('election.reasons.cancelled.body')}</p>
         {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
       </Notice>
+      <PartnerNote election={election} parts={['alarms', 'link']} />
       <Remarks of={{ id: election.id, replaced_by: election.replaced_by }} />
     </Page>
   );
@@ -84,6 +86,7 @@ function Uncounted({ election }: { election: Election }) {
   return (
     <Page title={t('title')} back={{ to: `/app/elections/${id}`, label: title }}>
       {election.awaits_paper ? <PaperWait election={election} /> : <ResultNote election={election} />}
+      <PartnerNote election={election} parts={['alarms', 'link']} />
       <Turnout phase={phase} voted={election.voted} roll={election.roll_size} isOnlineOnly={!!election.paper} />
       {election.sealing && (
         <Details>
@@ -180,6 +183,7 @@ function Body({ election: given, result }: { election: Election; result: Electio
     <>
       <Sentences accounts={accounts} castingVotes={result.casting_votes} />
       <UnitsNote election={election} />
+      <PartnerNote election={election} parts={['alarms', 'objections']} />
       <Restores election={election} />
       <Remarks of={election} />
       {election.withdrawals.length > 0 && (
@@ -193,9 +197,12 @@ function Body({ election: given, result }: { election: Election; result: Electio
       {accounts.map((account) => (
         <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />
       ))}
-      <p className="small muted">
-        <Level election={election} />
-      </p>
+      <div className="small muted stack-tight">
+        <p>
+          <Level election={election} />
+        </p>
+        <PartnerNote election={election} parts={['link']} />
+      </div>
       <div className="row no-print">
         {result.final && <MinutesButton id={election.id} />}
         <Button onClick={() => print()}>{t('print')}</Button>

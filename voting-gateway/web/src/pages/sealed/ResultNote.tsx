@@ -1,6 +1,8 @@
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import type { Election, Sealing } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
+import { PartnerNote } from '../partner';
 import { hasTooFew, hasTrustees, namesOf } from './sealing';
 
 interface ResultNoteProps {
@@ -15,9 +17,12 @@ export function ResultNote({ election, sealing, final }: ResultNoteProps) {
   const { phase, voted } = election;
   const given = sealing.trustees.filter(({ decrypted }) => decrypted).length;
   const isDecrypted = sealing.decrypted || given >= sealing.threshold;
+  const partner = partnerOf(sealing);
+  if (final && partner && given > 0) return <p className="small muted">{t('partner.decrypted', { name: partner.name })}</p>;
   if (final && (given === 0 || !hasTrustees(election))) return null;
   if (final) return <p className="small muted">{t('result.finalNote', { names: namesOf(sealing, ({ decrypted }) => decrypted) })}</p>;
   if (hasTooFew(election)) return <Notice tone="warning" title={t('counting.title')}>{t('counting.tooFew', { voted, min: sealing.min_ballots })}</Notice>;
+  if (phase === 'closed' && partner && !isDecrypted) return <PartnerNote election={election} parts={['count']} />;
   if (phase === 'closed') {
     return (
       <Notice title={t('counting.title')}>

@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { CEREMONY_STEPS } from 'voting-sdk/api/names';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isOver } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing } from 'voting-sdk/api/types';
@@ -10,15 +11,22 @@ import { Fingerprint } from './Fingerprint';
 import { WeakThreshold } from './WeakThreshold';
 import { awaited, stateOf, stepOf, type TrusteeState } from './sealing';
 
-/** What there is to know of an election whose key the server alone holds. */
-export function ServerCard({ sealing: { min_ballots: least, challenged } }: { sealing: Sealing }) {
+/** What there is to know of an election whose key the server holds, alone or with its partner. */
+export function ServerCard({ sealing }: { sealing: Sealing }) {
   const t = useTranslations('sealed');
+  const { min_ballots: least, challenged } = sealing;
+  const partner = partnerOf(sealing);
   return (
     <section className="card stack" aria-labelledby="sealing">
       <h2 id="sealing" className="h3">
-        {t('levels.secret')}
+        {partner ? t('levels.partner', { name: partner.name }) : t('levels.secret')}
       </h2>
-      <p>{t('server')}</p>
+      <p>{partner ? t('partner.key', { name: partner.name, url: partner.url }) : t('server')}</p>
+      {partner && sealing.ceremony === 'done' && (
+        <p className="small muted">
+          {t('partner.fingerprint')} <Fingerprint of={partner.key} />
+        </p>
+      )}
       {least > 1 && <p className="small muted">{t('minBallots', { count: least })}</p>}
       {challenged > 0 && <p className="small muted">{t('challenged', { count: challenged })}</p>}
     </section>

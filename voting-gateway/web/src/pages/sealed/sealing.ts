@@ -1,10 +1,12 @@
 /** Derives the state of a sealed election and its trustees. */
 import { CEREMONY_STEPS } from 'voting-sdk/api/names';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election, Sealing, Trustee } from 'voting-sdk/api/types';
 
-/** Whether people hold parts of the key. If the server alone does, the pages mention neither trustees nor a ceremony. */
-export const hasTrustees = ({ sealing }: Pick<Election, 'sealing'>): boolean => sealing?.trustees.some(({ name }) => name !== SERVER_TRUSTEE) ?? false;
+/** Whether people hold parts of the key. If only servers do, the pages mention neither trustees nor a ceremony. */
+export const hasTrustees = ({ sealing }: Pick<Election, 'sealing'>): boolean =>
+  !partnerOf(sealing) && (sealing?.trustees.some(({ name }) => name !== SERVER_TRUSTEE) ?? false);
 
 type CeremonyStep = (typeof CEREMONY_STEPS)[number];
 
@@ -36,8 +38,8 @@ export const isHidden = ({ sealing, phase }: Pick<Election, 'sealing' | 'phase'>
 export const hasTooFew = ({ sealing, phase, voted, awaits_paper: awaitsPaper }: Pick<Election, 'sealing' | 'phase' | 'voted' | 'awaits_paper'>): boolean =>
   sealing !== undefined && phase === 'closed' && voted < sealing.min_ballots && !awaitsPaper && !sealing.decrypted;
 
-/** Whether some trustees have not made their keys yet. */
-export const hasAwaited = ({ trustees }: Sealing): boolean => trustees.some(({ awaited }) => awaited);
+/** Whether some trustees have not made their keys yet. A partner makes its key during the announcement. */
+export const hasAwaited = (sealing: Sealing): boolean => !partnerOf(sealing) && sealing.trustees.some(({ awaited }) => awaited);
 
 /** Whether the sums of so few ballots reveal much about each one. The gateway does not publish such a result automatically. */
 export const areFewBallots = (ballots: number): boolean => ballots < 10;

@@ -9,6 +9,7 @@ const PLACES = [
   { name: 'people', to: '/app/people', access: 'admin' },
   { name: 'mail', to: '/app/mail-server', access: 'admin' },
   { name: 'backup', to: '/app/backup', access: 'admin' },
+  { name: 'partners', to: '/app/admin/partners', access: 'admin' },
   { name: 'retention', to: '/app/retention', access: 'admin' },
   { name: 'webhooks', to: '/app/webhooks', access: 'admin' },
   { name: 'log', to: '/app/log', access: 'auditor' },

@@ -2,6 +2,7 @@
 import { lazy, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { revoteOf, timingOf, visibilityOf } from 'voting-sdk/api/enums';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isDraft } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
@@ -16,6 +17,7 @@ import { RollExtensions } from '../../elections/RollExtensions';
 import { WithdrawnOptions } from '../../elections/WithdrawnOptions';
 import { Erased } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
+import { PartnerStatus } from '../../partner/PartnerStatus';
 import { SealingCard } from '../../sealed';
 import { hasTrustees } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
@@ -62,6 +64,7 @@ function Overview({ election }: { election: Election }): ReactNode {
       <div className="two-columns">
         <div className="stack-wide">
           <Erased election={election} />
+          <PartnerStatus election={election} />
           {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}
           {(isRunning || phase === 'closed') && <WithdrawalRequests id={id} />}
           {!isErased && <RunOffs election={election} />}
@@ -86,6 +89,7 @@ function Overview({ election }: { election: Election }): ReactNode {
 function Facts({ election }: { election: Election }) {
   const t = useTranslations();
   const { phase } = election;
+  const name = partnerOf(election.sealing)?.name;
   return (
     <div className="card stack">
       <dl className="facts facts-narrow">
@@ -93,7 +97,7 @@ function Facts({ election }: { election: Election }) {
         <dd>{t(`admin.dates.timings.${timingOf(election.timing)}.name`)}</dd>
         <dt>{t('admin.rules.secrecy')}</dt>
         <dd>
-          {t(`admin.rules.secrecyOf.${secrecyLevel(election)}.name`)}
+          {name ? t('admin.rules.secrecyOf.partner.name', { name }) : t(`admin.rules.secrecyOf.${secrecyLevel(election)}.name`)}
           {hasWeakThreshold(election) && `. ${t('election.secrecy.weak')}`}
         </dd>
         {!isCancelled(phase) && (

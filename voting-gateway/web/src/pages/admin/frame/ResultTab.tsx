@@ -13,6 +13,7 @@ import { saveFile } from '../../../ui/saveFile';
 import { Erasure } from '../../erasure';
 import { useErasedAt } from '../../erasure/service';
 import { ViewingLink } from '../../membersOnly';
+import { PartnerNote } from '../../partner';
 import { AdminProblem } from '../AdminProblem';
 import { RunOffs } from '../RunOffs';
 import { ElectionFrame } from './ElectionFrame';
@@ -38,6 +39,7 @@ function Result({ election }: { election: Election }): ReactNode {
     <div className="two-columns">
       <div className="stack-wide">
         {phase === 'tallied' || phase === 'published' ? <Summary election={election} /> : !isCancelled(phase) && notYet}
+        <PartnerNote election={election} parts={['alarms', 'objections', 'link']} />
         {!isErased && <RunOffs election={election} />}
         <Erasure election={election} />
       </div>

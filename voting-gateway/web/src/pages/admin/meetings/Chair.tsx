@@ -8,6 +8,7 @@ import { ButtonLink } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { Restored } from '../../meeting/Restored';
+import { PartnerStatus } from '../../partner/PartnerStatus';
 import { type LoadedMeeting, MeetingFrame } from '../frame/MeetingFrame';
 import { LateRequests } from '../LateVoters';
 import { NominationsLink, NominationsNotice } from '../nominations/NominationsLink';
@@ -39,6 +40,7 @@ export function Chair({ meeting, election, isLost }: LoadedMeeting) {
   const notices = (
     <>
       <Restored meeting={meeting} reader="chair" />
+      <PartnerStatus election={election} votes={meeting.votes} />
       {!isDraft(phase) && !isOver(phase) && <LateRequests id={id} />}
       {!isOver(phase) && <NominationsNotice election={election} />}
     </>

@@ -1,7 +1,8 @@
 /** A vote that has been called: its turnout, what it is waiting for, and its result. */
 import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, Suspense, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { getElectionDetails } from '../../../services/elections';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { Loaded } from '../../../ui/Loaded';
@@ -12,6 +13,7 @@ import type { Meeting, MeetingVote } from '../../meeting/api';
 import { itemOfVote } from '../../meeting/business';
 import { isOutstanding } from '../../meeting/scene';
 import { VoteResult } from '../../meeting/VoteResult';
+import { PartnerNote } from '../../partner';
 import { SealingCard } from '../../sealed';
 import { pollInterval } from '../../sealed/sealing';
 import { ActionDialog } from '../ActionDialog';
@@ -71,14 +73,17 @@ function Unfinished({ meeting, vote }: VoteProps) {
   });
   const isOpen = vote.phase === 'open';
   const isCounted = vote.phase === 'tallied';
+  const needsKey = vote.waiting_for === 'trustees';
+  const hasPeople = election !== undefined && !partnerOf(election.sealing);
   return (
     <>
       <VoteWarning meeting={meeting} vote={vote} warning={vote.warning} />
       <Turnout phase={vote.phase} voted={vote.voted} roll={vote.entitled?.voters ?? 0} />
-      {vote.waiting_for && (
+      {vote.waiting_for && (!needsKey || hasPeople) && (
         <Notice tone={vote.waiting_for === 'ballots' ? 'warning' : 'info'}>{t(`waiting.${vote.waiting_for}`)}</Notice>
       )}
-      {vote.waiting_for === 'trustees' && election && <SealingCard election={election} />}
+      {needsKey && hasPeople && <SealingCard election={election} />}
+      <Suspense>{needsKey && election && <PartnerNote election={election} parts={['count', 'alarms']} />}</Suspense>
       <div className="row">
         {!vote.waiting_for && <Close id={id} vote={vote} />}
         {election?.paper && !isCounted && (

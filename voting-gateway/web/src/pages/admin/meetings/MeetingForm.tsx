@@ -2,6 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isDraft } from 'voting-sdk/api/phases';
 import { safeThreshold } from 'voting-sdk/api/secrecy';
 import type { Election, Schemas } from 'voting-sdk/api/types';
@@ -13,11 +14,15 @@ import { Field } from '../../../ui/Field';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
+import { Skeleton } from '../../../ui/Skeleton';
 import type { ProxyRules } from '../../meeting/api';
 import { MembersOnlyChoice } from '../../membersOnly';
+import { OfferPresence } from '../../partner/Presence';
+import { offerQuery } from '../../partner/service';
 import { hasTrustees } from '../../sealed/sealing';
 import { AdminProblem } from '../AdminProblem';
-import { CheckField, Fold, NumberField, TextArea } from '../fields';
+import { editedPhase } from '../draft';
+import { CheckField, ChoiceField, Fold, NumberField, TextArea } from '../fields';
 import { ProxyFields } from '../steps/ProxyFields';
 import { ThresholdAdvice } from '../steps/ThresholdAdvice';
 import { Names } from '../steps/TrusteesEditor';
@@ -47,8 +52,21 @@ export function EditMeeting({ id }: { id: string }) {
   );
 }
 
-export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting']; election?: Election }) {
+interface MeetingFormProps {
+  meeting?: Schemas['Meeting'];
+  election?: Election;
+}
+
+export function MeetingForm(props: MeetingFormProps) {
+  const offer = useQuery(offerQuery);
+  const partner = offer.data?.partner ?? partnerOf(props.election?.sealing);
+  return offer.isFetched ? <Form {...props} partner={partner?.name} /> : <Skeleton />;
+}
+
+/** `partner` names the one that can guard the meeting, or else the one that its draft names. */
+function Form({ meeting, election, partner }: MeetingFormProps & { partner: string | undefined }) {
   const t = useTranslations('chair.new');
+  const levels = useTranslations('admin.rules.secrecyOf');
   const list = useTranslations('nav');
   const [, navigate] = useLocation();
   const queries = useQueryClient();
@@ -64,7 +82,10 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
   const hasQuorum = hasConditions(quorum) || secondCall !== 'same';
   const [trustees, setTrustees] = useState(() => sealingDraft(sealing).trustees);
   const [threshold, setThreshold] = useState(() => sealingDraft(sealing).threshold);
-  const named = trusteesOf({ trustees });
+  const [hasPartner, setHasPartner] = useState((election ? partnerOf(election.sealing) : partner) !== undefined);
+  // A pairing that ends while the form is open must not take the choice with it.
+  const [name] = useState(partner);
+  const named = hasPartner ? [] : trusteesOf({ trustees });
   const [startsHidden, setStartsHidden] = useState(true);
   const create = useCreation(async (body: NewMeeting, key) => {
     const created = await createMeeting(body, key);
@@ -97,7 +118,8 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
       trustees: isGuarded
         ? { trustees: named, threshold: threshold ?? safeThreshold(named), min_ballots: sealing?.min_ballots }
         : undefined,
-      secrecy: meeting?.can_be_secret === false && !isGuarded ? 'open' : undefined,
+      partner: hasPartner || undefined,
+      secrecy: meeting?.can_be_secret === false && !isGuarded && !hasPartner ? 'open' : undefined,
     });
   };
   const back = meeting
@@ -115,6 +137,18 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
           <VenueFields value={venue} onChange={setVenue} />
           <TextArea label={t('description')} hint={t('descriptionHint')} rows={3} value={description} onChange={setDescription} />
           <MembersOnlyChoice id={meeting?.id} initial={startsHidden} onInitial={setStartsHidden} />
+          {name !== undefined && (
+            <ChoiceField
+              legend={t('partner.legend')}
+              value={hasPartner ? 'with' : 'without'}
+              choices={[
+                { value: 'with', name: levels('partner.name', { name }), hint: t('partner.hint') },
+                { value: 'without', name: t('partner.without'), hint: t('partner.withoutHint') },
+              ]}
+              onChange={(choice) => setHasPartner(choice === 'with')}
+            />
+          )}
+          {name !== undefined && hasPartner && <OfferPresence name={name} />}
         </div>
         <div className="stack-tight">
           <Fold title={t('quorum.title')} isUsed={hasQuorum}>
@@ -130,26 +164,28 @@ export function MeetingForm({ meeting, election }: { meeting?: Schemas['Meeting'
           <Fold title={t('casting.title')} isUsed={hasCastingVote}>
             <CheckField label={t('casting.label')} hint={t('casting.hint')} checked={hasCastingVote} onChange={setHasCastingVote} />
           </Fold>
-          <Fold title={t('trustees.title')} isUsed={sealing !== undefined}>
-            <div className="stack">
-              <p className="muted">{t('trustees.lead')}</p>
-              <Names trustees={trustees} onChange={setTrustees} />
-              {named.length > 1 && (
-                <div className="numbers">
-                  <NumberField
-                    label={t('trustees.threshold')}
-                    value={threshold}
-                    defaultValue={safeThreshold(named)}
-                    max={named.length}
-                    onChange={setThreshold}
-                  />
-                </div>
-              )}
-              <ThresholdAdvice threshold={threshold ?? safeThreshold(named)} trustees={named} />
-            </div>
-          </Fold>
+          {!hasPartner && (
+            <Fold title={t('trustees.title')} isUsed={sealing !== undefined}>
+              <div className="stack">
+                <p className="muted">{t('trustees.lead')}</p>
+                <Names trustees={trustees} onChange={setTrustees} />
+                {named.length > 1 && (
+                  <div className="numbers">
+                    <NumberField
+                      label={t('trustees.threshold')}
+                      value={threshold}
+                      defaultValue={safeThreshold(named)}
+                      max={named.length}
+                      onChange={setThreshold}
+                    />
+                  </div>
+                )}
+                <ThresholdAdvice threshold={threshold ?? safeThreshold(named)} trustees={named} />
+              </div>
+            </Fold>
+          )}
         </div>
-        {meeting?.phase === 'ready' && <Notice tone="warning">{t('restarts')}</Notice>}
+        {election && editedPhase(election) === 'ready' && <Notice tone="warning">{t('restarts')}</Notice>}
         {saving.error && <AdminProblem error={saving.error} />}
         <div>
           <Button type="submit" variant="primary" large busy={saving.isPending}>

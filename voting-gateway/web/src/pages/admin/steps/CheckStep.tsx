@@ -10,6 +10,7 @@ import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
 import { BothZones } from '../../../ui/TimeText';
 import { toast } from '../../../ui/toasts';
+import { OfferPresence } from '../../partner/Presence';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AudienceWarnings } from '../AudienceWarnings';
 import { BallotWords } from '../BallotWords';
@@ -60,7 +61,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   const [asking, setAsking] = useState(false);
   const roll = useQuery({ ...votersQuery(id ?? '', null), enabled: id !== null });
   const onRoll = roll.data?.total ?? 0;
-  const { draft, saved } = state;
+  const { draft, saved, partner = '' } = state;
   const audiences = useAudiences(state);
   const issues = publishIssues(draft, Date.now(), { ...useRollFacts(id), onRoll, waiting, audiences });
   const isReady = issues.length === 0;
@@ -108,6 +109,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       ) : (
         <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />
       )}
+      {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
@@ -120,6 +122,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
               step={step}
               isOpen={issues.some((issue) => issue.step === step)}
               draft={draft}
+              partner={partner}
               onRoll={onRoll}
               onGo={onGo}
             />
@@ -165,7 +168,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       >
         {!hasCeremony && <CancelsEarlier state={state} />}
         <p>{t(hasCeremony ? 'beginBody' : 'dialogBody', { count: onRoll })}</p>
-        <p>{t(`dialogSecrecy.${draft.secrecy}`)}</p>
+        <p>{t(`dialogSecrecy.${draft.secrecy}`, { name: partner })}</p>
       </Dialog>
     </div>
   );
@@ -174,6 +177,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
 interface SummaryProps {
   step: (typeof SETTINGS)[number];
   draft: Draft;
+  partner: string;
   onRoll: number;
 }
 
@@ -203,7 +207,7 @@ function CheckLine({ step, isOpen, onGo, ...summary }: CheckLineProps) {
 }
 
 /** Summarizes the input of one step. */
-function Summary({ step, draft, onRoll }: SummaryProps) {
+function Summary({ step, draft, partner, onRoll }: SummaryProps) {
   const t = useTranslations();
   const [opens, closes] = hasFixedDates(draft) ? [utcOf(draft.opens, draft.zone), utcOf(draft.closes, draft.zone)] : [];
   switch (step) {
@@ -231,7 +235,7 @@ function Summary({ step, draft, onRoll }: SummaryProps) {
       return (
         <>
           <p>
-            {t('admin.rules.secrecy')}: {t(`admin.rules.secrecyOf.${draft.secrecy}.name`)}
+            {t('admin.rules.secrecy')}: {t(`admin.rules.secrecyOf.${draft.secrecy}.name`, { name: partner })}
           </p>
           {draft.secrecy === 'guarded' && (
             <p>

@@ -85,7 +85,7 @@ export function PublishAndInvite({ id, state, reach, isReady }: PublishAndInvite
           {t('mails', { count })} {letters > 0 && t('letters', { count: letters })}
         </p>
         <p>{check('dialogBody', { count: count + letters + others })}</p>
-        <p>{check(`dialogSecrecy.${draft.secrecy}`)}</p>
+        <p>{check(`dialogSecrecy.${draft.secrecy}`, { name: state.partner ?? '' })}</p>
       </Dialog>
     </>
   );

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ordered, REVOTES } from 'voting-sdk/api/enums';
-import type { SecrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Visibility } from 'voting-sdk/api/types';
 import { MembersOnlyChoice } from '../../membersOnly';
+import { OfferPresence } from '../../partner/Presence';
 import { rollIssues } from '../checklist';
 import { CheckField, ChoiceField, Fold } from '../fields';
-import type { Precedence } from '../model';
+import type { Level, Precedence } from '../model';
 import { SecrecyLimits } from '../SecrecyLimits';
 import { minBallotsOf } from '../trustees';
 import type { DraftState } from '../useDraft';
@@ -19,13 +19,14 @@ import { TrusteesEditor } from './TrusteesEditor';
 /** The most restrictive comes first. */
 const VISIBILITY_CHOICES = ordered<Visibility>({ 'after-close': 0, voters: 1, public: 2 });
 
-const LEVELS = ordered<SecrecyLevel>({ secret: 0, guarded: 1, open: 2 });
+const LEVELS = ordered<Level>({ partner: 0, secret: 1, guarded: 2, open: 3 });
 
 const PRECEDENCES = ordered<Precedence>({ 'paper-wins': 0, 'online-wins': 1, 'first-wins': 2 });
 
 export function RulesStep({ state }: { state: DraftState }) {
   const t = useTranslations('admin.rules');
-  const { draft, saved, issues, change } = state;
+  const { draft, saved, issues, change, partner: name = '' } = state;
+  const levels = LEVELS.filter((level) => level !== 'partner' || name !== '');
   const roll = useRollFacts(saved?.id ?? null);
   const sealed = draft.secrecy !== 'open';
   return (
@@ -34,9 +35,10 @@ export function RulesStep({ state }: { state: DraftState }) {
         <ChoiceField
           legend={t('secrecy')}
           value={draft.secrecy}
-          choices={LEVELS.map((value) => ({ value, name: t(`secrecyOf.${value}.name`), hint: t(`secrecyOf.${value}.hint`) }))}
+          choices={levels.map((value) => ({ value, name: t(`secrecyOf.${value}.name`, { name }), hint: t(`secrecyOf.${value}.hint`) }))}
           onChange={(secrecy) => change({ secrecy })}
         />
+        {draft.secrecy === 'partner' && <OfferPresence name={name} />}
         <SecrecyLimits issues={[...issues, ...rollIssues(draft, roll)]} change={change} />
         <RankingNote {...draft} />
         {draft.secrecy === 'secret' && <MoreSettings state={state} onRoll={roll.onRoll} />}

@@ -2,12 +2,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { isOver } from 'voting-sdk/api/phases';
+import type { Election } from 'voting-sdk/api/types';
 import { Link, useParams } from 'wouter';
 import { electionQuery } from '../../../services/elections';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { Remarks } from '../../elections/Extras';
+import { PartnerNote } from '../../partner';
 import type { Meeting } from '../api';
 import { useMeeting } from '../useMeeting';
 import { Decisions } from './Decisions';
@@ -22,16 +24,17 @@ export default function Minutes() {
     <LoadedPage query={query} title={t('loading')}>
       {(meeting) => (
         <LoadedPage query={election} title={t('loading')}>
-          {({ managed }) => <Offer meeting={meeting} isOrganiser={managed} />}
+          {(found) => <Offer meeting={meeting} election={found} />}
         </LoadedPage>
       )}
     </LoadedPage>
   );
 }
 
-function Offer({ meeting, isOrganiser }: { meeting: Meeting; isOrganiser: boolean }) {
+function Offer({ meeting, election }: { meeting: Meeting; election: Election }) {
   const t = useTranslations('minutes');
   const { id, title, phase } = meeting;
+  const isOrganiser = election.managed;
   const back = { to: `/app/${isOrganiser ? 'admin/' : ''}meetings/${id}`, label: t('toMeeting') };
   return (
     <Page title={t('title', { title })} lead={t('ofMeeting')} back={back}>
@@ -56,6 +59,7 @@ function Offer({ meeting, isOrganiser }: { meeting: Meeting; isOrganiser: boolea
           )}
         </ul>
       )}
+      <PartnerNote election={election} votes={meeting.votes} parts={['sentence', 'alarms', 'objections', 'link']} />
       <Remarks of={meeting} />
       <Decisions meeting={meeting} />
     </Page>

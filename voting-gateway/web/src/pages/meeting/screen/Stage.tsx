@@ -2,11 +2,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import type { Contest } from 'voting-sdk/api/types';
 import { electionQuery } from '../../../services/elections';
 import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
+import { POLL_MS, partnerQuery, refuses } from '../../partner/service';
 import { useRuleName } from '../../result/useRuleName';
 import type { Meeting, MeetingVote } from '../api';
 import { type Amendment, adjournmentOf, itemOfVote } from '../business';
@@ -137,11 +139,28 @@ function Progress({ meeting, vote }: VoteProps) {
     default:
       return (
         <>
-          <p className="screen-news">{t(`screen.counting.${vote.waiting_for ?? 'now'}`)}</p>
+          <Counting meeting={meeting} vote={vote} />
           <Turnout vote={vote} />
         </>
       );
   }
+}
+
+/** Says what a closed vote is waiting for. The gateway calls a partner a trustee, which the hall would not understand. */
+function Counting({ meeting, vote: { id, waiting_for: wait } }: VoteProps) {
+  const t = useTranslations('proceedings.screen.counting');
+  const needsKey = wait === 'trustees';
+  const { data: election } = useQuery({
+    ...electionQuery(id),
+    enabled: needsKey,
+    refetchInterval: ({ state }) => !state.data && RETRY_MS,
+  });
+  const name = needsKey ? partnerOf(election?.sealing)?.name : undefined;
+  const { data } = useQuery({ ...partnerQuery(meeting.id), enabled: name !== undefined, refetchInterval: POLL_MS });
+  const text = name
+    ? t(data && refuses(data.standing, id) ? 'refused' : 'partner', { name })
+    : t(needsKey && !election ? 'now' : (wait ?? 'now'));
+  return <p className="screen-news">{text}</p>;
 }
 
 function Questions({ vote, amendment }: { vote: MeetingVote; amendment: Amendment | undefined }) {

@@ -137,7 +137,7 @@ export function SealTest({ election, cast, onAgain }: SealTestProps) {
         <p className="code-label">{t('testedCode')}</p>
         <BallotCode code={cast.code} />
       </div>
-      {cast.at === 'tested' && cast.tested.test && <SecondDevice test={cast.tested.test} />}
+      {cast.at === 'tested' && cast.tested.test && <SecondDevice election={election} test={cast.tested.test} />}
     </div>
   );
 }

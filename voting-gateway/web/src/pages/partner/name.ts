@@ -1,1 +1,0 @@
-export { type Partner, partnerOf } from 'voting-sdk/api/partner';

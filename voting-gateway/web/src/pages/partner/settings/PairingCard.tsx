@@ -1,0 +1,90 @@
+/** One pairing, from the comparison of its words to its removal. */
+import { type ReactNode, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Field } from '../../../ui/Field';
+import { Notice } from '../../../ui/Notice';
+import { TimeText } from '../../../ui/TimeText';
+import { Change } from '../../account/Change';
+import { Card } from '../../account/layout';
+import { GuardedList } from './GuardedList';
+import { changePairing, endPairing, isGuarding, type Pairing, type PairingList, removePairing } from './service';
+import { Telling } from './Telling';
+import { Words } from './Words';
+
+export function PairingCard({ pairing, list }: { pairing: Pairing; list: PairingList }): ReactNode {
+  const t = useTranslations('partners');
+  const { name, url, role, state, problem } = pairing;
+  const isComparing = state === 'unconfirmed' || state === 'awaits-other';
+  return (
+    <Card title={name} lead={url}>
+      {isComparing ? <Words pairing={pairing} /> : <p>{t(`states.${role}.${state}`, { name })}</p>}
+      {state !== 'ended' && <Contact pairing={pairing} />}
+      {problem && (
+        <Notice tone="warning" title={t('problem')}>
+          <p lang="en">{problem}</p>
+        </Notice>
+      )}
+      <GuardedList pairing={pairing} />
+      {(state === 'active' || state === 'ending') && <Telling pairing={pairing} canMail={list.can_mail} />}
+      {state !== 'unconfirmed' && (
+        <div className="row">
+          {isGuarding(pairing) && state !== 'ended' && <Move pairing={pairing} />}
+          {(state === 'active' || state === 'awaits-other') && <End pairing={pairing} />}
+          {state === 'ended' && <Remove pairing={pairing} />}
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function Contact({ pairing: { role, state, is_present: isPresent, last_seen_at: seen } }: { pairing: Pairing }): ReactNode {
+  const t = useTranslations('partners.contact');
+  return (
+    <div role="status">
+      {isPresent ? (
+        <span className="chip chip-final">{t('present')}</span>
+      ) : (
+        <Notice tone="warning" title={t('away')}>
+          {seen && <p>{t.rich('lastSeen', { time: () => <TimeText iso={seen} /> })}</p>}
+          <p>{t(state === 'active' || state === 'ending' ? role : 'pairing')}</p>
+        </Notice>
+      )}
+    </div>
+  );
+}
+
+function Move({ pairing: { id, name, url: known } }: { pairing: Pairing }): ReactNode {
+  const t = useTranslations('partners.move');
+  const [url, setUrl] = useState(known);
+  return (
+    <Change
+      title={t('title', { name })}
+      label={t('action')}
+      action={t('action')}
+      onOpen={() => setUrl(known)}
+      run={() => changePairing(id, { url: url.trim() })}
+      done={t('done')}
+    >
+      <Field label={t('url')} hint={t('hint')} type="url" required value={url} onChange={({ target }) => setUrl(target.value)} />
+    </Change>
+  );
+}
+
+function End({ pairing: { id, name, role } }: { pairing: Pairing }): ReactNode {
+  const t = useTranslations('partners.end');
+  return (
+    <Change title={t('title', { name })} label={t('action')} action={t('action')} run={() => endPairing(id)}>
+      <p>{t(role, { name })}</p>
+      <p>{t('final')}</p>
+    </Change>
+  );
+}
+
+function Remove({ pairing: { id, name, role } }: { pairing: Pairing }): ReactNode {
+  const t = useTranslations('partners.remove');
+  return (
+    <Change title={t('title', { name })} label={t('action')} action={t('action')} run={() => removePairing(id)} done={t('done')}>
+      <p>{t(role, { name })}</p>
+    </Change>
+  );
+}

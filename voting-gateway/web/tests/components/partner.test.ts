@@ -1,0 +1,188 @@
+// The pages of a server with a partner. The shared gateway has none, so its answers are altered. `tests/browser` has a real pair.
+import { expect, it } from 'vitest';
+import type { Election, Schemas } from 'voting-sdk/api/types';
+import {
+  allByRole,
+  alter,
+  answer,
+  api,
+  closeElection,
+  dialogCloses,
+  draft,
+  field,
+  fill,
+  finalResult,
+  find,
+  follow,
+  intercept,
+  openElection,
+  press,
+  sees,
+  shownText,
+  signIn,
+  switchLanguage,
+  tick,
+  toStep,
+  visit,
+} from './kit';
+
+const AT = '2030-01-02T03:04:05Z';
+const RIVERSIDE = { name: 'Riverside Club', url: 'https://vote.riverside.example' };
+const PAGE = `${RIVERSIDE.url}/app/guarded/1`;
+const LEVEL = /^Secret, guarded together with Riverside Club/;
+const CALM: Schemas['GuardStanding'] = { is_stopped: false, alarms: [] };
+const RESTORED: Schemas['GuardAlarm'] = {
+  id: 'a1',
+  kind: 'restored',
+  at: AT,
+  detail: '',
+  can_accept: true,
+  losses: { since: AT, ballots: 2, keys: 0, acts: 0, trustee_steps: 0 },
+};
+
+const contact = (isPresent: boolean) => ({ ...RIVERSIDE, is_present: isPresent, has_copy: true });
+const serve = (path: string, body: () => object) => intercept('GET', path, () => Response.json(body()));
+const refusal = (code: string, detail: string) => Response.json({ code, status: 409, title: code, detail }, { status: 409 });
+
+/** Makes a secret election or meeting look as if the partner held half its key. */
+function guard(id: string, changes: Partial<Election> = {}, standing = CALM, isPresent = true): void {
+  alter<Election>(`/elections/${id}`, ({ sealing, ...election }) => {
+    const [server] = sealing?.trustees ?? [];
+    if (!sealing || !server) throw new Error('the election is not secret');
+    const partner = { ...server, number: 2, name: `Partner: ${RIVERSIDE.name} (${RIVERSIDE.url})` };
+    return { ...election, sealing: { ...sealing, threshold: 2, trustees: [server, partner] }, ...changes };
+  });
+  serve(`/elections/${id}/partner`, () => ({ partner: contact(isPresent), page: PAGE, standing }));
+}
+
+/** Answers a request with a refusal, and returns the bodies that were sent. */
+function refuse(method: string, path: string, code: string, detail = ''): object[] {
+  const bodies: object[] = [];
+  intercept(method, path, async (request) => {
+    bodies.push(JSON.parse((await request.text()) || '{}'));
+    return refusal(code, detail);
+  });
+  return bodies;
+}
+
+it('compares the words, and accepts losses only once they are read', async () => {
+  const pairing: Schemas['Pairing'] = {
+    ...RIVERSIDE,
+    id: 'p1',
+    role: 'home',
+    state: 'unconfirmed',
+    words: ['apple', 'river', 'stone', 'apple', 'cloud', 'tiger'],
+    created_at: AT,
+    is_present: true,
+    shares_addresses: false,
+    elections: [],
+  };
+  const election = { id: 'e1', title: 'Board', phase: 'open', page: PAGE, standing: { is_stopped: true, alarms: [RESTORED] } };
+  serve('/partners', () => ({ pairings: [pairing], can_pair: true, has_copy: false, can_mail: true }));
+  intercept('POST', '/partners/p1/confirm', () =>
+    Response.json(Object.assign(pairing, { state: 'active', elections: [election] })),
+  );
+  intercept('POST', '/guarded/e1/alarms/a1/accept', () => {
+    election.standing = { is_stopped: false, alarms: [{ ...RESTORED, accepted_at: AT }] };
+    return Response.json(election.standing);
+  });
+  await signIn('admin');
+  await visit('/app/settings');
+  await follow('Partners');
+  expect(shownText(await find('list', 'The six words'))).toBe('apple river stone apple cloud tiger');
+  await find('link', 'Set up the backup');
+  expect(allByRole('button', 'Paste an invitation')).toEqual([]);
+  await press('The words match');
+  await answer('Confirm the pairing');
+  await sees('This server guards the elections of Riverside Club.');
+
+  await press('Accept and go on');
+  await sees('2 ballots', 'dialog');
+  await answer('Accept publicly');
+  await sees('Tick the box to accept.');
+  expect(election.standing.is_stopped).toBe(true);
+  await tick('I have read this, and accept it');
+  await answer('Accept publicly');
+  await dialogCloses();
+  await sees('The partner’s administrator accepted this');
+});
+
+it('explains an opened invitation, and forgets its secret', async () => {
+  await visit('/app/partner#secret');
+  await sees('This link is for your own organisation’s voting server.');
+  await find('button', 'Copy the link');
+  expect(location.hash).toBe('');
+});
+
+it('makes the partner the default of a new election and a new meeting', async () => {
+  await signIn('admin');
+  await visit('/app/admin/meetings/new');
+  expect(shownText()).not.toMatch(/partner/i);
+
+  serve('/partner', () => ({ partner: contact(false) }));
+  await visit('/app/admin/new');
+  await toStep('Rules');
+  expect((await field(LEVEL)).checked).toBe(true);
+  await sees('Your partner, Riverside Club, is not responding');
+
+  const sent = refuse('POST', '/meetings', 'no_partner');
+  await visit('/app/admin/meetings/new');
+  expect(shownText()).not.toMatch(/Trustees for secret votes/);
+  await fill('Title', 'Annual meeting');
+  await press('Create the meeting');
+  await sees('no longer paired with');
+  expect(sent).toMatchObject([{ partner: true }]);
+});
+
+it('announces in one step, also after an interruption, and says why the partner refuses', async () => {
+  const voters = ['a', 'b', 'c'].map((name) => ({ email: `${name}@example.com` }));
+  const id = await draft('Interrupted', { secrecy: 'secret' }, voters);
+  guard(id, { phase: 'ready' });
+  serve('/partner', () => ({ partner: contact(true) }));
+  refuse('POST', `/elections/${id}/publish`, 'partner_refuses', 'its copy does not work');
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await sees('The announcement was interrupted');
+  expect(shownText()).not.toMatch(/trustee|ceremony/i);
+  await follow('Review the election');
+  await press('Announce the election');
+  await answer('Announce the election');
+  await sees('will not guard this at the moment');
+  await sees('its copy does not work');
+});
+
+it('names the partner to voters, waits for it, and puts its alarms and objections beside the result', async () => {
+  const id = await openElection('Guarded', { secrecy: 'secret' });
+  guard(id);
+  await signIn('alice');
+  await visit(`/app/elections/${id}/vote`);
+  await sees('Riverside Club holds half the key');
+  expect(shownText()).not.toMatch(/trustee|could decrypt/i);
+
+  guard(id, { phase: 'closed', voted: 3 }, CALM, false);
+  await visit(`/app/elections/${id}/result`);
+  await sees('Waiting for Riverside Club');
+  await sees('its server is not responding');
+
+  await closeElection(id);
+  await finalResult(id);
+  guard(id, {}, { is_stopped: false, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
+  await visit(`/app/elections/${id}/result`);
+  await sees('2 members have objected');
+  await sees('The voting server was restored from a backup');
+  await sees('Secret vote, guarded together with Riverside Club');
+  expect((await find('link', 'See what Riverside Club has recorded')).getAttribute('href')).toBe(PAGE);
+  await switchLanguage('fr');
+  await sees('2 bulletins');
+});
+
+it('warns the chair that counting will wait', async () => {
+  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Guarded meeting' });
+  await api('POST', `/elections/${id}/voters`, { voters: [{ email: 'a@example.com' }] });
+  await api('POST', `/meetings/${id}/open`, {});
+  guard(id, {}, CALM, false);
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await sees('Your partner, Riverside Club, is not responding');
+  await sees('Voting works as usual, but secret ballots cannot be counted');
+});
