@@ -355,9 +355,9 @@ bench-backups: tools ## The part of bench that measures the continuous copy, bac
 	$(BENCHES)/backup_speed $(BENCH_BALLOTS)
 
 .PHONY: bench-meeting
-bench-meeting: tools ## The part of bench that measures a meeting of 300 and of 3,000 connected members
+bench-meeting: tools ## The part of bench that measures a meeting of 300 and of 3,000 connected members, and what a partner adds (PART=partner: only that)
 	$(BENCH_BUILD) --example meeting_speed
-	ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed
+	ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed $(PART)
 
 .PHONY: bench-members
 bench-members: tools ## The part of bench that measures importing and comparing 50,000 and 500,000 members

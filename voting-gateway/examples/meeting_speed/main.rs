@@ -4,8 +4,13 @@
 //!
 //! The network is a separate `voting dev` process with its ledgers on disk. Every member keeps a connection open, all from one
 //! address. The baseline is the time to finality of one ballot in the same vote.
+//!
+//! Without arguments, it then measures what a [partner] adds. With the argument `partner`, it measures only that.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
+
+mod delay;
+mod partner;
 
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -15,13 +20,12 @@ use std::time::{Duration, Instant};
 use futures_util::{StreamExt as _, stream};
 use serde_json::Value;
 use tokio::task::JoinSet;
-use voting_client::api::NewMeeting;
 use voting_client::audit::Extent;
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
 use voting_client::sign_in::SignIn;
 use voting_client::voter::Plan;
-use voting_client::{Choice, Client, Question, Voter};
+use voting_client::{Choice, Client, MeetingDraft, Office, Question, Voter};
 use voting_core::ElectionId;
 
 /// Votes of each kind. The median is printed.
@@ -37,11 +41,24 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[tokio::main]
 async fn main() {
-    let sizes: Vec<usize> = std::env::args().skip(1).map(|size| size.parse().expect("MEMBERS is a number")).collect();
+    match std::env::args().skip(1).collect::<Vec<_>>().as_slice() {
+        [] => {
+            measure_halls(vec![300, 3_000]).await;
+            println!();
+            partner::measure().await;
+        }
+        [part] if part == "partner" => partner::measure().await,
+        sizes => measure_halls(sizes.iter().map(|size| size.parse().expect("MEMBERS is a number")).collect()).await,
+    }
+}
+
+async fn measure_halls(sizes: Vec<usize>) {
     println!("members  vote     one ballot  open to every phone   close to projector  opening adds");
-    for size in if sizes.is_empty() { vec![300, 3_000] } else { sizes } {
+    for size in sizes {
         let network = Network::start();
-        let (meeting, members) = assemble(&network.url, size).await;
+        let (chair, hall) = (Client::new(&network.url).unwrap(), Client::new(&network.url).unwrap());
+        assert!(matches!(chair.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
+        let (meeting, members) = assemble(&chair.office(), &hall, MeetingDraft::new("Measured"), size).await;
         for (kind, is_secret) in [("by name", false), ("secret", true)] {
             let bytes = cost_of_opening(&meeting, is_secret).await;
             let mut runs = Vec::new();
@@ -56,11 +73,8 @@ async fn main() {
 }
 
 /// Opens a meeting, and checks all its members in.
-async fn assemble(url: &str, size: usize) -> (Meeting, Vec<Voter>) {
-    let (chair, hall) = (Client::new(url).unwrap(), Client::new(url).unwrap());
-    assert!(matches!(chair.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
-    let meeting =
-        chair.office().create_meeting(&NewMeeting { title: "Measured".to_owned(), ..NewMeeting::default() }).await.unwrap();
+async fn assemble(office: &Office, hall: &Client, draft: MeetingDraft, size: usize) -> (Meeting, Vec<Voter>) {
+    let meeting = office.convene(draft).await.unwrap();
     meeting.roll().enrol((0..size).map(|member| format!("m{member}@example.org"))).await.unwrap();
     meeting.open().await.unwrap();
     let arrivals = stream::iter(meeting.roll().invitations().await.unwrap()).map(|invitation| async {
@@ -110,7 +124,8 @@ async fn hold_vote(meeting: &Meeting, members: &[Voter], is_secret: bool) -> [Du
         async move { drop(voter.cast([Choice::one("Against")]).await.unwrap()) }
     };
     stream::iter(&voters[1..]).for_each_concurrent(AT_ONCE, cast).await;
-    [to_phones, time_closing(meeting.id(), &vote).await, to_finality]
+    let projector = Client::new(vote.election().client().address()).unwrap();
+    [to_phones, time_closing(&projector, meeting.id(), &vote).await, to_finality]
 }
 
 async fn time_one_ballot(voter: &Voter) -> Duration {
@@ -123,8 +138,7 @@ async fn time_one_ballot(voter: &Voter) -> Duration {
     sent.elapsed()
 }
 
-async fn time_closing(meeting: ElectionId, vote: &MeetingVote) -> Duration {
-    let projector = Client::new(vote.election().client().address()).unwrap();
+async fn time_closing(projector: &Client, meeting: ElectionId, vote: &MeetingVote) -> Duration {
     let (mut shown, id) = (projector.meeting(meeting).await.unwrap(), vote.id().to_string());
     let closed = Instant::now();
     let watching = async {

@@ -1,0 +1,111 @@
+//! Measures what a partner adds to the time from the close of a secret vote to its result.
+//!
+//! Both servers run in this process with their data on disk, and the partner keeps its continuous copy in a folder. Only the
+//! partner's requests are delayed. The two share this machine's cores and disk, so the difference also includes work that two
+//! machines would do side by side.
+
+use std::path::Path;
+use std::time::Duration;
+
+use futures_util::{StreamExt as _, stream};
+use tokio::net::TcpListener;
+use tokio::time::{sleep, timeout};
+use voting_client::office::Meeting;
+use voting_client::{Choice, MeetingDraft, Question, Voter};
+use voting_cluster::deploy::CopySettings;
+use voting_gateway::Server;
+use voting_gateway::backup::copy::{CopyPlan, RecoveryKey, open_place};
+
+use crate::{AT_ONCE, SETTLING_TIME, assemble, delay, median, time_closing};
+
+const MEMBERS: usize = 500;
+/// Votes of each kind. The median is printed.
+const RUNS: usize = 5;
+/// The distance between the two servers.
+const ROUND_TRIP: Duration = Duration::from_millis(50);
+/// The most round trips that a partner is meant to add.
+const AIM: u32 = 6;
+/// Far more than two servers need to get in touch, and the partner to make its first copy.
+const PAIRING_TIMEOUT: Duration = Duration::from_secs(60);
+const CANDIDATES: [&str; 5] = ["Ada", "Bob", "Cyd", "Dan", "Eve"];
+
+#[derive(Clone, Copy)]
+enum Kind {
+    Motion,
+    Ranking,
+}
+
+impl Kind {
+    fn question(self) -> Question {
+        match self {
+            Self::Motion => Question::motion("Buy a boat"),
+            Self::Ranking => Question::ranking("Chair", CANDIDATES),
+        }
+    }
+
+    fn choice(self, member: usize) -> Choice {
+        match self {
+            Self::Motion => Choice::one(if member.is_multiple_of(3) { "Against" } else { "For" }),
+            Self::Ranking => Choice::ranked(CANDIDATES.into_iter().cycle().skip(member % 7).take(CANDIDATES.len())),
+        }
+    }
+}
+
+pub(crate) async fn measure() {
+    let folder = tempfile::tempdir().unwrap();
+    let (home, partner) = start_pair(folder.path()).await;
+    let alone = assemble(&home.office(), &home.client(), MeetingDraft::new("Alone"), MEMBERS).await;
+    let guarded = assemble(&home.office(), &home.client(), MeetingDraft::new("Guarded").partner(), MEMBERS).await;
+    println!("close to result: a secret vote of {MEMBERS} members, the partner {} ms away", ROUND_TRIP.as_millis());
+    println!("vote        alone  with a partner  round trips more");
+    for (name, kind) in [("motion", Kind::Motion), ("ranking", Kind::Ranking)] {
+        let mut runs = Vec::new();
+        for _ in 0..RUNS {
+            runs.push([hold_vote(&home, &alone, kind).await, hold_vote(&home, &guarded, kind).await]);
+        }
+        let [without, with] = [0, 1].map(|figure| median(runs.iter().map(|run| run[figure])).as_secs_f64());
+        let more = (with - without) / ROUND_TRIP.as_secs_f64();
+        println!("{name:<7}  {:>5.0} ms  {:>11.0} ms  {more:>16.1}  (aim: at most {AIM})", without * 1e3, with * 1e3);
+    }
+    partner.shutdown().await.unwrap();
+    home.shutdown().await.unwrap();
+}
+
+/// Starts a server that can be reached only with a delay, and its partner. Returns once that could guard a meeting.
+async fn start_pair(folder: &Path) -> (Server, Server) {
+    let on_loopback = |name: &str| Server::builder().organisation(name).data(folder.join(name)).listen(([127, 0, 0, 1], 0));
+    let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let home = on_loopback("Home").public_url(&format!("http://{}", proxy.local_addr().unwrap())).start().await.unwrap();
+    tokio::spawn(delay::serve(proxy, home.address().unwrap(), ROUND_TRIP));
+
+    let (copy, key) = (folder.join("copy"), RecoveryKey::generate().unwrap());
+    std::fs::create_dir(&copy).unwrap();
+    let place = open_place(&CopySettings::to(copy.display().to_string()), &key).unwrap();
+    let plan = CopyPlan::new(&folder.join("Partner"), place, key);
+    let partner = on_loopback("Partner").private_partners(true).copy(plan).start().await.unwrap();
+
+    let (office, theirs) = (home.office(), partner.office().client().partners());
+    let ours = office.client().partners();
+    let pairing = theirs.accept(ours.invite().await.unwrap().link).await.unwrap();
+    theirs.confirm(&pairing.id).await.unwrap();
+    ours.confirm(&pairing.id).await.unwrap();
+    let ready = async {
+        while !office.partner().await.unwrap().is_some_and(|partner| partner.is_present && partner.has_copy) {
+            sleep(ROUND_TRIP).await;
+        }
+    };
+    timeout(PAIRING_TIMEOUT, ready).await.expect("the partner is not connected, or its copy does not work");
+    (home, partner)
+}
+
+/// Returns the time from closing to the projector.
+async fn hold_vote(home: &Server, (meeting, members): &(Meeting, Vec<Voter>), kind: Kind) -> Duration {
+    let vote = meeting.ask(kind.question()).await.unwrap();
+    let cast = |(number, member): (usize, Voter)| async move {
+        let voter = member.next_question().await.unwrap().unwrap();
+        drop(voter.cast([kind.choice(number)]).await.unwrap());
+    };
+    stream::iter(members.iter().cloned().enumerate()).for_each_concurrent(AT_ONCE, cast).await;
+    sleep(SETTLING_TIME).await; // the chair asks whether everybody has voted
+    time_closing(&home.client(), meeting.id(), &vote).await
+}
