@@ -6,8 +6,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
-    generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, people,
-    receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
+    generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, partner,
+    people, receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -114,6 +114,7 @@ pub(crate) enum Command {
     People(people::Args),
     Mail(mail::Args),
     Webhooks(webhooks::Args),
+    Partner(partner::Args),
     Today(today::Args),
     Members(members::Args),
     Elections(elections::Args),
@@ -170,6 +171,7 @@ impl Command {
             Self::People(args) => people::run(args, context).await,
             Self::Mail(args) => mail::run(args, context).await,
             Self::Webhooks(args) => webhooks::run(args, context).await,
+            Self::Partner(args) => partner::run(args, context).await,
             Self::Elections(args) => elections::run(args, context).await,
             Self::Meetings(args) => meetings::run(args, context).await,
             Self::Organisation(args) => organisation::run(args, context).await,

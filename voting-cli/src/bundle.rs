@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
 use sha2::{Digest as _, Sha256};
+use voting_client::Download;
 use voting_client::audit::{self, Extent, Replay};
 use voting_cluster::scratch::ScratchFile;
 use voting_core::ElectionId;
@@ -42,7 +43,11 @@ pub(crate) async fn download(
     path: &Path,
     context: &Context,
 ) -> Result<(u64, String)> {
-    let mut download = client.export(id, extent).await?;
+    save(client.export(id, extent).await?, path, context).await
+}
+
+/// Like [`download`], for a bundle that has begun to arrive.
+pub(crate) async fn save(mut download: Download, path: &Path, context: &Context) -> Result<(u64, String)> {
     let cannot = |error: std::io::Error| state::io_error("write", path, &error);
     let mut file = tempfile::NamedTempFile::new_in(state::parent(path)).map_err(cannot)?;
     let bar = context.out.progress(download.length().unwrap_or(0), "{bytes} received, {bytes_per_sec}");

@@ -1,7 +1,7 @@
 //! Explains how secret an election is, and whether and how the caller can vote in it.
 
-use voting_client::api::CannotVoteReason;
-use voting_core::election::{BallotForm, Contest, Secrecy, SecrecyLevel};
+use voting_client::api::{CannotVoteReason, PartnerName};
+use voting_core::election::{BallotForm, Contest, ElectionDefinition, SecrecyLevel};
 
 use crate::output::sanitize;
 
@@ -10,12 +10,16 @@ pub(crate) const REVEALING_ROLL: &str = "the weights on this roll may reveal how
 Every ballot's weight is public, and the totals may add up in only one way. Voters will be told before they cast, and a result \
 that reveals a vote will wait for you to publish it. To avoid this, use a few weights that many voters share";
 
-/// What a [weak threshold](Secrecy::has_weak_threshold) means.
+/// What a [weak threshold](voting_core::election::Secrecy::has_weak_threshold) means.
 pub(crate) const WEAK_THRESHOLD: &str =
     "so few trustees are needed that whoever operates the server could obtain two results, and work out votes by comparing them";
 
 /// Names the level of secrecy, and says who could read the ballots.
-pub(crate) fn describe_secrecy(secrecy: &Secrecy) -> String {
+pub(crate) fn describe_secrecy(definition: &ElectionDefinition) -> String {
+    if let Some((PartnerName { name, url, .. }, _)) = PartnerName::of(definition) {
+        return format!("secret; the server and its partner, {name} ({url}), each hold half the key, so neither can decrypt alone");
+    }
+    let secrecy = &definition.secrecy;
     let Some(trustees) = secrecy.trustees() else { return "open".to_owned() };
     let names: Vec<_> = trustees.trustees.iter().map(|trustee| sanitize(&trustee.name)).collect();
     let (threshold, count, names) = (trustees.threshold, names.len(), names.join(", "));

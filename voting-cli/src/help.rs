@@ -10,7 +10,7 @@ const READERS: [(&str, &[&str]); 6] = [
     ("For voters", &["vote", "receipt", "check-seal", "login", "logout", "whoami", "account"]),
     ("For organisers", &["today", "elections", "voters", "members", "meetings", "nominations", "paper", "count", "import"]),
     ("For auditors and trustees", &["export", "verify", "trust", "board", "witness", "audit", "trustee"]),
-    ("For administrators", &["organisation", "people", "mail", "tokens", "webhooks"]),
+    ("For administrators", &["organisation", "people", "mail", "tokens", "webhooks", "partner"]),
     ("For operators", &["serve", "doctor", "backup", "move", "clock", "cluster", "node", "gateway", "keys"]),
     ("For developers", &["dev", "generate", "simulate", "bench", "completions", "man"]),
 ];

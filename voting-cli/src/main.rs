@@ -43,6 +43,7 @@ mod naming;
 mod new_question;
 mod office;
 mod output;
+mod partner;
 mod pinned;
 mod practice;
 mod problem;

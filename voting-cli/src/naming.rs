@@ -2,6 +2,7 @@
 
 use voting_client::naming::{Named, matching};
 use voting_client::office::Election;
+use voting_client::partner::GuardedLink;
 use voting_client::voter::option_named;
 use voting_client::{Link, ViewingLink};
 use voting_core::count::Lot;
@@ -84,6 +85,11 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
 /// Returns a client that may read the election that a user names, and its id. A voting link or a viewing link names it too, and
 /// shows it even if it is for members only.
 pub(crate) async fn readable(context: &Context, typed: &str) -> Result<(Client, ElectionId)> {
+    if GuardedLink::parse(typed).is_some() {
+        let next =
+            "to recount the partner's copy, give this address to `voting export`; otherwise name the election at its own server";
+        return Err(CliError::usage("this is the address of a partner's page", next));
+    }
     if let Some(link) = ViewingLink::parse(typed) {
         return Ok((Client::new(&link.server, context.out)?.with_pass(&link.pass), link.election));
     }

@@ -16,6 +16,7 @@ pub(crate) const NOT_PRESENT: &str = "a vote is for those who were present or re
 const ADVICE: &[(&str, &str)] = &[
     ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
     ("adjourned", "resume it first: voting meetings open MEETING"),
+    ("alarm_is_final", "tell the organisation that runs the election: they must cancel it, and hold it again"),
     ("already_decided", "if that decision was a mistake, take it back: voting meetings retract MEETING ITEM --reason TEXT"),
     ("already_done", "nothing to do: it has worked, and only the answer was lost"),
     ("already_voted", "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds"),
@@ -25,6 +26,7 @@ const ADVICE: &[(&str, &str)] = &[
         "`voting elections show ELECTION` has the size of each group: add its members to the roll, or create the election again with a larger group",
     ),
     ("cancelled", "nothing to do: no votes will be counted"),
+    ("cannot_pair", "put that right and run the command again; `voting partner list` shows this server's pairings"),
     ("changed_meanwhile", "check it with `voting elections show ELECTION`, and run the command again"),
     ("common_password", "choose another one, such as four unrelated words"),
     (
@@ -50,6 +52,11 @@ const ADVICE: &[(&str, &str)] = &[
     (
         "invalid_setup_link",
         "if you have set a password with it, sign in with `voting login`; otherwise ask an administrator for a new link",
+    ),
+    ("invalid_pairing", "`voting partner show` says where the pairing stands"),
+    (
+        "invalid_partner_link",
+        "copy the whole link, in single quotes; the other administrator gets a new one with `voting partner invite`",
     ),
     ("invalid_ticket", "run the command again, and give the second factor within ten minutes"),
     ("invalid_groups", "choose other columns with --group-by, or correct the file"),
@@ -86,6 +93,10 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_mail_server", "ask an administrator to set one up, or hand the links out yourself: voting voters links ELECTION"),
     ("no_meeting_time", "an organiser gives it one with `voting meetings notice MEETING --starts TIME`"),
     ("no_members", "an administrator creates it with `voting members import FILE`"),
+    (
+        "no_partner",
+        "an administrator pairs this server with `voting partner invite`; `voting partner list` shows how far that has got",
+    ),
     ("no_proxies", "proxies must be allowed from the start, with --proxies"),
     (
         "inquorate",
@@ -110,6 +121,14 @@ const ADVICE: &[(&str, &str)] = &[
     ("out_of_order", "see the meeting's rules and where each item stands: voting meetings show MEETING"),
     ("own_key", "whoever made the keys can send this voter theirs, with `voting voters send`"),
     ("paper_unfinished", "two tellers must enter the same figures first; `voting paper --help` shows how"),
+    (
+        "partner_away",
+        "run the command again when the partner is back; `voting partner list` shows an administrator when it was last seen",
+    ),
+    (
+        "partner_refuses",
+        "ask the partner's administrator to look at `voting partner list` on their server, then run the command again",
+    ),
     ("results_hidden", "run the command again when the result is published"),
     ("scope_required", "unset VOTING_TOKEN and sign in, or use another token: `voting tokens create --help` lists the scopes"),
     ("second_factor_missing", "add one on the page that `voting account` names, then sign in again with `voting login`"),
@@ -147,6 +166,8 @@ const ADVICE: &[(&str, &str)] = &[
         "unknown_group",
         "`voting members show` lists the groups; to choose a meeting's group again, see `voting meetings groups --help`",
     ),
+    ("unknown_alarm", "`voting partner list` shows the alarms as they are now"),
+    ("unknown_pairing", "`voting partner list` shows the pairings of this server"),
     ("unknown_member", "`voting members list --search WORDS` finds their number"),
     (
         "unknown_nomination",

@@ -2,12 +2,14 @@
 
 mod ballots;
 mod minutes;
+mod partner;
 
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use serde_json::json;
 use voting_client::audit::Extent;
+use voting_client::partner::GuardedLink;
 
 use crate::bundle::download;
 use crate::context::Context;
@@ -18,7 +20,8 @@ use crate::{files, state, units};
 
 /// Save an election as a bundle: every act, certification and ballot, with the authorities' signatures.
 ///
-/// The file appears only when it is complete. Check it with `voting verify`, which needs no server.
+/// The file appears only when it is complete. Check it with `voting verify`, which needs no server. Give the address of a
+/// partner's page to get the partner's own copy.
 ///
 /// With --format blt or csv the file contains only the ballots, for `voting count` and other programs. They come from the bundle,
 /// which is verified first. Of a secret election, only rankings can be exported, once they are mixed and decrypted. Paper
@@ -30,6 +33,7 @@ use crate::{files, state, units};
 Examples:
   voting export \"Board 2026\" -o board.bundle
   voting export 'https://vote.example.org/vote/3f9a…#CODE' -o board.bundle
+  voting export 'https://vote.partner.example/app/guarded/3f9a…' -o partner.bundle
   voting export 3f9a -o board.bundle && voting verify board.bundle
   voting export \"Board 2026\" --format blt -o board.blt && voting count board.blt --method scottish-stv
   voting export \"Annual Meeting\" --vote Treasurer --format csv -o treasurer.csv
@@ -102,6 +106,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let is_minutes = matches!(args.format, Contents::Pdf | Contents::Docx);
     args.minutes.check(is_minutes)?;
     warn_of_name(path, args.format, &context.out);
+    if let Some(link) = GuardedLink::parse(&args.election) {
+        return partner::save(&args, &link, context).await;
+    }
     let (client, id) = readable(context, &args.election).await?;
     if is_minutes {
         if args.vote.is_some() || args.question.is_some() {

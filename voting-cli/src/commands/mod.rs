@@ -30,6 +30,7 @@ pub(crate) mod node;
 pub(crate) mod nominations;
 pub(crate) mod organisation;
 pub(crate) mod paper;
+pub(crate) mod partner;
 pub(crate) mod people;
 pub(crate) mod receipt;
 pub(crate) mod serve;

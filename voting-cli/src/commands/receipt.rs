@@ -1,5 +1,7 @@
 //! `voting receipt`: lists and verifies the receipts stored on this machine.
 
+mod partner;
+
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -15,6 +17,7 @@ use voting_core::board::LogProof;
 use voting_core::receipt::{Receipt, VerifiedReceipt};
 use voting_core::{BallotHash, ElectionId, Height, PartitionId, Timestamp};
 
+use self::partner::{PartnerPart, confirmations};
 use crate::advice::{INVALID_RECEIPT, invalid_receipt};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
@@ -29,7 +32,7 @@ const GATEWAY_WAIT: Duration = Duration::from_secs(5);
 /// Show and verify the receipts of your votes.
 ///
 /// This needs no server. If the server answers, it is also asked whether it still has each ballot, because a restore from a backup
-/// can lose some.
+/// can lose some. If a partner guards the election, its signed confirmation of the ballot is fetched, verified and kept too.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -123,6 +126,8 @@ struct BallotRow {
     recorded_at: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<PartnerPart>,
 }
 
 /// The output for a verified receipt.
@@ -136,6 +141,8 @@ struct ReceiptOutput {
     /// Why the ballot is no longer on the ledger.
     #[serde(skip_serializing_if = "Option::is_none")]
     lost: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<PartnerPart>,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -167,7 +174,9 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
     let ballots = meant(&held, args.which.as_deref());
     let receipts = ballots.iter().filter_map(|ballot| Some((ballot.id(), ballot.hash(), ballot.stored.recorded_at()?)));
     let losses = find_missing(receipts, &held, args.offline, context).await?;
-    let lines: Vec<_> = ballots.iter().map(|ballot| line(ballot, losses.missing.get(&ballot.hash()))).collect();
+    let mut confirmed = confirmations(ballots.iter().copied(), args.offline || losses.is_unanswered, context).await?;
+    let lines: Vec<_> =
+        ballots.iter().map(|ballot| line(ballot, losses.missing.get(&ballot.hash()), confirmed.remove(&ballot.hash()))).collect();
     if let (Some(which), true) = (&args.which, lines.is_empty()) {
         return Err(no_such_receipt(which, context));
     }
@@ -183,7 +192,8 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
                 (None, Some(at), Some(height), Some(index)) => format!("recorded {at} in block {height}, entry {index}"),
                 _ => "not known yet: run the vote command again".to_owned(),
             };
-            [line.title.clone(), line.code.clone(), what]
+            let partner = line.partner.as_ref().map(|partner| format!("\n{}", partner.describe())).unwrap_or_default();
+            [line.title.clone(), line.code.clone(), what + &partner]
         });
         table(["election", "code", "outcome"], rows)
     })?;
@@ -209,7 +219,7 @@ async fn warn_of_cancelled(titles: BTreeMap<ElectionId, &str>, context: &Context
     }
 }
 
-fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>) -> BallotRow {
+fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>, partner: Option<PartnerPart>) -> BallotRow {
     let stored = &ballot.stored;
     BallotRow {
         election: stored.ballot.ballot.election,
@@ -228,6 +238,7 @@ fn line(ballot: &HeldBallot, missing: Option<&MissingBallot>) -> BallotRow {
         index: stored.receipt.as_ref().map(|receipt| receipt.position.index),
         recorded_at: stored.recorded_at(),
         reason: missing.map(MissingBallot::to_string).or_else(|| stored.refused.as_ref().map(|refusal| refusal.detail.clone())),
+        partner,
     }
 }
 
@@ -252,6 +263,9 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
     let losses = find_missing(receipts, &held, is_offline, context).await?;
     let title_of = |hash: BallotHash| held.get(hash).map_or("(title not kept)", title);
     proved.iter_mut().for_each(|proved| proved.lost = losses.missing.get(&proved.ballot_hash).map(MissingBallot::to_string));
+    let own = proved.iter().filter_map(|proved| held.get(proved.ballot_hash));
+    let mut confirmed = confirmations(own, is_offline || losses.is_unanswered, context).await?;
+    proved.iter_mut().for_each(|proved| proved.partner = confirmed.remove(&proved.ballot_hash));
     context.out.result(&proved, || match proved.as_slice() {
         [] => "no receipts are held for this server".to_owned(),
         [one] => describe(one),
@@ -270,6 +284,7 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
                 }),
             ) + "\nEvery receipt holds.\n"
                 + &several.iter().filter_map(|proved| Some(format!("But {}.\n", proved.lost.as_ref()?))).collect::<String>()
+                + &several.iter().filter_map(describe_partner).collect::<String>()
         }
     })?;
     if !is_offline && !losses.is_unanswered {
@@ -311,7 +326,14 @@ fn check(receipt: &Receipt, own: Option<&HeldBallot>, trust: &OfflineTrust<'_>, 
     let epochs = trust.epochs(receipts::partition_of(receipt, &trust.genesis))?;
     let recorded = receipt.verify(&epochs, own.map(|own| &own.stored.ballot));
     let recorded = recorded.map_err(|error| invalid_receipt(&error, &place.display()))?;
-    Ok(ReceiptOutput { election: receipt.election, ballot_hash: receipt.ballot, code: receipt.ballot.code(), recorded, lost: None })
+    Ok(ReceiptOutput {
+        election: receipt.election,
+        ballot_hash: receipt.ballot,
+        code: receipt.ballot.code(),
+        recorded,
+        lost: None,
+        partner: None,
+    })
 }
 
 fn describe(proved: &ReceiptOutput) -> String {
@@ -322,8 +344,9 @@ fn describe(proved: &ReceiptOutput) -> String {
         "not checked: this machine does not hold the ballot, so its hash is the issuer's word"
     };
     let standing = if proved.lost.is_some() { "was recorded, but the server no longer has it" } else { "is recorded" };
+    let partner = describe_partner(proved).unwrap_or_default();
     format!(
-        "The receipt is valid: the ballot {standing}.\n{}",
+        "The receipt is valid: the ballot {standing}.\n{}{partner}",
         fields(&[
             ("code", proved.code.clone()),
             ("election", proved.election.to_string()),
@@ -333,6 +356,10 @@ fn describe(proved: &ReceiptOutput) -> String {
             ("ballot", same.to_owned()),
         ])
     )
+}
+
+fn describe_partner(proved: &ReceiptOutput) -> Option<String> {
+    proved.partner.as_ref().map(|partner| format!("Ballot {}: {}.\n", proved.code, partner.describe()))
 }
 
 async fn save_proof(args: &ProofArgs, server: &ServerWallet, context: &Context) -> Result<()> {

@@ -9,6 +9,7 @@ use clap::Subcommand;
 use serde::Serialize;
 use serde_json::json;
 use voting_client::VerifiedElection;
+use voting_client::api::PartnerName;
 use voting_client::api::proofs::proof;
 use voting_client::audit::Extent;
 use voting_client::trustee::{Awaited, Comparison, Decryption, POLL_INTERVAL, Step, VerifiedCeremony};
@@ -178,6 +179,9 @@ struct CeremonySummary {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     weak_threshold: bool,
     trustees: Vec<Trustee>,
+    /// The name of the partner, if the second trustee is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<String>,
     /// Hash of all messages. It is equal for all trustees who saw the same ceremony.
     #[serde(skip_serializing_if = "Option::is_none")]
     transcript: Option<String>,
@@ -419,6 +423,7 @@ fn summarize(verified: &VerifiedCeremony) -> CeremonySummary {
         threshold: trustees.map_or(0, |trustees| trustees.threshold),
         weak_threshold: definition.secrecy.has_weak_threshold(),
         trustees: (1..).zip(named).map(trustee).collect(),
+        partner: PartnerName::of(definition).map(|(partner, _)| partner.name),
         transcript: outcome.as_ref().map(|outcome| outcome.transcript.to_string()),
         key: outcome.as_ref().map(|outcome| outcome.key.to_string()),
     }
@@ -441,6 +446,9 @@ fn describe(summary: &CeremonySummary) -> String {
     if summary.weak_threshold {
         lines.push(("warning", WEAK_THRESHOLD.to_owned()));
     }
+    lines.extend(
+        summary.partner.as_ref().map(|name| ("partner", format!("{name}; both trustees are servers, and act by themselves"))),
+    );
     let short = |hex: &String| hex.chars().take(32).collect::<String>();
     if let (Some(transcript), Some(key)) = (&summary.transcript, &summary.key) {
         lines.push(("transcript", format!("{}… (compare it with the other trustees)", short(transcript))));

@@ -4,6 +4,7 @@ mod amended;
 mod history;
 mod meeting;
 mod paper;
+mod partner;
 mod proceedings;
 mod wording;
 
@@ -26,6 +27,7 @@ use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 use self::history::{describe_breaches, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
 use self::paper::PaperPart;
+use self::partner::PartnerPart;
 use self::proceedings::ProceedingsPart;
 use self::wording::WordingPart;
 use crate::advice::invalid_receipt;
@@ -84,6 +86,8 @@ struct Shown<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     weak_threshold: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<PartnerPart>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     roll_frozen: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
@@ -122,6 +126,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         findings: &findings,
         secrecy,
         weak_threshold: election.as_ref().is_some_and(|election| election.definition().secrecy.has_weak_threshold()),
+        partner: election.as_ref().and_then(|election| PartnerPart::of(election.definition())),
         roll_frozen: election.as_ref().map(|election| election.frozen_roll().is_some()),
         paper,
         withheld: election.as_deref().map(withheld).unwrap_or_default(),
@@ -256,12 +261,17 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
     let counts = &summary.counts;
     let pinned = if summary.genesis_pinned { "the one relied on" } else { "NOT pinned: compare it with the published digest" };
     let is_meeting = election.is_some_and(ElectionState::is_meeting);
+    let secrecy = match election {
+        Some(_) if shown.partner.is_some() => "secret; decrypting takes two keys".to_owned(),
+        Some(election) => describe_secrecy(election.definition()),
+        None => "unknown".to_owned(),
+    };
     let mut rows = vec![
         ("network", summary.network.clone()),
         ("genesis", format!("{} ({pinned})", summary.genesis)),
         ("authorities", format!("{} of {} make a quorum", summary.quorum, summary.authorities.len())),
         (if is_meeting { "meeting" } else { "election" }, format!("{} ({})", summary.title, summary.election)),
-        ("secrecy", election.map_or_else(|| "unknown".to_owned(), |election| describe_secrecy(&election.definition().secrecy))),
+        ("secrecy", secrecy),
         ("phase", summary.phase.to_string()),
         ("blocks", format!("{} to {}, until {}", summary.first_height, summary.last.height, summary.last_timestamp)),
     ];
@@ -283,6 +293,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
         "\nNo bundle shows who holds these keys. On a single server one operator holds them all, so these signatures do not prove that \
          this is the election's only history.\n",
     );
+    text.extend(shown.partner.as_ref().map(PartnerPart::describe));
     text.extend(election.map(describe_history));
     text.extend(shown.wording.as_ref().map(WordingPart::describe));
     if let Some(reason) = &summary.cancel_reason {

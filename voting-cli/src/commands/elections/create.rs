@@ -25,7 +25,7 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 const STILL_NOW: Duration = Duration::from_secs(3_600);
 
 /// The options that an election file replaces, beside those of the question.
-const IN_FILE: [&str; 9] = ["opens", "closes", "timing", "revote", "results", "open", "secret", "trustees", "proxies"];
+const IN_FILE: [&str; 10] = ["opens", "closes", "timing", "revote", "results", "open", "secret", "partner", "trustees", "proxies"];
 
 /// The options that `-h` shows. Most elections need no others.
 const COMMON: [&str; 12] =
@@ -38,7 +38,7 @@ const HEADINGS: [(&str, &[&str]); 7] = [
     ("Texts and files", &["text", "text_file", "attach", "photo", "statement"]),
     ("Who may answer", &["groups", "except", "group_name", "by_head"]),
     ("Voting and results", &["revote", "results", "paper"]),
-    ("Secrecy", &["open", "secret", "trustees", "threshold", "min_ballots", "short_ceremony", "key_of"]),
+    ("Secrecy", &["open", "secret", "partner", "trustees", "threshold", "min_ballots", "short_ceremony", "key_of"]),
     ("Proxies", &["proxies", "proxy_percent", "proxy_either"]),
 ];
 
@@ -50,7 +50,7 @@ const HEADINGS: [(&str, &[&str]); 7] = [
 ///
 /// Ballots are secret. The server holds the key, so whoever operates it could decrypt them. To have trustees guard the key
 /// instead, name them with --trustee, or reuse those of an earlier election with --key-of. If the office has trustees of its own,
-/// they are the default. With --open the office can read the ballots.
+/// they are the default. With --open the office can read the ballots. If the server has a partner, --partner gives it half the key.
 ///
 /// Next steps: `voters add`, `elections announce`, `elections open`.
 #[derive(Debug, clap::Args)]
@@ -59,6 +59,7 @@ Examples:
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --timing fixed --closes +7d
   voting elections create --title \"Which days?\" --method approval --max 3 --candidate Mon --candidate Tue --candidate Wed --open
+  voting elections create --title Shed --candidate Yes --candidate No --partner
   voting elections create --title Shed --candidate Yes --candidate No --trustee Ann=KEY --trustee Ben=KEY --trustee Cem=KEY
   voting elections create --title Shed --candidate Yes --candidate No --trustee Ann --trustee Ben --trustee \"The voting server\" --short-ceremony
   voting elections create --title Roof --candidate Yes --candidate No --key-of Shed
@@ -112,6 +113,9 @@ pub(super) struct Args {
     /// Let the server alone hold the key, even if the office has trustees of its own
     #[arg(long, conflicts_with_all = ["open", "trustees"])]
     secret: bool,
+    /// Give half the key to this server's partner, so that neither can decrypt alone; see `voting partner --help`
+    #[arg(long, conflicts_with_all = ["open", "secret", "trustees", "short_ceremony", "key_of"])]
+    partner: bool,
     #[command(flatten)]
     sealing: SealingArgs,
     /// Let the trustees make their key in two steps instead of five. Older programs cannot read such an election
@@ -167,6 +171,7 @@ async fn request(args: Args, client: &Client) -> Result<NewElection> {
     new.revote = Some(RevoteRule::from(args.revote).into());
     new.results = Some(ResultVisibility::from(args.results).into());
     new.secrecy = args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret));
+    new.partner = args.partner.then_some(true);
     new.sealing = args.sealing.to_model();
     new.proxies = args.proxies.to_model();
     Ok(new)

@@ -56,7 +56,7 @@ enum Command {
     /// Announce an election: its text and its roll are fixed from then on (organisers)
     ///
     /// An election with trustees holds its key ceremony first. If they do not finish it at once, the command says whom it is
-    /// waiting for, and how to go on.
+    /// waiting for, and how to go on. A partner makes its half of the key at once, so it must be connected.
     #[command(after_long_help = "\
 Examples:
   voting elections announce \"Board 2026\"
@@ -76,6 +76,8 @@ Examples:
     /// If the server holds the key, it decrypts at once, and cancels an election in which nobody voted: that has no result
     /// and no minutes. An election with trustees is counted once they have decrypted. If they do not do so at once, the command says whom it is
     /// waiting for, and how to go on. With --hold-result the count is certified, but not shown to everyone yet.
+    ///
+    /// A partner decrypts by itself. If it is away, the count waits for it, and finishes when it is back.
     ///
     /// A result that could reveal votes waits for `voting elections publish-result`. Closing again publishes it too, which is
     /// deprecated. In a script that may run twice, add --hold-revealing.

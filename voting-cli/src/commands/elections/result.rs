@@ -3,7 +3,7 @@
 use serde::Serialize;
 use voting_core::election::Phase;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
-use voting_gateway::api::{AwaitedPaper, ParsedElection, RestoreModel};
+use voting_gateway::api::{AwaitedPaper, ElectionPartner, ParsedElection, RestoreModel};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
@@ -11,6 +11,7 @@ use crate::exit::{CliError, Result};
 use crate::journey;
 use crate::naming::readable;
 use crate::output::Format;
+use crate::partner::{self, WithPartner};
 
 /// A result, and the restores that its reader should know of.
 #[derive(Serialize)]
@@ -25,12 +26,15 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
     let (client, id) = readable(context, &which.election).await?;
     let client = &client;
     let election = client.election(id).await?.election;
+    let status = partner::fetch(client, &election, &context.out).await;
     let (result, text) = match crate::result::fetch(client, &election).await {
         // Programs get the server's own words.
-        Err(error) if context.out.format() != Format::Json => return Err(explain(error, &election)),
+        Err(error) if context.out.format() != Format::Json => return Err(explain(error, &election, status.as_ref())),
         fetched => fetched?,
     };
-    context.out.result(&Shown { result: &result, restores: &election.full.restores }, || text)?;
+    let shown = Shown { result: &result, restores: &election.full.restores };
+    let guard = status.as_ref().map(|status| partner::describe(status, election.phase)).unwrap_or_default();
+    context.out.result(&WithPartner { shown: &shown, partner: status.as_ref() }, || text + &guard)?;
     let has_unfilled = |contest: &ContestResult| contest.options.iter().map(|option| option.seats).sum::<u16>() < contest.seats;
     if election.full.managed && election.full.meeting.is_none() && election.phase == Phase::Published {
         let handle = client.office().election(id);
@@ -43,7 +47,7 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
 }
 
 /// Rewords a refusal if the election shows why it has no result.
-fn explain(error: CliError, election: &ParsedElection) -> CliError {
+fn explain(error: CliError, election: &ParsedElection, status: Option<&ElectionPartner>) -> CliError {
     let (id, title) = (election.id, &election.full.title);
     let (what, next) = match (error.code.as_deref(), election.full.awaits_paper) {
         (Some("not_in_a_meeting"), _) => (
@@ -58,6 +62,13 @@ fn explain(error: CliError, election: &ParsedElection) -> CliError {
             "voting has closed, but there is no result yet: the paper ballots are still being counted".to_owned(),
             format!("wait for the tellers; an organiser can see which figures are missing: voting paper status {id}"),
         ),
+        (Some("results_hidden"), None) if election.phase == Phase::Closed && election.partner().is_some() => {
+            let Some(obstacle) = status.and_then(|status| partner::obstacle(status, &id.to_string())) else { return error };
+            (
+                format!("voting has closed, but there is no result yet: {obstacle}"),
+                format!("see where it stands: voting elections show {id}"),
+            )
+        }
         _ => return error,
     };
     CliError { what, next, ..error }

@@ -16,7 +16,8 @@ use crate::rules::KeepChoice;
 /// Set up a run-off for seats that stayed unfilled (organisers).
 ///
 /// A run-off is on offer once the result is published, if nobody reached the majority for a seat or a tie failed. It is a new draft
-/// with that one question, and the same voters, rules and level of secrecy. Trustees use their key again, without a ceremony.
+/// with that one question, and the same voters, rules and level of secrecy. Trustees use their key again, without a ceremony. A
+/// partner makes a new one.
 ///
 /// Elected and withdrawn candidates do not stand again. Candidates with equal votes stay or go together, and re-open nominations stays
 /// on the ballot. Without --keep, the command lists what is on offer. Running it again sets up no second draft.

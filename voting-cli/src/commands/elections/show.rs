@@ -14,6 +14,7 @@ use crate::exit::{CliError, Result};
 use crate::mistakes;
 use crate::naming::readable;
 use crate::output::{Output, fields, pluralize, sanitize};
+use crate::partner::{self, WithPartner};
 use crate::question::{self, describe_paper, describe_proxies, has_files, indented};
 use crate::restores;
 use crate::standing;
@@ -41,7 +42,10 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
         warnings.push_str(&crate::erasure::note(&client.office().election(election.id)).await);
     }
     let text = describe(election, units.scale(), &context.out)?;
-    context.out.result(&election.full, || format!("{text}\n{warnings}{}\n", describe_eligibility(election, units.scale())))?;
+    let status = partner::fetch(client, election, &context.out).await;
+    let guard = status.as_ref().map(|status| partner::describe(status, election.phase)).unwrap_or_default();
+    let shown = WithPartner { shown: &election.full, partner: status.as_ref() };
+    context.out.result(&shown, || format!("{text}{guard}\n{warnings}{}\n", describe_eligibility(election, units.scale())))?;
     warn_of_audiences(&client.office().election(election.id), election, &context.out).await;
     Ok(())
 }
@@ -101,7 +105,7 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
             .filter(|weight| scale.is_weighted(election.full.roll_size, *weight))
             .map(|weight| ("total votes", scale.format(weight))),
     );
-    let secrecy = election.secrecy().map_or_else(|| election.full.secrecy.clone(), describe_secrecy);
+    let secrecy = election.definition.as_ref().map_or_else(|| election.full.secrecy.clone(), describe_secrecy);
     rows.extend([("set up by", election.full.created_by.clone()), ("ballots", secrecy)]);
     rows.extend(terms.paper().map(|precedence| ("paper", describe_paper(precedence).to_owned())));
     rows.extend(terms.proxies().map(|rules| ("proxies", describe_proxies(rules))));

@@ -20,6 +20,7 @@ use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
 use crate::output::sanitize;
+use crate::partner;
 use crate::requests::warn_of_unanswered;
 
 /// The arguments that all steps share.
@@ -203,8 +204,15 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             .out
             .warn(format!("a cancelled election has no result and no minutes. To hold it again: voting elections replace {id}"));
     }
+    let status = if election.phase < Phase::Tallied { partner::fetch(client, &election, &context.out).await } else { None };
+    if let Some(obstacle) = status.and_then(|status| partner::obstacle(&status, &id.to_string())) {
+        context.out.warn(obstacle);
+    }
     if let Some(awaited) = waits_for {
         let next = match awaited {
+            WaitsFor::Partner(_) => format!(
+                "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"
+            ),
             WaitsFor::Ceremony { .. } => format!("when it is over, announce the election: voting elections announce {id}"),
             WaitsFor::TooFewBallots { .. } => format!("cancel it: voting elections cancel {id} --reason TEXT"),
             WaitsFor::Paper(AwaitedPaper::Settlement) => format!("when all paper voters are marked: voting paper settle {id}"),

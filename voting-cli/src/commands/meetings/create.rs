@@ -5,7 +5,7 @@ use voting_client::api::{Fraction, MajorityComparison, MeetingRules, QuorumRule,
 use voting_client::naming::is_same_title;
 use voting_core::Timestamp;
 use voting_core::count::RequiredMajority;
-use voting_core::election::Secrecy;
+use voting_core::election::{Phase, Secrecy};
 
 use super::groups::GroupArgs;
 use super::show::{describe, describe_quorum_rule, next_steps};
@@ -13,6 +13,7 @@ use crate::context::Context;
 use crate::election::WEAK_THRESHOLD;
 use crate::exit::Result;
 use crate::local_time::parse_time;
+use crate::partner;
 use crate::rules::{ProxyArgs, SealingArgs};
 
 const HEADING: &str = "Further rules";
@@ -23,12 +24,14 @@ const HEADING: &str = "Further rules";
 /// more-than-1/2 for more than that. If you give several conditions, all must be met.
 ///
 /// One key serves all secret votes. The server holds it, so whoever operates the server could decrypt. To have trustees guard
-/// it instead, name them with --trustee: they then decrypt each secret vote when it closes.
+/// it instead, name them with --trustee: they then decrypt each secret vote when it closes. With --partner, the server's partner
+/// holds half the key, and does that by itself.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting meetings create --title \"Annual Meeting\"
   voting meetings create --title \"Annual Meeting\" --starts 2040-05-01T17:00:00Z --quorum 1/4 --proxies 2
+  voting meetings create --title \"Annual Meeting\" --partner
   voting meetings create --title Owners --quorum-weight more-than-1/2 --proxies 3 --proxy-percent 10 --proxy-either
   voting meetings create --title Spring --place \"Town Hall\" --quorum 1/2 --second-call-quorum any --casting-vote")]
 pub(super) struct Args {
@@ -64,6 +67,9 @@ pub(super) struct Args {
     /// Make no key, so that every vote is by name
     #[arg(long, conflicts_with = "trustees")]
     by_name: bool,
+    /// Give half the key to this server's partner, so that neither can decrypt alone; see `voting partner --help`
+    #[arg(long, conflicts_with_all = ["by_name", "trustees"])]
+    partner: bool,
     #[command(flatten)]
     sealing: SealingArgs,
     #[command(flatten)]
@@ -143,6 +149,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     new.rules = args.rules.to_model(quorum);
     new.proxies = args.proxies.to_model();
     new.trustees = args.sealing.to_model();
+    new.partner = args.partner.then_some(true);
     new.secrecy = args.by_name.then_some(SecrecyRule::Open);
     new.audiences = args.group.into_audience().map(|audience| vec![audience]);
     let has_namesake =
@@ -161,5 +168,7 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
         context.out.warn(WEAK_THRESHOLD);
     }
     let meeting = created.show_full().await?;
-    context.out.result(&meeting, || describe(&meeting, Scale::WHOLE) + &next_steps(&meeting))
+    let status = if args.partner { partner::fetch_by_id(&client, created.id(), &context.out).await } else { None };
+    let guard = status.map(|status| partner::describe(&status, Phase::Draft)).unwrap_or_default();
+    context.out.result(&meeting, || describe(&meeting, Scale::WHOLE) + &guard + &next_steps(&meeting))
 }

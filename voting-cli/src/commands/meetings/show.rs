@@ -11,6 +11,7 @@ use crate::disclosure::{describe_verdicts, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum, resolve_meeting};
 use crate::output::{fields, join_with_and, pluralize, table};
+use crate::partner::{self, WithPartner};
 use crate::question::describe_proxies;
 use crate::restores;
 use crate::units;
@@ -39,10 +40,13 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let id = resolve_meeting(&client, &args.which.meeting).await?;
     let (meeting, erasure) = (client.meeting_full(id).await?, crate::erasure::note(&client.office().election(id)).await);
     let (notes, units) = (meeting.votes.iter().map(describe_disclosure).collect::<String>(), meeting.units);
-    let election = client.election(id).await?.election.full;
-    let restores = restores::describe_for_chair(&election.restores, &meeting) + &crate::mistakes::describe(&election);
-    let text = || format!("{}\n{}{notes}{restores}{erasure}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
-    context.out.result(&meeting, text)
+    let election = client.election(id).await?.election;
+    let restores = restores::describe_for_chair(&election.full.restores, &meeting) + &crate::mistakes::describe(&election.full);
+    let status = partner::fetch(&client, &election, &context.out).await;
+    let guard = status.as_ref().map(|status| partner::describe(status, election.phase)).unwrap_or_default();
+    let text =
+        || format!("{}\n{}{notes}{restores}{erasure}{guard}", describe(&meeting, units.scale()).trim_end(), units::doubt(units));
+    context.out.result(&WithPartner { shown: &meeting, partner: status.as_ref() }, text)
 }
 
 /// Formats a vote's warnings, or what the public may know of it while its figures are held.

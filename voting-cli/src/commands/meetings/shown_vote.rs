@@ -1,7 +1,7 @@
 //! Prints one vote of a meeting after a step of the chair.
 
 use serde::Serialize;
-use voting_client::api::{Scale, VoteObstacle, full};
+use voting_client::api::{ElectionPartner, Scale, VoteObstacle, full};
 use voting_client::office::Meeting;
 use voting_core::election::Phase;
 
@@ -14,6 +14,7 @@ use crate::disclosure::{describe_verdicts, revealed, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum};
 use crate::output::{Format, fields, pluralize};
+use crate::partner;
 use crate::proceedings::quote;
 use crate::result;
 use crate::units::WithUnits;
@@ -25,6 +26,8 @@ struct Shown<'a> {
     vote: &'a full::MeetingVote,
     #[serde(skip_serializing_if = "Option::is_none")]
     result: Option<&'a full::ElectionResult>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partner: Option<&'a ElectionPartner>,
     #[serde(flatten)]
     succession: Option<Succession<'a>>,
 }
@@ -77,10 +80,18 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
             ));
         }
     }
+    let status = partner::fetch_by_id(client, meeting.id(), &context.out).await;
+    let status = status.as_ref();
     if !matches!(vote.phase()?, Phase::Tallied | Phase::Published) {
+        if let Some(status) = status.filter(|_| vote.secret && vote.phase() != Ok(Phase::Cancelled)) {
+            match partner::obstacle(status, &vote.id) {
+                Some(obstacle) => context.out.warn(obstacle),
+                None => context.out.note(format!("the partner, {}, is connected", status.partner.name)),
+            }
+        }
         let news = succession.filter(|_| vote.phase() == Ok(Phase::Open)).map(Succession::describe).unwrap_or_default();
-        let text = || format!("{}{news}{}", describe(&now, vote, units.scale()), next_steps(meeting, vote));
-        return context.out.result(&WithUnits { shown: &Shown { vote, result: None, succession }, units }, text);
+        let text = || format!("{}{news}{}", describe(&now, vote, units.scale()), next_steps(meeting, vote, status));
+        return context.out.result(&WithUnits { shown: &Shown { vote, result: None, partner: status, succession }, units }, text);
     }
     let election = client.election(handle.id()).await?.election;
     let (result, text) = result::fetch(client, &election).await?;
@@ -95,9 +106,10 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     if is_held && context.out.format() == Format::Json {
         context.out.warn(format!("only organisers see these figures.{}", revealed(&election)));
     }
-    let shown = Shown { vote, result: Some(&result), succession };
+    let shown = Shown { vote, result: Some(&result), partner: status, succession };
+    let guard = status.map(|status| partner::describe(status, election.phase)).unwrap_or_default();
     context.out.result(&WithUnits { shown: &shown, units }, || {
-        format!("{}\n{text}{}", describe(&now, vote, units.scale()), next_steps(meeting, vote))
+        format!("{}\n{text}{guard}{}", describe(&now, vote, units.scale()), next_steps(meeting, vote, status))
     })?;
     // Only a hint: the result stands without it.
     if !is_held && handle.election().run_offs().await.is_ok_and(|offers| offers.iter().any(|offer| offer.run_off.is_none())) {
@@ -110,14 +122,19 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
 pub(super) async fn print_verdict(client: &Client, meeting: &Meeting, vote: &full::MeetingVote, context: &Context) -> Result<()> {
     let (now, units) = (meeting.show_full().await?, client.units(client.parse_id(&vote.id)?).await?);
     let verdicts = describe_verdicts(vote.verdicts.as_deref().unwrap_or_default());
-    let shown = Shown { vote, result: None, succession: Succession::of(&now, vote) };
+    let shown = Shown { vote, result: None, partner: None, succession: Succession::of(&now, vote) };
     context.out.result(&WithUnits { shown: &shown, units }, || format!("{}\n{verdicts}", describe(&now, vote, units.scale())))
 }
 
-fn next_steps(meeting: &Meeting, vote: &full::MeetingVote) -> String {
+fn next_steps(meeting: &Meeting, vote: &full::MeetingVote, status: Option<&ElectionPartner>) -> String {
     let (meeting, id) = (meeting.id(), &vote.id);
     let next = match (vote.phase(), vote.waiting_for) {
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
+        (Ok(Phase::Closed), None | Some(VoteObstacle::Trustees)) if vote.secret && status.is_some() => {
+            format!(
+                "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"
+            )
+        }
         (_, Some(VoteObstacle::Trustees)) => format!("each trustee: voting trustee decrypt {meeting} --key FILE"),
         (_, Some(VoteObstacle::Ballots)) => {
             format!("too few have voted to keep their votes secret: voting meetings cancel-vote {meeting} {id} --reason TEXT")

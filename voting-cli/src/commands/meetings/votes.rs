@@ -88,7 +88,7 @@ pub(super) struct OpenArgs {
 pub(super) struct CloseArgs {
     #[command(flatten)]
     which: VoteArg,
-    /// How many seconds to wait for trustees to decrypt
+    /// How many seconds to wait for trustees or a partner to decrypt
     #[arg(long, value_name = "SECONDS", default_value_t = DEFAULT_PATIENCE.as_secs())]
     wait: u64,
     #[command(flatten)]
@@ -174,6 +174,10 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     if !election.description.is_empty() || election.sealing.is_some() || election.proxies.is_some() {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
         return Err(CliError::usage("a vote has no description, trustees or proxies of its own", next));
+    }
+    if election.partner == Some(true) {
+        let next = "take `partner` out of the file; `voting meetings create --partner` has the whole meeting guarded";
+        return Err(CliError::usage("a vote has no partner of its own", next));
     }
     if election.languages.is_some() {
         let next = "take the translations out of the file, and put the wording in each language into the question's `text`";

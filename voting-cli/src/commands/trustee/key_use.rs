@@ -1,6 +1,6 @@
 //! Tells trustees when to delete their keys, and what a key for several elections costs.
 
-use voting_client::api::TrusteeKeyUse;
+use voting_client::api::{PartnerName, TrusteeKeyUse};
 use voting_client::trustee::VerifiedCeremony;
 use voting_core::election::SERVER_TRUSTEE;
 
@@ -10,6 +10,9 @@ use crate::output::Output;
 /// Prints the advice for each trustee, or only for the one with the number `own`.
 pub(super) async fn advise(client: &Client, ceremony: &VerifiedCeremony, own: Option<u16>, out: &Output) {
     let definition = ceremony.definition();
+    if PartnerName::of(definition).is_some() {
+        return; // the two servers destroy their own keys
+    }
     // Older servers cannot say, and the command's own work does not depend on it.
     let Ok(TrusteeKeyUse { erased_at, shared_keys }) = client.trustee_key_use(definition.id).await else { return };
     let trustees = (1..).zip(definition.secrecy.trustees().into_iter().flat_map(|all| &all.trustees));

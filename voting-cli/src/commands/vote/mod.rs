@@ -340,11 +340,11 @@ fn introduce(election: &ParsedElection, questions: &[OwnQuestion], terms: &Terms
     if let Some(votes) = votes.filter(|_| has_weights) {
         out.note(format!("your votes: {votes}"));
     }
-    match election.secrecy() {
-        Some(Secrecy::Open) if terms.vote().is_some() => out.note("this is a vote by name: the record shows how you vote"),
-        Some(Secrecy::Open) => out.note("ballots are open: the office can see how you vote"),
-        Some(sealed) => out.note(format!("ballots are {}", describe_secrecy(sealed))),
-        None => {}
+    let Some(definition) = &election.definition else { return };
+    match definition.secrecy {
+        Secrecy::Open if terms.vote().is_some() => out.note("this is a vote by name: the record shows how you vote"),
+        Secrecy::Open => out.note("ballots are open: the office can see how you vote"),
+        _ => out.note(format!("ballots are {}", describe_secrecy(definition))),
     }
 }
 
