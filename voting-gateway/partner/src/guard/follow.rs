@@ -9,6 +9,7 @@ use tokio::time::sleep;
 use tracing::{debug, warn};
 use voting_api::{GuardAlarmKind, GuardWait};
 use voting_core::codec::Canonical as _;
+use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId};
 
 use super::alarms::Alarm;
@@ -123,6 +124,10 @@ impl Following {
         // After a pause, the history may be long out of date, and alarms about home's answers must not be lifted.
         let record = if self.has_heard { self.judge(&home, record).await? } else { record };
         self.note_trouble(&home, &record);
+        // An election that has gone back to its draft would keep the pairing from ending.
+        if self.has_heard && home.is_ending && record.branch.is_some() && record.phase == Phase::Draft {
+            return Ok(self.mind_absence(&home, &record).await?);
+        }
 
         let request = self.request(&record);
         let answer: wire::Followed = tokio::select! {
