@@ -10,7 +10,16 @@ use crate::output::sanitize;
 
 /// Returns a line about an election's erasure or hold, or nothing. An older gateway has neither.
 pub(crate) async fn note(election: &Election) -> String {
-    election.erasure_full().await.ok().as_ref().and_then(describe).map(|line| format!("{line}\n")).unwrap_or_default()
+    let Ok(status) = election.erasure_full().await else { return String::new() };
+    describe(&status).into_iter().chain(describe_partner(&status)).map(|line| line + "\n").collect()
+}
+
+/// Says that the partner has yet to erase its part of an erased election.
+pub(crate) fn describe_partner(status: &ErasureStatus) -> Option<String> {
+    let name = sanitize(status.awaited_partner.as_ref()?);
+    Some(format!(
+        "The partner, {name}, has not yet confirmed that it has erased its data. It does so by itself when it is connected."
+    ))
 }
 
 /// Says when the personal data was erased or will be, or why it is kept.

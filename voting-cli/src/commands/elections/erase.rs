@@ -1,7 +1,6 @@
 //! `voting elections erase`, `hold` and `retention`.
 
 use voting_client::api::full::Election;
-use voting_client::api::{ParsedElection, PartnerName, Remainder};
 use voting_core::election::Phase;
 
 use super::ElectionArg;
@@ -93,26 +92,16 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
     if let Some(before) = &before {
         warn_of_relatives(client, context, &before.full).await;
     }
-    let partner = before.as_ref().and_then(ParsedElection::partner);
     out.result(&erased, || {
-        let mut report = erased.report.clone().unwrap_or_default();
-        // A partner is no trustee who must be asked.
-        report.remains.retain(|remainder| partner.is_none() || !matches!(remainder, Remainder::TrusteeKeys));
+        let report = erased.report.clone().unwrap_or_default();
         let (voters, mails) =
             (pluralize(report.voters, "voter", "voters"), pluralize(report.mail_records, "mail record", "mail records"));
         let also = if is_meeting { format!("\nAlso erased: {SECRETARYS_TEXT}.\n") } else { " ".to_owned() };
         let done = format!("Erased {voters} and {mails}.{also}{result}");
         let remains = erasure::list(&report.remains, &erased.former_copies, &erased.buckets);
-        format!("{}\nWhat remains:\n{remains}{}", done.trim_end(), partner.as_ref().map(describe_partner).unwrap_or_default())
+        let partner = erasure::describe_partner(&erased).map(|line| format!("  - {line}\n")).unwrap_or_default();
+        format!("{}\nWhat remains:\n{partner}{remains}", done.trim_end())
     })
-}
-
-fn describe_partner(partner: &PartnerName) -> String {
-    format!(
-        "  - The partner, {}, erases its own data as soon as it hears of this; `voting partner show` says when it has. Its backups \
-         keep their copy until they expire.\n",
-        partner.name
-    )
 }
 
 /// A replacement and the election that it replaces each have their own roll, with much the same people.
