@@ -182,7 +182,7 @@ impl Draft {
                 Part::Placeholder(name) => {
                     match self.values.get(name).map(|value| one_line(value)).filter(|value| !value.is_empty()) {
                         Some(value) => spans.push(match name {
-                            "link" | "code_page" => Span::Link(value),
+                            "link" | "code_page" | "page" => Span::Link(value),
                             "access_code" | "code" => Span::Code(value),
                             _ => Span::Text(value),
                         }),

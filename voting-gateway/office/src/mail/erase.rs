@@ -68,8 +68,12 @@ impl Mail {
         if let Some(outbox) = self.outbox() {
             outbox.forget_len().await;
         }
-        // A pause quotes the mail server, which may have quoted an address. If the trouble lasts, the next mail finds it again.
-        delete_where(store, GLOBAL_TAG, PAUSE_PATH, |_, value| value.contains(&b'@')).await?;
+        self.forget_quoted_addresses().await?;
         Ok(deleted)
+    }
+
+    /// A pause quotes the mail server, which may have quoted an address. If the trouble lasts, the next mail finds it again.
+    pub(super) async fn forget_quoted_addresses(&self) -> Result<(), StoreError> {
+        delete_where(self.store.as_ref(), GLOBAL_TAG, PAUSE_PATH, |_, value| value.contains(&b'@')).await.map(drop)
     }
 }

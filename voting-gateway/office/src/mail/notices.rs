@@ -20,6 +20,7 @@ use voting_gateway_accounts::auth::mail::{AccountMail, PersonMail, SecurityEvent
 
 use super::alerts::Alert;
 use super::doubts::Refusal;
+use super::guests::{self, GuestMail};
 use super::link_mail::LinkMail;
 use super::nominations::{self, NominationMail};
 use super::person;
@@ -78,6 +79,7 @@ enum Notice {
     KeyDeletion(KeyDeletion),
     Proxy(ProxyMail),
     Nomination(NominationMail),
+    Guest(GuestMail),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -123,6 +125,11 @@ pub(super) fn queued_turn(at: Timestamp, mail: TurnMail) -> Result<Op, StoreErro
     single(trustees::record::TAG, at, &mail.id(), &QueuedNotice { notice: Notice::Turn(mail), tries: 0, claim: None })
 }
 
+/// Returns the write that puts a mail about a guarded election on the queue.
+pub(super) fn queued_guest_mail(at: Timestamp, id: &str, mail: GuestMail) -> Result<Op, StoreError> {
+    single(guests::TAG, at, id, &QueuedNotice { notice: Notice::Guest(mail), tries: 0, claim: None })
+}
+
 impl Mail {
     /// Puts a voter's invitation on the queue.
     pub(super) async fn send_link(&self, mail: LinkMail) -> Result<(), Problem> {
@@ -151,6 +158,7 @@ impl Mail {
             Notice::Turn(_) => trustees::record::TAG,
             Notice::Proxy(_) => proxy_mail::TAG,
             Notice::Nomination(_) => nominations::TAG,
+            Notice::Guest(_) => guests::TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
         };
         let waiting = QueuedNotice { notice, tries: 0, claim: None };
@@ -282,9 +290,14 @@ impl Sender {
 
     /// Sends the due notices under one store tag.
     async fn send_due(&mut self, tag: &str, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
+        self.send_first(tag, BATCH_LEN, stop).await
+    }
+
+    /// Like [`Self::send_due`], for at most `limit` of them.
+    pub(super) async fn send_first(&mut self, tag: &str, limit: usize, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let store = self.mail.store.clone();
         let mut has_sent = false;
-        for (key, found) in store.list(tag, KeyClass::Account, NOTICE_PREFIX, None, BATCH_LEN).await? {
+        for (key, found) in store.list(tag, KeyClass::Account, NOTICE_PREFIX, None, limit).await? {
             let now = self.mail.clock.now();
             let path = key.path().to_owned();
             let (due, id) = path.trim_start_matches(NOTICE_PREFIX).split_once(':').unwrap_or_default();
@@ -292,9 +305,10 @@ impl Sender {
                 break;
             }
             let mut waiting: QueuedNotice = from_json(&found.value)?;
+            // Only single servers guard elections, so there such a claim is that of a sender which has ended.
             let is_others =
                 waiting.claim.as_ref().is_some_and(|(sender, at)| *sender != self.name && now.since(*at) < CLAIM_TIMEOUT);
-            if is_others && !self.is_new {
+            if is_others && !self.is_new && tag != guests::TAG {
                 continue;
             }
             sleep(self.pace_wait()).await;
@@ -339,7 +353,9 @@ impl Sender {
             }
             has_sent = true;
             let tries = waiting.tries + 1;
-            let mut ops = vec![Op::Delete { key, condition: Condition::Any }];
+            // It holds an address, so a retry must not bring it back after an erasure.
+            let condition = if guests::is_guest(&letter) { Condition::Version(found.version + 1) } else { Condition::Any };
+            let mut ops = vec![Op::Delete { key, condition }];
             let refusal = sent.as_ref().err().and_then(Refusal::of).filter(Refusal::names_the_sender);
             if let Some(limit) = refusal.as_ref().filter(|refusal| refusal.is_limit()) {
                 self.pause_for(MailTrouble::ProviderLimit, &limit.reason).await;
@@ -370,7 +386,10 @@ impl Sender {
                 }
                 Ok(()) => {}
             }
-            store.batch(ops).await?;
+            match store.batch(ops).await {
+                Err(StoreError::Conflict { .. }) => {} // it was erased meanwhile
+                noted => noted?,
+            }
         }
         Ok(has_sent)
     }
@@ -385,6 +404,7 @@ impl Sender {
             Notice::Proxy(news) => news.compose(&self.mail).await,
             Notice::Nomination(news) => news.compose(&self.mail).await,
             Notice::Link(link) => link.compose(&self.mail).await,
+            Notice::Guest(guest) => guest.open(&self.mail),
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
                 let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();

@@ -13,6 +13,7 @@
 //! | | `server:setup`, `server:grant` | the account that an administrator has set up, and its refresh token; encrypted |
 //! | | `pause`, `mailbox-error` | what holds up sending, and reading |
 //! | `trustee-mail` | | see [`trustees::record`](super::trustees::record) |
+//! | `guard` | `single:T:I` | see [`guests`](super::guests) |
 //! | `relayed:H` | the hash of a relay's id | our id of the same mail |
 //!
 //! A sender records one mail's outcome and claims the next mail in a single conditional write. So only one of two senders can

@@ -121,6 +121,8 @@ pub(super) struct Sender {
     /// Each election's number of ballots when its confirmations were last queued.
     pub(super) ballots: HashMap<ElectionId, u64>,
     pace: Pace,
+    /// Whether a mailing's time in this pass has ended while it waited for the pace.
+    awaits_pace: bool,
     /// The last pause, until a mail is accepted after it.
     pause: Option<Pause>,
     /// The length of the next pause for a mail server that is unavailable.
@@ -192,6 +194,7 @@ impl Sender {
             watched: HashMap::new(),
             ballots: HashMap::new(),
             pace,
+            awaits_pace: false,
             pause: None,
             backoff: PAUSE_RANGE.0,
             accepted: None,
@@ -217,6 +220,7 @@ impl Sender {
             Ok(has_sent) => (has_sent, None),
             Err(error) => (false, Some(error)),
         };
+        self.awaits_pace = false;
         for active in queue::active(self.mail.store.as_ref()).await? {
             if *stop.borrow() || self.is_paused() {
                 return Ok(has_sent);
@@ -230,6 +234,9 @@ impl Sender {
                 }
                 break;
             }
+        }
+        if !has_sent && !self.awaits_pace {
+            has_sent = self.guest_mails(stop).await?;
         }
         if let Some(error) = failure {
             return Err(error);
@@ -291,7 +298,8 @@ impl Sender {
         let (end, mut outcome) = (Instant::now() + TIME_SLICE, SliceOutcome::Idle);
         while !*stop.borrow() && (Instant::now() < end || !round.doubts.is_empty()) && !self.is_paused() {
             let wait = self.pace.wait();
-            if !wait.is_zero() {
+            self.awaits_pace = !wait.is_zero();
+            if self.awaits_pace {
                 // Store the outcome before sleeping, or a crash would resend the mail.
                 if round.outcome.is_some() && !self.settle(&mut round).await? {
                     return Ok(SliceOutcome::Lost);
