@@ -120,7 +120,7 @@ impl Following {
             }
             if let Some(mut contacts) = offered.contacts.filter(|_| home.scrutineer.is_some()) {
                 contacts.retain(|contact| voters.0.contains_key(&contact.pseudonym));
-                self.guard.take_contacts(home, &record, contacts).await?;
+                self.guard.take_contacts(self.id, contacts).await?;
             }
             (self.voters, taken.version) = (voters, Some(version));
         }

@@ -9,10 +9,11 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 
 use super::record::{Guarded, HomeRecord};
 use crate::codes::Code;
+use crate::mail::guests;
 use crate::problem::Problem;
 use crate::store::{Pager, delete_all, delete_where, from_json, to_json};
 
-pub const TAG: &str = "guard";
+pub const TAG: &str = guests::TAG;
 const HOME_PREFIX: &str = "home:";
 const ELECTION_PREFIX: &str = "election:";
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.
@@ -24,9 +25,9 @@ const PARTS_AT_ONCE: usize = 16;
 /// Attempts at a write that conflicts with others.
 const MAX_ATTEMPTS: u32 = 20;
 
-/// Whether a path with the tag belongs in a backup.
+/// Whether a path with the tag belongs in a backup. Queued notices do, because the marks say that they are told.
 pub fn is_record(path: &str) -> bool {
-    [HOME_PREFIX, ELECTION_PREFIX, DATA_PREFIX].iter().any(|prefix| path.starts_with(prefix))
+    [HOME_PREFIX, ELECTION_PREFIX, DATA_PREFIX, guests::QUEUE_PREFIX].iter().any(|prefix| path.starts_with(prefix))
 }
 
 fn key(path: String) -> Result<StoreKey, StoreError> {

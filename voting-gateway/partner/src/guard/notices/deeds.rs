@@ -1,0 +1,124 @@
+//! What a history records in each member's name.
+
+use imbl::{OrdMap, Vector};
+use voting_core::crypto::{PublicKey, Signature};
+use voting_core::election::Phase;
+use voting_core::entry::{Act, AttendanceChange, Entry, PaperStep};
+use voting_core::ids::{Digest, Pseudonym};
+use voting_core::state::ElectionState;
+
+/// Something that is done in a member's name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Deed {
+    KeyChange,
+    Proxy,
+    Ballot,
+    ProxyBallot,
+    PaperMark,
+    PaperUnmark,
+}
+
+impl Deed {
+    pub(super) const ALL: [Self; 6] =
+        [Self::KeyChange, Self::Proxy, Self::Ballot, Self::ProxyBallot, Self::PaperMark, Self::PaperUnmark];
+}
+
+/// The deeds in one member's name.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Done {
+    counts: [u32; Deed::ALL.len()],
+    /// Names them all. Their number would not do: a history can lose one ballot and gain another.
+    pub(super) digest: Option<Digest>,
+    /// The last one that is told at once, and the digest up to it.
+    pub(super) news: Option<(Deed, Digest)>,
+}
+
+impl Done {
+    /// Adds the deed of the entry with this signature.
+    pub(super) fn add(&mut self, deed: Deed, signature: &[u8], is_news: bool) {
+        let before = self.digest.map(|digest| digest.0).unwrap_or_default();
+        let digest = Digest::of_parts("voting/partner-deed/v1", &[&before, &[deed as u8], signature]);
+        self.counts[deed as usize] += 1;
+        self.digest = Some(digest);
+        if is_news {
+            self.news = Some((deed, digest));
+        }
+    }
+
+    pub(super) fn count(&self, deed: Deed) -> u64 {
+        self.counts[deed as usize].into()
+    }
+
+    /// The paper marks that were not taken back.
+    pub(super) fn paper_marks(&self) -> u64 {
+        self.count(Deed::PaperMark).saturating_sub(self.count(Deed::PaperUnmark))
+    }
+
+    pub(super) fn has_ballot(&self) -> bool {
+        self.count(Deed::Ballot) + self.count(Deed::ProxyBallot) + self.paper_marks() > 0
+    }
+}
+
+/// The deeds of an election, or of a meeting and its votes. A copy costs nothing.
+#[derive(Clone, Default)]
+pub(crate) struct Deeds {
+    by_member: OrdMap<Pseudonym, Done>,
+    /// Whom each deed that is told at once concerns, in order.
+    news: Vector<Pseudonym>,
+    has_opened: bool,
+}
+
+impl Deeds {
+    /// Notes an entry of `election`, which is `root` or one of its votes. The states may be those of a later block.
+    pub(crate) fn note(&mut self, entry: &Entry, election: &ElectionState, root: &ElectionState) {
+        match entry {
+            Entry::Cast(signed) => {
+                let deed = if election.proxy_number(signed.ballot.sequence) == 0 { Deed::Ballot } else { Deed::ProxyBallot };
+                if let Some((member, _)) = election.voter_of_ballot(root, &signed.ballot) {
+                    self.add(member, deed, &signed.signature, root);
+                }
+            }
+            Entry::Replace(signed) => {
+                // A vacant key only keeps the place of a member's first one.
+                if let Some((member, _)) = root.voter_of_key(&signed.content.to)
+                    && signed.content.from != PublicKey::vacant(root.id(), &member)
+                {
+                    self.add(member, Deed::KeyChange, &signed.signature, root);
+                }
+            }
+            Entry::Act(signed) => match &signed.content.act {
+                Act::Advance { to: Phase::Open } if election.id() == root.id() => self.has_opened = true,
+                Act::Paper(PaperStep::Mark { voters }) => {
+                    voters.iter().for_each(|mark| self.add(mark.pseudonym, Deed::PaperMark, &signed.signature, root));
+                }
+                Act::Paper(PaperStep::Unmark { voter }) => self.add(*voter, Deed::PaperUnmark, &signed.signature, root),
+                Act::Attendance(steps) => {
+                    let grants = steps.iter().filter(|step| matches!(step.change, AttendanceChange::Grant { .. }));
+                    grants.for_each(|step| self.add(step.member, Deed::Proxy, &signed.signature, root));
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
+    fn add(&mut self, member: Pseudonym, deed: Deed, signature: &Signature, root: &ElectionState) {
+        // All else in a meeting waits for its summary.
+        let is_news = !root.is_meeting() || (deed == Deed::Proxy && !self.has_opened);
+        let mut done = self.of(&member);
+        done.add(deed, &signature.0, is_news);
+        self.by_member.insert(member, done);
+        if is_news {
+            self.news.push_back(member);
+        }
+    }
+
+    pub(super) fn of(&self, member: &Pseudonym) -> Done {
+        self.by_member.get(member).copied().unwrap_or_default()
+    }
+
+    /// Lists the members who have had news since an `earlier` state of the same history.
+    pub(super) fn since(&self, earlier: &Self) -> impl Iterator<Item = Pseudonym> {
+        (earlier.news.len()..self.news.len()).filter_map(move |at| self.news.get(at).copied())
+    }
+}

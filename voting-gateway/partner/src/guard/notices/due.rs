@@ -1,0 +1,147 @@
+//! Which mail a member is due, given their deeds and what they have been told.
+
+use serde::{Deserialize, Serialize};
+use voting_core::election::Phase;
+use voting_core::ids::Digest;
+use voting_core::state::ElectionState;
+
+use super::deeds::{Deed, Done};
+use crate::guard::Replayed;
+
+/// The mails to one member while voting goes on. What follows waits for the close, so using them up hides nothing.
+const MAX_NEWS: u32 = 10;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Stage {
+    Running,
+    /// No ballot or paper mark can be added.
+    Closed {
+        is_meeting: bool,
+    },
+    Cancelled,
+}
+
+impl Stage {
+    pub(super) fn of(replayed: &Replayed) -> Self {
+        let takes_marks =
+            |one: &ElectionState| one.phase() == Phase::Closed && one.paper().is_some_and(|paper| !paper.is_settled());
+        match replayed.election.phase() {
+            Phase::Cancelled => Self::Cancelled,
+            phase if phase < Phase::Closed || replayed.all().any(|one| takes_marks(one)) => Self::Running,
+            _ => Self::Closed { is_meeting: replayed.election.is_meeting() },
+        }
+    }
+}
+
+/// A mail to a member. Each states all that is recorded in their name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Due {
+    News {
+        latest: Deed,
+        is_last: bool,
+    },
+    /// At the end of a meeting.
+    Summary,
+    NoBallot,
+}
+
+/// What the last mail to a member has said.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Told {
+    news: Option<Digest>,
+    deeds: Option<Digest>,
+    was_closed: bool,
+    mails: u32,
+}
+
+impl Told {
+    pub(super) fn due(&self, done: &Done, stage: Stage) -> Option<Due> {
+        let is_untold = done.digest != self.deeds;
+        match stage {
+            Stage::Running => {
+                let (latest, _) = done.news.filter(|(_, news)| Some(*news) != self.news && self.mails < MAX_NEWS)?;
+                Some(Due::News { latest, is_last: self.mails + 1 == MAX_NEWS })
+            }
+            Stage::Closed { .. } if !done.has_ballot() => (is_untold || !self.was_closed).then_some(Due::NoBallot),
+            Stage::Closed { is_meeting: true } => (is_untold || !self.was_closed).then_some(Due::Summary),
+            Stage::Closed { .. } => done.news.filter(|_| is_untold).map(|(latest, _)| Due::News { latest, is_last: false }),
+            Stage::Cancelled => None,
+        }
+    }
+
+    /// Returns what has been told after one more mail.
+    pub(super) fn after(self, done: &Done, stage: Stage) -> Self {
+        let news = done.news.map(|(_, news)| news);
+        Self { news, deeds: done.digest, was_closed: stage != Stage::Running, mails: self.mails + 1 }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CLOSED: Stage = Stage::Closed { is_meeting: false };
+    const BALLOT: Option<Due> = Some(Due::News { latest: Deed::Ballot, is_last: false });
+
+    fn done(deeds: &[(Deed, u8)]) -> Done {
+        let mut done = Done::default();
+        deeds.iter().for_each(|(deed, entry)| done.add(*deed, &[*entry], true));
+        done
+    }
+
+    /// Returns the mail that is due, and checks that it is not due twice.
+    fn tell(told: &mut Told, done: &Done, stage: Stage) -> Option<Due> {
+        let due = told.due(done, stage)?;
+        *told = told.after(done, stage);
+        assert_eq!(told.due(done, stage), None);
+        Some(due)
+    }
+
+    #[test]
+    fn each_ballot_is_told_and_the_close_is_no_news_to_a_voter() {
+        let (mut told, twice) = (Told::default(), done(&[(Deed::Ballot, 1), (Deed::Ballot, 2)]));
+        assert_eq!(tell(&mut told, &done(&[]), Stage::Running), None);
+        assert_eq!(tell(&mut told, &done(&[(Deed::Ballot, 1)]), Stage::Running), BALLOT);
+        assert_eq!(tell(&mut told, &twice, Stage::Running), BALLOT);
+        assert_eq!(tell(&mut told, &twice, CLOSED), None);
+    }
+
+    #[test]
+    fn whoever_has_no_ballot_is_told_at_the_close_but_not_after_a_cancellation() {
+        for deeds in [done(&[]), done(&[(Deed::KeyChange, 1)]), done(&[(Deed::PaperMark, 1), (Deed::PaperUnmark, 2)])] {
+            let mut told = Told::default();
+            tell(&mut told, &deeds, Stage::Running);
+            assert_eq!(tell(&mut told, &deeds, Stage::Cancelled), None);
+            assert_eq!(tell(&mut told, &deeds, CLOSED), Some(Due::NoBallot));
+        }
+    }
+
+    #[test]
+    fn a_ballot_in_place_of_a_lost_one_is_told_and_so_is_none() {
+        let mut told = Told::default();
+        tell(&mut told, &done(&[(Deed::Ballot, 1)]), Stage::Running);
+        assert_eq!(tell(&mut told, &done(&[(Deed::Ballot, 2)]), Stage::Running), BALLOT);
+        assert_eq!(tell(&mut told, &done(&[]), CLOSED), Some(Due::NoBallot));
+    }
+
+    #[test]
+    fn a_flood_is_cut_off_and_hides_nothing() {
+        let (mut told, mut deeds, mut mails) = (Told::default(), Done::default(), Vec::new());
+        for entry in 0..30 {
+            deeds.add(Deed::KeyChange, &[entry], true);
+            mails.extend(tell(&mut told, &deeds, Stage::Running));
+        }
+        assert_eq!((mails.len(), mails.pop()), (10, Some(Due::News { latest: Deed::KeyChange, is_last: true })));
+        deeds.add(Deed::Ballot, &[0], true);
+        assert_eq!(tell(&mut told, &deeds, CLOSED), BALLOT);
+    }
+
+    #[test]
+    fn a_meeting_has_an_early_proxy_told_at_once_and_the_rest_at_its_end() {
+        let (mut told, mut deeds) = (Told::default(), done(&[(Deed::Proxy, 1)]));
+        assert_eq!(tell(&mut told, &deeds, Stage::Running), Some(Due::News { latest: Deed::Proxy, is_last: false }));
+        deeds.add(Deed::ProxyBallot, &[2], false);
+        assert_eq!(tell(&mut told, &deeds, Stage::Running), None);
+        assert_eq!(tell(&mut told, &deeds, Stage::Closed { is_meeting: true }), Some(Due::Summary));
+    }
+}

@@ -1,0 +1,24 @@
+//! Tells another organisation's members what is recorded in their name, and takes their objections.
+//!
+//! ```text
+//!  home's contacts ─▶ offered list ─▶ scrutiny ─▶ approved list ─┐
+//!  verified entries ─▶ deeds ────────────────────────────────────┴▶ teller ─▶ ONE write: the mail · its mark
+//!                                      scrutineer ◀─ objections ◀─ the link in that mail
+//! ```
+//!
+//! What is due follows from the deeds, the approved list and the marks alone. So a restart neither loses nor repeats a mail.
+
+mod deeds;
+mod desk;
+mod due;
+mod letters;
+mod list;
+mod members;
+mod objections;
+mod post;
+mod scrutineer;
+mod scrutiny;
+mod teller;
+
+pub(crate) use deeds::Deeds;
+pub(crate) use teller::Notices;

@@ -1,0 +1,83 @@
+//! Collects mails for one write, within a home's limit per day.
+
+use std::time::Duration;
+
+use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
+
+use super::desk::Desk;
+use super::letters::Writer;
+use crate::guard::storage::TAG;
+use crate::mail::Letter;
+use crate::mail::quota::DAY;
+use crate::problem::Problem;
+use crate::store::{from_json, to_json};
+
+/// The mails to one home's members on one day (UTC). At the usual pace, they take three hours. More wait for the next day.
+const MEMBER_MAILS_PER_DAY: usize = 10_000;
+/// Those to its scrutineer. They are counted apart, so that notices cannot hold up the news of an objection.
+const SCRUTINEER_MAILS_PER_DAY: usize = 50;
+const COUNT_LIFETIME: Duration = DAY.saturating_mul(2);
+
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Readers {
+    Members,
+    Scrutineer,
+}
+
+pub(super) struct Post {
+    /// Where the day's mails are counted.
+    key: StoreKey,
+    sent: usize,
+    limit: usize,
+    ops: Vec<Op>,
+}
+
+impl Post {
+    pub(super) async fn open(desk: &Desk<'_>, readers: Readers) -> Result<Self, StoreError> {
+        let (name, limit) = match readers {
+            Readers::Members => ("members", MEMBER_MAILS_PER_DAY),
+            Readers::Scrutineer => ("scrutineer", SCRUTINEER_MAILS_PER_DAY),
+        };
+        let day = desk.guard.clock.now().as_millis() / (DAY.as_secs() * 1_000);
+        let key = StoreKey::new(TAG, KeyClass::Ephemeral, format!("mails:{}:{name}:{day}", desk.home.id))?;
+        let sent = desk.guard.storage.0.get(&key).await?.map_or(Ok(0), |found| from_json::<usize>(&found.value))?;
+        Ok(Self { key, sent, limit, ops: Vec::new() })
+    }
+
+    pub(super) const fn left_today(&self) -> usize {
+        self.limit.saturating_sub(self.sent)
+    }
+
+    /// Adds a mail. `occasion` tells it from all others.
+    pub(super) fn add(&mut self, desk: &Desk<'_>, occasion: &str, letter: Letter) -> Result<(), Problem> {
+        self.ops.push(desk.guard.mail.guest_mail(desk.record.id, occasion, letter)?);
+        self.sent += 1;
+        Ok(())
+    }
+
+    /// Queues the mails, and stores their `marks` and the desk's state, all or nothing.
+    pub(super) async fn send(self, desk: &Desk<'_>, marks: Vec<Op>) -> Result<(), StoreError> {
+        let Self { key, sent, mut ops, .. } = self;
+        if ops.is_empty() {
+            return Ok(());
+        }
+        ops.push(Op::Put { key, value: to_json(&sent)?, condition: Condition::Any, expires_in: Some(COUNT_LIFETIME) });
+        ops.extend(marks);
+        desk.save(ops).await
+    }
+}
+
+impl Desk<'_> {
+    pub(super) async fn writer(&self) -> Result<Writer, StoreError> {
+        let profile = self.guard.organisation.profile().await?;
+        let language = self.guard.mail.current().await?.language();
+        Ok(Writer {
+            sender: Writer::sender(&self.home.own_name, profile),
+            language,
+            home: self.home.name.clone(),
+            scrutineer: self.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default(),
+            base: self.home.own().page(self.record.id),
+            page: self.record.page(&self.home),
+        })
+    }
+}

@@ -1,0 +1,128 @@
+mail-guarded-about = { $partner } schützt „{ $title }“ für { $home }: Der Partner führt eine eigene Kopie der Aufzeichnungen, verwahrt die Hälfte des Schlüssels und teilt den Mitgliedern mit, was in ihrem Namen erfasst wird. Dafür hat er von { $home } deren Namen und E-Mail-Adressen erhalten.
+
+mail-guarded-deed-key = Ihr Wahlschlüssel wurde ersetzt, wie es auf einem neuen Gerät geschieht
+mail-guarded-deed-proxy = In Ihrem Namen wurde eine Vollmacht erteilt
+mail-guarded-deed-ballot = In Ihrem Namen wurde ein Stimmzettel abgegeben
+mail-guarded-deed-proxy-ballot = Für Sie wurde in Vollmacht ein Stimmzettel abgegeben
+mail-guarded-deed-paper = Es wurde vermerkt, dass Sie auf Papier abgestimmt haben
+mail-guarded-deed-paper-undone = Der Vermerk über Ihren Papierstimmzettel wurde zurückgenommen
+mail-guarded-times = { $event } ({ $count }-mal)
+mail-guarded-only = Erfasst ist nur Folgendes:
+mail-guarded-votes = In diesen Abstimmungen zählt ein Stimmzettel für Sie:
+mail-guarded-more-votes = Die Schaltfläche führt zur vollständigen Liste.
+mail-guarded-last = Damit Ihr Postfach nicht überläuft, erhalten Sie bis zum Ende der Abstimmung keine weitere solche E-Mail. Die Schaltfläche führt immer zum aktuellen Stand.
+
+mail-guarded-advice-news = Wenn das stimmt, müssen Sie nichts tun. Andernfalls können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+mail-guarded-advice-summary = Wenn das stimmt, müssen Sie nichts tun. Ist etwas falsch oder fehlt etwas, können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+mail-guarded-advice-no-ballot = Wenn Sie nicht abgestimmt haben, müssen Sie nichts tun. Haben Sie doch abgestimmt oder stimmt etwas anderes nicht, können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+
+mail-guarded-news-subject = { $event } ({ $title })
+mail-guarded-news-heading = { $event }
+mail-guarded-news-button = Das war ich nicht
+mail-guarded-news-text =
+    Guten Tag { $name },
+
+    bei „{ $title }“ von { $home } ist in Ihrem Namen bisher Folgendes erfasst:
+
+    { $link }
+
+    { $last }
+
+    { $about }
+
+    Stimmzettel und Ergebnis können Sie auf der Seite von { $partner } prüfen:
+    { $page }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer sie hat, kann in Ihrem Namen widersprechen.
+
+    { $organiser }
+
+mail-guarded-summary-subject = { $title }: Was in Ihrem Namen erfasst ist
+mail-guarded-summary-heading = Was in Ihrem Namen erfasst ist
+mail-guarded-summary-button = Das war ich nicht
+mail-guarded-summary-text =
+    Guten Tag { $name },
+
+    die Versammlung „{ $title }“ von { $home } ist beendet. In Ihrem Namen ist Folgendes erfasst:
+
+    { $link }
+
+    { $about }
+
+    Stimmzettel und Ergebnis können Sie auf der Seite von { $partner } prüfen:
+    { $page }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer sie hat, kann in Ihrem Namen widersprechen.
+
+    { $organiser }
+
+mail-guarded-no-ballot-subject = { $title }: Kein Stimmzettel in Ihrem Namen
+mail-guarded-no-ballot-heading = Kein Stimmzettel in Ihrem Namen
+mail-guarded-no-ballot-button = Ich habe abgestimmt
+mail-guarded-no-ballot-text =
+    Guten Tag { $name },
+
+    die Stimmabgabe bei „{ $title }“ von { $home } ist beendet. In Ihrem Namen ist kein Stimmzettel erfasst.
+
+    { $link }
+
+    { $about }
+
+    Stimmzettel und Ergebnis können Sie auf der Seite von { $partner } prüfen:
+    { $page }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer sie hat, kann in Ihrem Namen widersprechen.
+
+    { $organiser }
+
+mail-guarded-replaced-subject = { $home } hat Ihre E-Mail-Adresse geändert
+mail-guarded-replaced-heading = Ihre E-Mail-Adresse wurde geändert
+mail-guarded-replaced-text =
+    Guten Tag { $name },
+
+    { $partner } schützt die Wahlen von { $home } und teilt den Mitgliedern mit, was in ihrem Namen erfasst wird. { $home } hat diese Adresse in der Mitgliederliste ersetzt oder entfernt. Solche Mitteilungen kommen deshalb nicht mehr hierher.
+
+    Wenn Sie die Änderung veranlasst haben, müssen Sie nichts tun. Andernfalls wenden Sie sich bitte sofort an { $scrutineer } (Wahlprüfung). Sonst könnte jemand unbemerkt in Ihrem Namen abstimmen.
+
+    { $organiser }
+
+mail-guarded-list-first = Solange Sie die Liste nicht freigeben, wird kein Mitglied benachrichtigt.
+mail-guarded-list-changed = Die Liste hat sich seit der letzten Freigabe geändert. Sie sehen nur die Änderungen. Bis Sie diese freigeben, gehen Mitteilungen nur an bereits freigegebene Adressen.
+
+mail-guarded-list-subject = { $title }: Bitte prüfen Sie die Adressen der Mitglieder
+mail-guarded-list-heading = Bitte prüfen Sie die Adressen der Mitglieder
+mail-guarded-list-button = Liste prüfen
+mail-guarded-list-text =
+    Guten Tag { $name },
+
+    Sie sind bei „{ $title }“ von { $home } für die Wahlprüfung zuständig. Bitte prüfen Sie, ob die Namen und Adressen auf der Liste wirklich die der Mitglieder sind. Ein Mitglied mit falscher Adresse würde nicht bemerken, dass in seinem Namen abgestimmt wird.
+
+    { $effect }
+
+    { $link }
+
+    { $about }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link hat, kann die Liste lesen und freigeben.
+
+    { $organiser }
+
+mail-guarded-objections-subject = { $title }: Es gibt neue Widersprüche
+mail-guarded-objections-heading = Es gibt neue Widersprüche
+mail-guarded-objections-button = Widersprüche ansehen
+mail-guarded-objections-text =
+    Guten Tag { $name },
+
+    Sie sind bei „{ $title }“ von { $home } für die Wahlprüfung zuständig. Mitglieder können widersprechen, wenn in ihrem Namen etwas Falsches erfasst ist.
+
+    Widersprüche bisher: { $count }
+
+    Bitte klären Sie mit diesen Mitgliedern, was geschehen ist. Ein Widerspruch kann unbegründet sein und entfernt deshalb nie einen Stimmzettel. Die Zahl der Widersprüche steht neben dem Ergebnis.
+
+    { $link }
+
+    { $about }
+
+    Bitte leiten Sie diese E-Mail nicht weiter. Wer den Link hat, kann die Liste lesen und freigeben.
+
+    { $organiser }
