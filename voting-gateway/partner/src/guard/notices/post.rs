@@ -61,7 +61,7 @@ impl Post {
         if ops.is_empty() {
             return Ok(());
         }
-        ops.push(Op::Put { key, value: to_json(&sent)?, condition: Condition::Any, expires_in: Some(COUNT_LIFETIME) });
+        desk.guard.storage.0.put(key, to_json(&sent)?, Condition::Any, Some(COUNT_LIFETIME)).await?;
         ops.extend(marks);
         desk.save(ops).await
     }
