@@ -41,7 +41,7 @@ impl PartnersApi {
         list.invitation_expires_at = self.0.home.invitation_expires_at().await?;
         list.can_pair = self.0.check_can_pair().is_ok();
         list.has_copy = self.0.guard.has_copy();
-        list.can_mail = self.0.guard.can_mail();
+        list.can_mail = self.0.guard.can_mail().await;
         Ok(Json(list))
     }
 

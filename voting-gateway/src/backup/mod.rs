@@ -34,6 +34,8 @@
 //! | `mail` `server:…` | yes: the mail account, with its secrets encrypted, and its state |
 //! | `trustee-mail` `election:E` | yes: trustees' addresses, and the mails that they have had |
 //! | `webhooks` `endpoint:…`, `delivery:…` | yes, with their URLs and secrets encrypted |
+//! | `partner` | yes: the pairings with this server's partner, and which elections each guards |
+//! | `guard` | of a whole server: the servers that this one guards, and their elections, with the keys encrypted |
 //! | other keys of `mail:E`, `mail` and `trustee-mail` | no: queued mails may have been sent since |
 //! | `session:…`, `access:…`, `tokens:…`, `ticket:…`, `approval:…`, `provider:…` | no: people sign in again, and a stolen backup opens no session |
 //!
