@@ -9,8 +9,8 @@ const JOURNEY = /@journey/;
 const LONG_FILES = `
   account admin appearance chains copy count credentials drafts editor explained files gateways invitations languages large late
   lists live loading mail mailSetup meeting-chair meeting-counting meeting-evening meeting-groups meeting-phone meeting-restored
-  meeting-screen members membersOnly mixing network nominations older organisation pages path people progress providers questions
-  restored sealed simulated statutes tasks trusteeMail webkit
+  meeting-screen members membersOnly mixing network nominations older organisation pages partner path people progress providers
+  questions restored sealed simulated statutes tasks trusteeMail webkit
 `
   .trim()
   .split(/\s+/)
