@@ -15,8 +15,8 @@ import {
   startApp,
   startSession,
   sticksOut,
-  toLastPage,
   tokenOf,
+  toLastPage,
   voted,
 } from './harness.mjs';
 
@@ -46,7 +46,8 @@ async function openInEditor(page) {
   await page.getByLabel('Title').fill(TITLE);
   await button(page, 'Continue').click();
   await page.getByLabel('The question').fill('Who keeps the books?');
-  for (const [place, name] of ['Ada', 'Grace'].entries()) await page.getByLabel(`Candidate ${place + 1}`, { exact: true }).fill(name);
+  for (const [place, name] of ['Ada', 'Grace'].entries())
+    await page.getByLabel(`Candidate ${place + 1}`, { exact: true }).fill(name);
   await button(page, 'Save and continue').click();
   await page.getByLabel(/^By hand/).check();
   await button(page, 'Save and continue').click();
@@ -114,7 +115,7 @@ test('guards an election with a partner, whose pages check it and take an object
   await voted(voter.page);
   await sees(voter.page, `${PARTNER} has this ballot too.`);
   const code = await voter.page.locator('[data-code]').getAttribute('data-code');
-  for (const path of [ben, cem]) await runVoting(home.gatewayUrl, ['vote', home.gatewayUrl + path, '--choose', 'Ada', '--yes']);
+  for (const path of [ben, cem]) await runVoting(home.gatewayUrl, ['vote', home.gatewayUrl + path, '--choice', 'Ada', '--yes']);
   await confirm(office.page, 'Close voting');
   await office.page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
 

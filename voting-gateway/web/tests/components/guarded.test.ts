@@ -62,18 +62,30 @@ it('shows alarms first, then each vote and what its count cannot show, and only 
   await press('Check');
   await sees('Rowing Club has no ballot with this code');
   stop();
-  intercept('GET', /\/ballots\//, () => Response.json({ code: BALLOT, election: 'b', title: 'Chair', recorded_at: AT, counts: true }));
+  intercept('GET', /\/ballots\//, () =>
+    Response.json({ code: BALLOT, election: 'b', title: 'Chair', recorded_at: AT, counts: true }),
+  );
   await press('Check');
   await sees('It does not count, because that vote was cancelled.');
 });
 
 it('takes a member’s objection and its withdrawal, also if nothing is recorded', async () => {
   const nothing = { ballots: 0, proxy_ballots: 0, key_changes: 0, proxies: 0, paper_marks: 0, votes: [], has_objected: false };
-  let notice: Schemas['MemberNotice'] = { ...ABOUT, ...nothing, name: 'Ann', is_meeting: false, is_closed: true, scrutineer: 'Sam', page: '/' };
+  let notice: Schemas['MemberNotice'] = {
+    ...ABOUT,
+    ...nothing,
+    name: 'Ann',
+    is_meeting: false,
+    is_closed: true,
+    scrutineer: 'Sam',
+    page: '/',
+  };
   intercept('POST', `/guarded/${ID}/notice`, async (request) =>
     (await request.json()).code === CODE ? Response.json(notice) : refusal(404, 'unknown_notice'),
   );
-  intercept('PUT', `/guarded/${ID}/objection`, async (request) => Response.json({ ...notice, has_objected: (await request.json()).objects }));
+  intercept('PUT', `/guarded/${ID}/objection`, async (request) =>
+    Response.json({ ...notice, has_objected: (await request.json()).objects }),
+  );
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
   await sees('No ballot was recorded in your name.');
   await press('But I did vote');
@@ -89,12 +101,26 @@ it('takes a member’s objection and its withdrawal, also if nothing is recorded
 });
 
 it('lets the scrutineer search a long list, and approve only the version that they have read', async () => {
-  const added = Array.from({ length: 60 }, (_, number) => ({ name: `Zoë ${number}`, email: `m${Math.min(number, 58)}@example.org` }));
+  const added = Array.from({ length: 60 }, (_, number) => ({
+    name: `Zoë ${number}`,
+    email: `m${Math.min(number, 58)}@example.org`,
+  }));
   const counts = { roll_size: 62, unchanged: 0, without_address: 2 };
-  let list: Schemas['ScrutinyList'] = { ...ABOUT, ...counts, version: '1', is_first: true, added, changed: [], removed: [], objections: [] };
+  let list: Schemas['ScrutinyList'] = {
+    ...ABOUT,
+    ...counts,
+    version: '1',
+    is_first: true,
+    added,
+    changed: [],
+    removed: [],
+    objections: [],
+  };
   intercept('POST', `/guarded/${ID}/list`, () => Response.json(list));
   intercept('POST', `/guarded/${ID}/list/approval`, async (request) =>
-    (await request.json()).version === list.version ? Response.json({ ...list, approved_at: AT }) : refusal(409, 'changed_meanwhile'),
+    (await request.json()).version === list.version
+      ? Response.json({ ...list, approved_at: AT })
+      : refusal(409, 'changed_meanwhile'),
   );
   await visit(`/app/guarded/${ID}/list#${CODE}`);
   await sees('The election has 62 voters, but this list has only 60.');

@@ -7,7 +7,9 @@ import { concat, encode, unhex } from '../ballot/codec.js';
 import { type ConfirmedBallot, verifyConfirmation } from './confirmation.js';
 
 /** The Rust API is tested against it too. */
-const vector = JSON.parse(readFileSync(new URL('../../../../api/src/models/partner/statement.vector.json', import.meta.url), 'utf8'));
+const vector = JSON.parse(
+  readFileSync(new URL('../../../../api/src/models/partner/statement.vector.json', import.meta.url), 'utf8'),
+);
 const sent: Schemas['PartnerConfirmation'] = vector.confirmation;
 const partner = { url: vector.partner.url, key: vector.key };
 const asked: ConfirmedBallot = { partner, chain: vector.chain, election: vector.election, ballot: unhex(vector.entry) };
@@ -33,7 +35,13 @@ it.each<[string, Partial<typeof sent>, Partial<ConfirmedBallot>]>([
 });
 
 it('takes the entry from the gateway only if it is the ballot on the receipt', async () => {
-  const content = { election: vector.election, context: vector.chain, voter: vector.key, sequence: 1, selections: ['blank' as const] };
+  const content = {
+    election: vector.election,
+    context: vector.chain,
+    voter: vector.key,
+    sequence: 1,
+    selections: ['blank' as const],
+  };
   const signed = concat(encode(ballotContent, content), new Uint8Array(64));
   const withEntry = { ...sent, entry: toBase64(concat(Uint8Array.of(2), signed)) };
   const { hash } = await parseSignedBallot(signed, '');

@@ -89,7 +89,17 @@ async function verifyStatement(note: string, partner: ConfirmedBallot['partner']
   if (!found || !note.endsWith('\n')) throw new Malformed('it has no statement');
   const [, origin = '', size, root = '', genesis = '', height, block = '', log = '', phase = ''] = found;
   const seconds = await signedAt(text, note.slice(end + 1).split('\n'), partner);
-  return { origin, size: Number(size), root: hex(fromBase64(root, HASH_BYTES)), genesis, height: Number(height), block, log, phase, seconds };
+  return {
+    origin,
+    size: Number(size),
+    root: hex(fromBase64(root, HASH_BYTES)),
+    genesis,
+    height: Number(height),
+    block,
+    log,
+    phase,
+    seconds,
+  };
 }
 
 /** Verifies the partner's line among a note's signatures (https://c2sp.org/tlog-cosignature), and returns its time. */

@@ -34,7 +34,13 @@ export function Addresses({ list }: { list: ScrutinyList }): ReactNode {
       </div>
       {added.length + changed.length + removed.length > PAGE_SIZE && (
         <div className="stack-tight">
-          <Field label={t('search')} type="search" autoComplete="off" value={typed} onChange={(event) => setTyped(event.target.value)} />
+          <Field
+            label={t('search')}
+            type="search"
+            autoComplete="off"
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
           <p role="status">{wanted && shown.length === 0 && t('nobody')}</p>
         </div>
       )}
@@ -49,7 +55,10 @@ export function Addresses({ list }: { list: ScrutinyList }): ReactNode {
   );
 }
 
-function groupsOf({ added, changed, removed }: ScrutinyList): Record<(typeof GROUPS)[number], ScrutinyMember[]> {
+function groupsOf(list: ScrutinyList): Record<(typeof GROUPS)[number], ScrutinyMember[]> {
+  const { added, removed } = list;
+  // A change that has no former name or address has given the member their first address.
+  const changed = list.changed.map((member) => (member.former_name === undefined ? { former_email: '', ...member } : member));
   const fresh = [...changed, ...added];
   const byAddress = new Map<string, ScrutinyMember[]>();
   for (const member of fresh) {
@@ -67,4 +76,5 @@ const fold = (text: string): string =>
     .replace(/[\u0300-\u036f]/g, '')
     .toLowerCase();
 
-const matches = (member: ScrutinyMember, wanted: string): boolean => !wanted || fold(Object.values(member).join(' ')).includes(wanted);
+const matches = (member: ScrutinyMember, wanted: string): boolean =>
+  !wanted || fold(Object.values(member).join(' ')).includes(wanted);

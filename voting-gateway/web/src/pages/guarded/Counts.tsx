@@ -25,14 +25,23 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
     <>
       <section className="stack" aria-labelledby="count">
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
-        {result ? <Sentences accounts={accounts} castingVotes={result.casting_votes} /> : <NoResult count={count} guarded={guarded} />}
+        {result ? (
+          <Sentences accounts={accounts} castingVotes={result.casting_votes} />
+        ) : (
+          <NoResult count={count} guarded={guarded} />
+        )}
         {result && election && <UnitsNote election={election} />}
         {election && election.withdrawals.length > 0 && (
           <dl className="facts">
             <WithdrawnOptions withdrawals={election.withdrawals} />
           </dl>
         )}
-        <Turnout phase={phase} voted={result?.total_votes ?? voted} roll={guarded.roll_size} isOnlineOnly={!result && !!rules?.paper} />
+        <Turnout
+          phase={phase}
+          voted={result?.total_votes ?? voted}
+          roll={guarded.roll_size}
+          isOnlineOnly={!result && !!rules?.paper}
+        />
       </section>
       {result && <Figures accounts={accounts} result={result} />}
     </>

@@ -24,7 +24,9 @@ export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: 
   const bundle = (): Promise<Blob> =>
     getBundle(id).catch((error: unknown) => {
       // The usual text for this code promises the result to those who have voted.
-      throw problemFrom(error).code === 'results_hidden' ? new Problem({ code: 'held_back', status: 403, detail: t('held') }) : error;
+      throw problemFrom(error).code === 'results_hidden'
+        ? new Problem({ code: 'held_back', status: 403, detail: t('held') })
+        : error;
     });
   const download = useMutation({ mutationFn: bundle, onSuccess: (file) => saveFile(file, `election-${id}.bundle`) });
   // The verifier asks for the bundle, and then for each result, which must be the one that this page shows.

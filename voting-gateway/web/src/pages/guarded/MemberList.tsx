@@ -51,9 +51,13 @@ export function MemberList({ title, members, children }: MemberListProps): React
   );
 }
 
-function Member({ member: { name, email, former_name: formerName, former_email: formerEmail } }: { member: ScrutinyMember }): ReactNode {
+function Member({
+  member: { name, email, former_name: formerName, former_email: formerEmail },
+}: {
+  member: ScrutinyMember;
+}): ReactNode {
   const t = useTranslations('guarded.list');
-  const before = [formerName, formerEmail].filter(Boolean).join(', ');
+  const before = [formerName, formerEmail === '' ? t('noAddress') : formerEmail].filter(Boolean).join(', ');
   return (
     <li>
       <p>

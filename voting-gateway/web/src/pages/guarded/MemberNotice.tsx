@@ -73,12 +73,13 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
       announce(t(changed.has_objected ? 'objected' : 'withdrawn'));
     },
   });
+  const consequence = scrutineer ? t('consequence', { scrutineer }) : t('noScrutineer', { home });
   const hasDeeds = DEEDS.some((deed) => notice[deed] > 0);
   return (
     <div className="stack">
       {hasObjected ? (
         <Notice tone="success" title={t('objected')}>
-          <p>{t('consequence', { scrutineer })}</p>
+          <p>{consequence}</p>
           <p>{t('limits', { home })}</p>
         </Notice>
       ) : (
@@ -88,8 +89,9 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
             <strong>{t('ifRight')}</strong>
           </p>
           <p>
-            {t(hasDeeds && (notice.is_meeting || !hasBallot(notice)) ? 'ifWrongOrMissing' : 'ifWrong')} {t('consequence', { scrutineer })}
+            {t(hasDeeds && (notice.is_meeting || !hasBallot(notice)) ? 'ifWrongOrMissing' : 'ifWrong')} {t('notYet')}
           </p>
+          <p>{consequence}</p>
         </>
       )}
       {change.error && <ProblemNotice error={change.error} urgent />}

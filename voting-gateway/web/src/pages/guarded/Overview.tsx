@@ -32,7 +32,11 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
   const locale = useLocale();
   const { id, phase, counts, is_meeting: isMeeting, home_name: home, partner_name: partner } = guarded;
   // Alarms and figures must not wait for the rules, which add only translations and the means to verify.
-  const rules = useQuery({ queryKey: ['guarded', id, 'rules', phase], queryFn: () => getRules(id, id), placeholderData: keepPreviousData });
+  const rules = useQuery({
+    queryKey: ['guarded', id, 'rules', phase],
+    queryFn: () => getRules(id, id),
+    placeholderData: keepPreviousData,
+  });
   return (
     <Page
       title={rules.data ? translated(rules.data, locale).title : guarded.title}
