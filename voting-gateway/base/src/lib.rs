@@ -12,6 +12,7 @@ pub mod jobs;
 pub mod kept_responses;
 pub mod limits;
 pub mod log_text;
+pub mod outbound;
 pub mod problem;
 pub mod secrets;
 pub mod store;

@@ -9,19 +9,17 @@ use std::time::Duration;
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::redirect::Policy;
 use reqwest::{Client, Response};
-use tokio::net::lookup_host;
-use tokio::time::timeout;
-use url::{Host, Url};
+use url::Url;
 use voting_api::WebhookAttempt;
 use voting_client::transport::{parse_url, root_cause, with_tls};
 use voting_core::time::Timestamp;
+use voting_gateway_base::outbound::Rule;
 
 use crate::address;
 use crate::destination::Destination;
 use crate::endpoint::{Delivery, Outcome};
 use crate::store::to_json;
 
-const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 /// The least that the specification recommends. With the lookup, a test still ends within the time of its request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The part of an error that is kept. A certificate can put its own words into it.
@@ -31,21 +29,9 @@ const MAX_ERROR_CHARS: usize = 300;
 pub(crate) async fn locate(url: &Url, allows_private: bool) -> Result<Vec<SocketAddr>, String> {
     // This refuses HTTPS in a build without TLS.
     parse_url(&url.origin().ascii_serialization()).map_err(|error| error.to_string())?;
-    let port = url.port_or_known_default().unwrap_or_default();
-    let addresses: Vec<SocketAddr> = match url.host() {
-        Some(Host::Ipv4(address)) => vec![SocketAddr::from((address, port))],
-        Some(Host::Ipv6(address)) => vec![SocketAddr::from((address, port))],
-        Some(Host::Domain(name)) => match timeout(LOOKUP_TIMEOUT, lookup_host((name.to_owned(), port))).await {
-            Ok(Ok(found)) => found.collect(),
-            _ => Vec::new(),
-        },
-        None => Vec::new(),
-    };
-    if addresses.is_empty() {
-        return Err("its host name cannot be found".to_owned());
-    }
-    address::check(url, addresses.iter().map(SocketAddr::ip), allows_private)?;
-    Ok(addresses)
+    let rule = Rule { is_https: url.scheme() == "https", allows_private, setting: "private_webhooks" };
+    let (host, port) = (url.host_str().unwrap_or_default(), url.port_or_known_default().unwrap_or_default());
+    rule.locate(host, port).await.map_err(|refusal| refusal.to_string())
 }
 
 /// Makes one attempt. `now` is the time that is signed.
