@@ -1,7 +1,7 @@
 //! Keeps the copy up to date, as its only owner.
 //!
 //! ```text
-//!  follow:  each second, or at once when a voter waits ─▶ extend the generation ─▶ still the owner? ─▶ confirm
+//!  follow:  each second, or at once when somebody waits ─▶ extend the generation ─▶ still the owner? ─▶ confirm
 //!  check:   each minute ─▶ still the owner? ─▶ is a piece gone, an election erased, or a day over? ─▶ prepare a generation ─▶ follow
 //! ```
 
@@ -185,6 +185,7 @@ impl Copier {
     }
 
     async fn write(&self, current: &mut Option<Generation>) -> Result<(), CopyError> {
+        let requests = self.monitor.0.requests.load(Ordering::SeqCst);
         let known = self.prepared.lock().take().or(current.take());
         let generation = current.insert(match known.filter(|_| !self.has_lost_hold.load(Ordering::Relaxed)) {
             Some(generation) => generation,
@@ -194,6 +195,7 @@ impl Copier {
         self.custody.fence.confirm(generation.last).await.inspect_err(|error| self.heed(error))?;
         self.monitor.0.progress.send_modify(|progress| {
             (progress.extent, progress.complete_at) = (generation.extent.clone(), Some(complete_at));
+            progress.answered = requests;
         });
         Ok(())
     }
@@ -326,5 +328,46 @@ impl Copier {
             }
             std::mem::replace(&mut progress.write_error, error) != progress.write_error
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures_util::FutureExt as _;
+    use voting_cluster::{Embedded, EmbeddedConfig};
+    use voting_core::ids::ElectionId;
+    use voting_core::seams::{Condition, KeyClass, StoreKey};
+    use voting_gateway_ledger::ledger::copy_progress::CopyProgress as _;
+
+    use super::*;
+    use crate::backend::Backend;
+    use crate::copy::RecoveryKey;
+    use crate::copy::folder::Folder;
+    use crate::teams;
+
+    #[tokio::test]
+    async fn only_a_round_that_begins_after_a_request_secures_the_store() {
+        let (folder, place) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let (data, key) = (folder.path().join("data"), RecoveryKey::generate().unwrap());
+        let config = EmbeddedConfig { data: Some(data.clone()), authorities: Some(1), ..EmbeddedConfig::default() };
+        let network = Embedded::start(config).await.unwrap();
+        let mut backend = Backend::of(&network);
+        let place = Arc::new(Folder::new(place.path().to_str().unwrap(), &key.folder()));
+        let copier = Copier::start(Source::attach(&mut backend), CopyPlan::new(&data, place, key)).await.unwrap();
+        let (monitor, mut generation) = (copier.monitor(), None);
+
+        let team = StoreKey::new(teams::TAG, KeyClass::Account, format!("{}{}", teams::PATH_PREFIX, ElectionId([1; 16]))).unwrap();
+        let (written, secured) = futures_util::future::join(copier.write(&mut generation), async { Some(monitor.secured()) }).await;
+        written.unwrap();
+        let mut secured = secured.unwrap();
+        assert!((&mut secured).now_or_never().is_none(), "that round had begun before");
+        assert!(monitor.0.wanted.notified().now_or_never().is_some(), "the copier is woken, although voters do not wait");
+
+        let before = copier.custody.fence.confirmed();
+        backend.store.put(team, b"{}".to_vec(), Condition::Absent, None).await.unwrap();
+        copier.write(&mut generation).await.unwrap();
+        assert!(secured.now_or_never().is_some());
+        assert!(copier.custody.fence.confirmed() > before, "the store's change is in a new piece");
+        network.shutdown().await.unwrap();
     }
 }

@@ -1,6 +1,7 @@
 //! How far the copy has got, for those who wait for it and for those who watch it.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -21,6 +22,8 @@ pub(super) struct Progress {
     pub(super) extent: Extent,
     /// The last moment at which it had everything.
     pub(super) complete_at: Option<Timestamp>,
+    /// The number of [requests](Shared::requests) when the last confirmed round began.
+    pub(super) answered: u64,
     /// Why the last attempt to write changes failed.
     pub(super) write_error: Option<String>,
     /// Why the last periodic check failed.
@@ -38,11 +41,14 @@ pub(super) struct Shared {
     pub(super) progress: watch::Sender<Progress>,
     /// Tells the copier that somebody is waiting.
     pub(super) wanted: Notify,
+    /// Counts the requests for a round that begins after them.
+    pub(super) requests: AtomicU64,
 }
 
 impl CopyMonitor {
     pub(super) fn new(place: &str, waits: bool, progress: Progress) -> Self {
-        Self(Arc::new(Shared { place: place.to_owned(), waits, progress: watch::Sender::new(progress), wanted: Notify::new() }))
+        let (place, progress) = (place.to_owned(), watch::Sender::new(progress));
+        Self(Arc::new(Shared { place, waits, progress, wanted: Notify::new(), requests: AtomicU64::new(0) }))
     }
 
     /// Returns the state of the copy at `now`.
@@ -80,5 +86,14 @@ impl CopyProgress for CopyMonitor {
 
     fn allowed(&self, chain: PartitionId, height: Height) -> BoxFuture<'_, ()> {
         Box::pin(Self::allowed(self, chain, height))
+    }
+
+    fn secured(&self) -> BoxFuture<'_, ()> {
+        // A round that is under way may have read the store already, so only a later one counts.
+        let request = self.0.requests.fetch_add(1, Ordering::SeqCst) + 1;
+        self.0.wanted.notify_one();
+        Box::pin(async move {
+            let _ = self.0.progress.subscribe().wait_for(|progress| progress.answered >= request).await;
+        })
     }
 }

@@ -41,6 +41,12 @@ impl Ledgers {
         if self.becomes_safe(election, height, self.waits.ballot).await { Ok(()) } else { Err(Code::NotCopiedYet.into()) }
     }
 
+    /// Waits up to `patience` until the copy has everything that is in the store now. Without a copy, it returns false at once.
+    pub async fn secure_store(&self, patience: Duration) -> bool {
+        let Some(copy) = self.copy.read().clone() else { return false };
+        tokio::time::timeout(patience, copy.secured()).await.is_ok()
+    }
+
     /// Sets the gauges of the copy. A server without one has none.
     pub fn measure_copy(&self) {
         if let Some(CopyReport { is_current, error, waits, .. }) = self.copy_report() {

@@ -13,6 +13,9 @@ pub trait CopyProgress: Send + Sync {
 
     /// Waits until it may.
     fn allowed(&self, chain: PartitionId, height: Height) -> BoxFuture<'_, ()>;
+
+    /// Waits until the copy has everything that the server has stored by now, even if voters do not wait for it.
+    fn secured(&self) -> BoxFuture<'_, ()>;
 }
 
 /// The state of the copy.
