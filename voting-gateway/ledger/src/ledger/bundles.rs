@@ -19,8 +19,8 @@ use crate::codes::Code;
 use crate::problem::Problem;
 
 /// Attempts to end a bundle at a block that has its own certificate.
-const MAX_ATTEMPTS: usize = 20;
-const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_millis(500);
+pub(super) const MAX_ATTEMPTS: usize = 20;
+pub(super) const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The bytes of a bundle.
 pub enum BundleBytes {

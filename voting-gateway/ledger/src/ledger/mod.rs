@@ -13,6 +13,7 @@ mod dates;
 mod ensure;
 mod epochs;
 pub mod events;
+pub mod feed;
 mod goals;
 pub mod members;
 pub mod privacy;

@@ -7,10 +7,10 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use voting_cluster::Chain;
 use voting_cluster::clock::GuardedClock;
-use voting_core::crypto::{PublicKey, SigningKey};
+use voting_core::crypto::{PublicKey, Signature, SigningKey};
 use voting_core::election::Phase;
 use voting_core::epoch::Genesis;
-use voting_core::ids::{ElectionId, PartitionId};
+use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
 
@@ -97,6 +97,11 @@ impl Ledgers {
 
     pub fn officer(&self) -> PublicKey {
         self.signers.officer.public()
+    }
+
+    /// Signs a digest with the officer's key. An entry's signed bytes are longer, so this can never sign one.
+    pub fn sign_as_office(&self, digest: Digest) -> Signature {
+        self.signers.officer.sign(&digest.0)
     }
 
     pub fn registrar(&self) -> PublicKey {
