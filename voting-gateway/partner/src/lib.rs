@@ -17,6 +17,7 @@
 pub mod guard;
 pub mod home;
 pub mod invitation;
+mod text;
 pub mod wire;
 mod words;
 

@@ -11,6 +11,7 @@ mod alarms;
 mod follow;
 mod fork;
 mod history;
+mod join;
 mod judge;
 mod keys;
 mod link;
