@@ -20,6 +20,7 @@ import {
   sees,
   shownText,
   signIn,
+  stored,
   switchLanguage,
   tick,
   toStep,
@@ -164,10 +165,14 @@ it('names the partner to voters, waits for it, and puts its alarms and objection
   await sees('Waiting for Riverside Club');
   await sees('its server is not responding');
 
-  await closeElection(id);
-  await finalResult(id);
-  guard(id, {}, { is_stopped: false, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
-  await visit(`/app/elections/${id}/result`);
+  // A secret election without ballots would be cancelled.
+  const counted = await openElection('Counted');
+  await closeElection(counted);
+  await finalResult(counted);
+  const { sealing } = await stored(id);
+  alter<Election>(`/elections/${counted}`, (election) => ({ ...election, sealing }));
+  guard(counted, {}, { is_stopped: false, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
+  await visit(`/app/elections/${counted}/result`);
   await sees('2 members have objected');
   await sees('The voting server was restored from a backup');
   await sees('Secret vote, guarded together with Riverside Club');
