@@ -58,6 +58,7 @@ use crate::secrets::sha256_hex;
 use crate::store::{BUCKETS, Pager, from_json, to_json};
 use voter::is_default;
 
+pub use self::directory::stamp;
 pub use assign::{CountedAudience, min_audience};
 pub(crate) use audience::MemberGroups;
 pub use audience::{Audience, AudienceBuilder};

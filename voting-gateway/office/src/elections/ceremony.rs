@@ -15,7 +15,10 @@ impl Elections {
     pub async fn record(&self, verified: VerifiedEntry) -> Result<Position, Problem> {
         let verified = Arc::new(verified);
         self.ledgers.check_entry(&verified).await?;
-        self.ledgers.record(verified.entry()).await
+        let position = self.ledgers.record(verified.entry()).await?;
+        // It may be the server's turn now.
+        self.work_for_server.notify_one();
+        Ok(position)
     }
 
     /// Stops waiting for the trustees who have not taken part in the ceremony's current phase.

@@ -117,7 +117,7 @@ impl Directory {
 }
 
 /// Returns the versions of the buckets' totals. Every write to a bucket changes one.
-pub(super) async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
+pub async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
     let version = async |bucket| Ok::<_, StoreError>(store.get(&count_key(election, bucket)?).await?.map(|found| found.version));
     try_join_all(BUCKETS.chars().map(version)).await
 }

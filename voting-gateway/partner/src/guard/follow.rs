@@ -182,21 +182,27 @@ impl Following {
         self.guard.storage.change(self.id, describe).await?;
         self.roll_at_home = roll_version;
         // Late additions may take a roll beyond the size for which a key is made.
-        if let Some(offered) = roll_version.zip(roll).filter(|(_, roll)| roll.voters.len() as u64 <= 2 * MAX_VOTERS) {
+        if roll.as_ref().is_some_and(|roll| roll.voters.len() as u64 > 2 * MAX_VOTERS) {
+            return self.refuse("its roll is too large").await;
+        }
+        if let Some(offered) = roll_version.zip(roll) {
             self.offered = Some(offered);
         }
         if let Some(blocks) = blocks
             && let Err(reason) = self.take_blocks(home, record, blocks).await?
         {
-            warn!(election = %self.id, reason, "the history of a guarded election does not verify");
-            let cause: String = reason.chars().filter(|letter| !letter.is_control()).take(300).collect();
-            self.raise(Alarm::new(GuardAlarmKind::InvalidHistory, b"", self.guard.clock.now()).because(&cause).passing(true))
-                .await?;
-            return Ok(Next::After(UNUSABLE_PAUSE));
+            return self.refuse(&reason).await;
         }
         let Some(refusal) = refusal else { return Ok(Next::Again) };
         debug!(election = %self.id, refusal, "home has not recorded a step");
         Ok(Next::After(RETRY_MAX / 4))
+    }
+
+    async fn refuse(&self, reason: &str) -> Result<Next, Problem> {
+        warn!(election = %self.id, reason, "the history of a guarded election does not verify");
+        let cause: String = reason.chars().filter(|letter| !letter.is_control()).take(300).collect();
+        self.raise(Alarm::new(GuardAlarmKind::InvalidHistory, b"", self.guard.clock.now()).because(&cause).passing(true)).await?;
+        Ok(Next::After(UNUSABLE_PAUSE))
     }
 
     /// Verifies blocks, and stores them. The inner error says why they cannot be taken, and leaves no history in memory.
@@ -242,7 +248,14 @@ impl Following {
     /// Deals with an election that home does not know, or that no longer names this server.
     async fn mind_absence(&self, home: &HomeRecord, record: &Guarded) -> Result<Next, Problem> {
         if !record.is_announced {
-            self.guard.storage.remove_election(self.id).await?;
+            // The key stays for a while, because home may be asking for it again right now.
+            let forget = |record: &mut Guarded| {
+                let fresh = Guarded::new(record.id, &record.home, record.created_at, record.known_restore);
+                *record = Guarded { key: record.key, sealed_key: record.sealed_key.take(), ..fresh };
+                Ok(())
+            };
+            self.guard.storage.change(self.id, forget).await?;
+            self.guard.storage.delete_data(self.id, "").await?;
             return Ok(Next::Done);
         }
         if record.is_over || home.is_ending {

@@ -1,4 +1,4 @@
-//! The partner's keys. Each is random, so deleting its record destroys it, and none is used before the continuous copy has it.
+//! The partner's keys. That of an election is random, so deleting its record destroys it, and none is used before the continuous copy has it.
 
 use tracing::info;
 use voting_core::crypto::SigningKey;

@@ -10,7 +10,6 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{KeyClass, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use super::service::Home;
@@ -18,7 +17,6 @@ use crate::codes::Code;
 use crate::partner::PairingRecord;
 use crate::problem::Problem;
 use crate::roll;
-use crate::store::BUCKETS;
 use crate::wire::{self, Contact, Follow, MAX_VOTERS, Roll};
 
 /// Voters who are read at a time.
@@ -107,7 +105,7 @@ impl Home {
         let last = self.roll_versions.0.lock().get(&id).filter(|last| last.basis == basis).cloned();
         if let Some(last) = last {
             let is_recent = last.is_complete() && last.since.elapsed() < REREAD_AFTER;
-            if is_recent || self.stamp(id).await? == last.stamp {
+            if is_recent || roll::stamp(self.store.as_ref(), id).await? == last.stamp {
                 return Ok(last.settled_version());
             }
         }
@@ -116,7 +114,7 @@ impl Home {
 
     async fn read_roll(&self, pairing: &str, root: &ElectionState, basis: Basis) -> Result<Option<(Digest, Roll)>, Problem> {
         // The stamp comes first, so that a write during the reading leads to another.
-        let stamp = self.stamp(root.id()).await?;
+        let stamp = roll::stamp(self.store.as_ref(), root.id()).await?;
         let roll = match self.read_voters(pairing, root, basis.has_contacts).await {
             Err(problem) if problem.is(Code::Erased) || problem.is(Code::ElectionSecretMissing) => return Ok(None),
             read => read?,
@@ -153,16 +151,6 @@ impl Home {
                 }
             }
         }
-    }
-
-    /// Returns the versions of a roll's totals. Every write to a voter changes one.
-    async fn stamp(&self, id: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
-        let mut stamp = Vec::new();
-        for bucket in BUCKETS.chars() {
-            let total = StoreKey::new(roll::tag(id, bucket), KeyClass::Account, "count")?;
-            stamp.push(self.store.get(&total).await?.map(|found| found.version));
-        }
-        Ok(stamp)
     }
 
     /// It differs from one pairing to the next, so that two partners cannot match their lists by it.
