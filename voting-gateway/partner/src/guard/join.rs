@@ -2,6 +2,7 @@
 
 use tracing::{info, warn};
 use voting_api::{Pairing, PartnerName};
+use voting_core::codec::Canonical as _;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;

@@ -6,6 +6,7 @@ use std::time::Duration;
 use tracing::warn;
 use voting_api::{GuardAlarmKind, GuardWait, PartnerName, PartnerStatement};
 use voting_core::board::BoardTree;
+use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, Timing, Trustees};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;

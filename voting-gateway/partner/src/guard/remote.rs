@@ -18,6 +18,7 @@ use tokio::time::{Instant, timeout};
 use voting_api::ProblemBody;
 use voting_client::transport::{parse_url, root_cause, with_tls};
 use voting_client::trust::decode_genesis;
+use voting_core::codec::Canonical as _;
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;

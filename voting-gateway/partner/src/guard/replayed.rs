@@ -15,6 +15,7 @@ use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use voting_core::block::BlockHeader;
 use voting_core::bundle::{Closing, Opening};
+use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::ElectionState;

@@ -38,7 +38,7 @@ impl Voters {
 
     /// Holds the ledger's certifications and paper marks against the roll. `size` is what the ledger declares.
     pub(super) fn judge(&self, claims: &BTreeSet<(Pseudonym, u64)>, size: u64) -> Verdict {
-        let mut strangers = BTreeSet::new();
+        let mut strangers: BTreeSet<&Pseudonym> = BTreeSet::new();
         for (voter, claimed) in claims {
             match self.0.get(voter) {
                 Some(pinned) if pinned != claimed => return Verdict::Broken(GuardAlarmKind::ChangedWeight),

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::Digest;
 use voting_core::seams::{Clock, Store};
