@@ -1064,7 +1064,8 @@ export interface paths {
          * @description For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
          *     to resume after an interruption. An election with trustees is counted later, once they have decrypted the tally. If the
          *     server holds the key, it decrypts at once, and cancels an election in which nobody voted. If a mix takes long, or no
-         *     quorum is available to certify the count, the gateway finishes later by itself.
+         *     quorum is available to certify the count, the gateway finishes later by itself. The same goes for an election with a
+         *     partner, also if that is away. It is cancelled if it has fewer ballots than its minimum.
          *
          *     A result that reveals how people voted is held until `POST /elections/{id}/publish-result`. Deprecated: a second `close`
          *     publishes it too, unless it has `hold_revealing=true` or the first one's `Idempotency-Key`. Never retry without one of them.
@@ -2201,6 +2202,49 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/elections/{id}/partner": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an election's partner
+         * @description For whoever may see the election or meeting. A vote has the partner of its meeting. Without one, the response is
+         *     `no_partner`. This is only this server's word: the partner's own is on its `page`.
+         */
+        get: operations["getElectionPartner"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/elections/{id}/partner/ballots/{ballot}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the partner's confirmation of a ballot
+         * @description Identify the ballot by its hash or its code. The response proves that the partner has it in its own history: verify it with
+         *     the partner's key among the election's trustees. Casting never waits for the partner, so the response is
+         *     `not_confirmed_yet` at first, and for as long as the partner is away. A meeting's id finds the ballots of all its votes.
+         */
+        get: operations["getPartnerConfirmation"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/elections/{id}/practice": {
         parameters: {
             query?: never;
@@ -2315,11 +2359,14 @@ export interface paths {
         put?: never;
         /**
          * Publish an election
-         * @description For those who run the election. Fixes the definition and the roll. If it has other trustees than the server, the first call starts the key
+         * @description For those who run the election. Fixes the definition and the roll. If people are among its trustees, the first call starts the key
          *     ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
          *     publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
          *     `sealed_weight`, `mix_roll`, `mix_weight`, `audience_too_small`, `unknown_group`, `exception_not_on_roll`,
          *     `nominations_open`, `too_few_candidates` or `invalid_definition`. Publishing a replacement cancels the election that it replaces.
+         *
+         *     With a partner, one call does everything, and changes the `context` by adding the partner's key. It may fail with
+         *     `no_partner`, `partner_away` or `partner_refuses`, and can always be repeated, also with the same `If-Match`.
          */
         post: operations["publishElection"];
         delete?: never;
@@ -2573,7 +2620,8 @@ export interface paths {
         /**
          * Choose how a draft's trustees get their key
          * @description For those who run the election. Both choices need format version 2, which older clients cannot read. Replacing the draft
-         *     keeps the choice while it fits. `If-Match` works as when replacing a draft.
+         *     keeps the choice while it fits. `If-Match` works as when replacing a draft. An election with a partner always has the short
+         *     ceremony, and shares no key.
          */
         put: operations["setSecrecy"];
         post?: never;
@@ -3001,6 +3049,195 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/guarded/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an election that this server guards
+         * @description The id is that of another server's election or meeting. It is public from its announcement on, and has this server's own
+         *     recount of each published result. If it is for members only, send the pass from the link to this server's page in
+         *     `x-election-pass`; this server's administrators need none.
+         */
+        get: operations["getGuarded"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/alarms/{alarm}/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept an alarm
+         * @description For this server's administrators. It goes on guarding the election, and the alarm stays public, with the time of this
+         *     request. An alarm without `can_accept` gets `alarm_is_final`.
+         */
+        post: operations["acceptAlarm"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/ballots/{ballot}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find a ballot in an election that this server guards
+         * @description Identify the ballot by its hash or its code. A meeting's id finds the ballots of all its votes. A ballot that this server has
+         *     not seen, or not yet, gets `unknown_ballot`.
+         */
+        get: operations["getGuardedBallot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/bundle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download this server's bundle of an election that it guards
+         * @description The file has the history that this server has verified, and `voting verify` checks it like any bundle. It is held back
+         *     whenever the election's own server would keep its bundle from the public.
+         */
+        get: operations["getGuardedBundle"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/elections/{election}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the rules and the key of an election that this server guards
+         * @description `election` is the election or meeting itself, or one of its votes. The response is what a visitor without a session gets
+         *     from the election's own server, as far as the ledger says it. A test of the seal can thus be checked without that server.
+         */
+        get: operations["getGuardedRules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read the members' addresses and objections
+         * @description The code from the scrutineer's mail is the only authority. After the first approved list, only the changes are shown.
+         */
+        post: operations["getScrutinyList"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/list/approval": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve the members' addresses
+         * @description The code from the scrutineer's mail is the only authority. Nobody is told anything before. The request is refused if the
+         *     list has changed since `version` was read.
+         */
+        post: operations["approveList"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read what is recorded in a member's name
+         * @description The code from the member's mail is the only authority. It is in the body so that no log has it. A wrong one gets
+         *     `unknown_notice`, as does any code after the election's erasure.
+         */
+        post: operations["getMemberNotice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/guarded/{id}/objection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Say "That was not me", or take it back
+         * @description The code from the member's mail is the only authority. The scrutineer learns the member's name, and the public only the
+         *     number of objections. No objection removes a ballot.
+         */
+        put: operations["setObjection"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/jobs/{id}": {
         parameters: {
             query?: never;
@@ -3325,6 +3562,7 @@ export interface paths {
          * Announce a meeting
          * @description For those who run the meeting. Fixes its rules and its roll. Links then work, proxies can be granted, and votes can be opened
          *     ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
+         *     With a partner, one call does both, as when publishing an election.
          */
         post: operations["announceMeeting"];
         delete?: never;
@@ -4581,6 +4819,143 @@ export interface paths {
         get: operations["readOutbox"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partner": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the partner that would guard a new election
+         * @description For organisers. `partner` is omitted unless this server has an active pairing. To use it, create an election or a meeting
+         *     with `partner: true`.
+         */
+        get: operations["getPartnerOffer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partners": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the pairings
+         * @description For administrators. The list has the partner that guards this server's elections, and the servers that this one guards.
+         */
+        get: operations["listPairings"];
+        put?: never;
+        /**
+         * Accept an invitation to be a partner
+         * @description For administrators. This server contacts the one in the link, and pins its genesis. It guards nothing until both
+         *     administrators have confirmed the pairing. The other server gets the caller's e-mail address, so that it can write when this
+         *     one is away. A private address or plain HTTP needs the server's setting `private_partners`.
+         */
+        post: operations["acceptPartnerLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partners/invitations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Invite a partner
+         * @description For administrators. Send the link to the other organisation's administrator, who pastes it into their own server. It works
+         *     once, within seven days, and replaces any earlier link. A server has one partner at a time. A gateway of a network cannot
+         *     have one, and responds with `cannot_pair`.
+         */
+        post: operations["invitePartner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partners/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Change a pairing
+         * @description For administrators. Members are told what is recorded in their name once the server that holds the elections shares their
+         *     addresses, and the partner has named a scrutineer. A field that belongs to the other server gets `invalid_pairing`.
+         */
+        put: operations["changePairing"];
+        post?: never;
+        /**
+         * Remove a pairing that has ended
+         * @description For administrators. At the partner, this also deletes the histories of the elections that it has guarded, and its public
+         *     pages about them.
+         */
+        delete: operations["removePairing"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partners/{id}/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm a pairing
+         * @description For administrators. First compare the pairing's `words` with the other administrator, by telephone or in person. If they
+         *     differ, end the pairing instead. It is active once both have confirmed it.
+         */
+        post: operations["confirmPairing"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/partners/{id}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End a pairing
+         * @description For the administrators of either server. No new election is guarded from now on. Those that are announced stay guarded until
+         *     they are over, and the pairing is `ending` for that long.
+         */
+        post: operations["endPairing"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6871,6 +7246,18 @@ export interface components {
          */
         ElectionNews: "corrected" | "cancelled";
         /**
+         * ElectionPartner
+         * @description An election's partner, as home shows it. This is home's word: the partner's own is on its page.
+         */
+        ElectionPartner: {
+            /** @description The address of its page about the election, with a pass if that needs one. */
+            page: string;
+            /** @description The partner. */
+            partner: components["schemas"]["PartnerContact"];
+            /** @description What it last reported. */
+            standing: components["schemas"]["GuardStanding"];
+        };
+        /**
          * ElectionProofModel
          * @description Proof of an election's state, certified by a quorum of the authorities.
          */
@@ -7052,6 +7439,11 @@ export interface components {
          * @description Whether an election's personal data is erased. Only those who run the election see more than `erased_at`.
          */
         ErasureStatus: {
+            /**
+             * @description The name of the election's partner, from the erasure until the partner has confirmed its own. It may still have its half
+             *     of the key, the roll, and any names and addresses that it was given.
+             */
+            awaited_partner?: string;
             /**
              * @description The buckets that the copy is or was in. Their provider may keep old versions of deleted files, and so the erased data,
              *     until a lifecycle rule removes them. The server cannot see whether it does. Omitted if there are none.
@@ -7351,6 +7743,224 @@ export interface components {
         GroupStatus: {
             /** @description The names of the providers that left out the person's groups at the last sign-in, because there are too many. */
             withheld_by: string[];
+        };
+        /**
+         * GuardAlarm
+         * @description Something that a partner refuses to go along with.
+         */
+        GuardAlarm: {
+            /**
+             * Format: date-time
+             * @description When they did.
+             */
+            accepted_at?: string;
+            /**
+             * Format: date-time
+             * @description When the partner noticed.
+             */
+            at: string;
+            /** @description Whether the partner's administrator can let it go on. */
+            can_accept: boolean;
+            /** @description The same in English sentences, with what can be done. */
+            detail: string;
+            /** @description Names it among the alarms of its election. */
+            id: string;
+            /** @description What has happened. */
+            kind: components["schemas"]["GuardAlarmKind"];
+            /** @description What home's history has lost. */
+            losses?: components["schemas"]["GuardLosses"];
+            /** @description Present if it concerns only this vote of a meeting. The other votes go on. */
+            vote?: string;
+        };
+        /**
+         * @description The cause of an alarm.
+         * @enum {string}
+         */
+        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "too-few-voters" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
+        /**
+         * GuardCode
+         * @description The code from a link that a partner has mailed to a member or to the scrutineer.
+         */
+        GuardCode: {
+            /** @description The part of the link after the `#`. */
+            code: string;
+        };
+        /**
+         * GuardLosses
+         * @description The entries that a partner has verified, and that home's history no longer has.
+         */
+        GuardLosses: {
+            /**
+             * Format: uint64
+             * @description Acts of the office, such as a close, a paper mark or an arrival.
+             */
+            acts: number;
+            /**
+             * Format: uint64
+             * @description Ballots.
+             */
+            ballots: number;
+            /**
+             * Format: uint64
+             * @description Voters' keys that were certified or replaced.
+             */
+            keys: number;
+            /**
+             * Format: date-time
+             * @description The time of the first of them.
+             */
+            since: string;
+            /**
+             * Format: uint64
+             * @description Steps of the key ceremony, the mix or the decryption.
+             */
+            trustee_steps: number;
+        };
+        /**
+         * GuardStanding
+         * @description How a guarded election or meeting stands with its partner.
+         */
+        GuardStanding: {
+            /** @description The alarms, the oldest first. Accepted ones stay. */
+            alarms: components["schemas"]["GuardAlarm"][];
+            /**
+             * Format: date-time
+             * @description When it erased the roll, and any names and addresses.
+             */
+            erased_at?: string;
+            /** @description Whether an alarm keeps the partner from signing and decrypting. */
+            is_stopped: boolean;
+            /**
+             * Format: date-time
+             * @description When it destroyed its half of the key.
+             */
+            key_destroyed_at?: string;
+            /**
+             * Format: uint64
+             * @description The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
+             */
+            objections?: number;
+            /** @description What it needs before it decrypts. */
+            waits_for?: components["schemas"]["GuardWait"];
+        };
+        /**
+         * @description What a partner needs before it decrypts.
+         * @enum {string}
+         */
+        GuardWait: "copy" | "deadline" | "roll" | "other";
+        /**
+         * GuardedBallot
+         * @description A ballot in a partner's own history.
+         */
+        GuardedBallot: {
+            /** @description Its code. */
+            code: string;
+            /** @description False if a later ballot, or one on paper, has replaced it. */
+            counts: boolean;
+            /** @description The id of its election, or of its vote in a meeting. */
+            election: string;
+            /**
+             * Format: date-time
+             * @description When it was recorded.
+             */
+            recorded_at: string;
+            /** @description The title of that. */
+            title: string;
+        };
+        /**
+         * GuardedCount
+         * @description An election or one vote of a meeting, as its partner has counted it.
+         */
+        GuardedCount: {
+            /** @description Its id. */
+            id: string;
+            /** @description Its phase. */
+            phase: components["schemas"]["Phase"];
+            /** @description The recount, once the result is published. */
+            result?: components["schemas"]["ElectionResult"];
+            /** @description Its title. */
+            title: string;
+            /**
+             * Format: uint64
+             * @description The number of voters whose online ballot counts.
+             */
+            voted: number;
+        };
+        /**
+         * GuardedElection
+         * @description Another organisation's election or meeting that this server guards.
+         */
+        GuardedElection: {
+            /** @description The election itself, or the votes of the meeting. */
+            counts: components["schemas"]["GuardedCount"][];
+            /** @description The latest time at which this server erases the roll. */
+            erase_by: string;
+            /**
+             * Format: date-time
+             * @description The time of the newest block that this server has verified.
+             */
+            followed_until: string;
+            /** @description The digest of that server's genesis, which was pinned at the pairing. */
+            genesis: string;
+            /** @description Whether the bundle can be downloaded now. */
+            has_bundle: boolean;
+            /** @description The organisation that holds it. */
+            home_name: string;
+            /** @description That organisation's server. */
+            home_url: string;
+            /** @description Its id. */
+            id: string;
+            /** @description Whether it is a meeting. */
+            is_meeting: boolean;
+            /** @description Whether the roll arrived or changed after the first ballot, for example because this server was away. */
+            is_roll_late: boolean;
+            /** @description This server's public key as a trustee. */
+            key: string;
+            /** @description The organisation that operates this server. */
+            partner_name: string;
+            /** @description Its phase. */
+            phase: components["schemas"]["Phase"];
+            /** @description Voters who were added after the announcement. */
+            roll_extensions: components["schemas"]["RollExtensionModel"][];
+            /**
+             * Format: date-time
+             * @description When this server pinned the roll. Since then, it can only be extended in public.
+             */
+            roll_pinned_at?: string;
+            /**
+             * Format: uint64
+             * @description The number of voters on the roll.
+             */
+            roll_size: number;
+            /** @description Alarms and objections. */
+            standing: components["schemas"]["GuardStanding"];
+            /** @description This server's newest signed statement about it. */
+            statement?: string;
+            /** @description Present if this server tells the members what is recorded in their name. */
+            telling?: components["schemas"]["GuardedTelling"];
+            /** @description Its title. */
+            title: string;
+        };
+        /**
+         * GuardedTelling
+         * @description How many members a partner can tell.
+         */
+        GuardedTelling: {
+            /**
+             * Format: date-time
+             * @description When the scrutineer approved the addresses. Nobody is told before.
+             */
+            approved_at?: string;
+            /**
+             * Format: uint64
+             * @description Voters with an address.
+             */
+            with_address: number;
+            /**
+             * Format: uint64
+             * @description Voters without one, who cannot be told.
+             */
+            without_address: number;
         };
         /**
          * HandCount
@@ -9286,6 +9896,65 @@ export interface components {
             title: string;
         };
         /**
+         * MemberNotice
+         * @description What is recorded in one member's name. It has no codes and no times, which would lead to their ballot.
+         */
+        MemberNotice: {
+            /**
+             * Format: uint64
+             * @description Ballots that were cast with their own key.
+             */
+            ballots: number;
+            /** @description Whether they have said "That was not me". */
+            has_objected: boolean;
+            /** @description The organisation that holds it. */
+            home_name: string;
+            /** @description Whether voting is over. */
+            is_closed: boolean;
+            /** @description Whether it is a meeting. */
+            is_meeting: boolean;
+            /**
+             * Format: uint64
+             * @description How often their key was replaced, as it is on a new device.
+             */
+            key_changes: number;
+            /** @description The member's name. */
+            name: string;
+            /** @description The address of the partner's page about the election, with a pass if that needs one. */
+            page: string;
+            /**
+             * Format: uint64
+             * @description Paper ballots that were marked in their name.
+             */
+            paper_marks: number;
+            /**
+             * Format: uint64
+             * @description How often a proxy was granted in their name.
+             */
+            proxies: number;
+            /**
+             * Format: uint64
+             * @description Ballots that the holder of their proxy has cast.
+             */
+            proxy_ballots: number;
+            /** @description The name of the person who gets their objection. */
+            scrutineer: string;
+            /** @description The title of the election or meeting. */
+            title: string;
+            /** @description The titles of a meeting's votes in which a ballot counts for them. */
+            votes: string[];
+        };
+        /**
+         * MemberObjection
+         * @description A member's objection, or its withdrawal.
+         */
+        MemberObjection: {
+            /** @description The part of their link after the `#`. */
+            code: string;
+            /** @description False to withdraw it. */
+            objects: boolean;
+        };
+        /**
          * MemberPage
          * @description A page of the member list.
          */
@@ -9873,6 +10542,8 @@ export interface components {
             members_only?: boolean;
             /** @description Allows paper ballots, and says which ballot counts if somebody votes both ways. */
             paper?: components["schemas"]["PaperRule"];
+            /** @description Whether this server and its partner each hold half the key. It cannot be combined with other trustees. Default: false. */
+            partner?: boolean;
             /** @description Allows proxies. */
             proxies?: components["schemas"]["ProxyRules"];
             /**
@@ -10004,6 +10675,8 @@ export interface components {
              *     field keeps its setting.
              */
             members_only?: boolean;
+            /** @description Whether this server and its partner each hold half the key. It cannot be combined with other trustees. Default: false. */
+            partner?: boolean;
             /** @description Where it is held, in up to 1,000 bytes. A draft that is replaced without this field keeps its own. */
             place?: string;
             /** @description Allows proxies. */
@@ -10048,6 +10721,14 @@ export interface components {
             proposer?: string;
             /** @description The motion's wording, or the statement of somebody who proposes themselves. */
             text?: string;
+        };
+        /**
+         * NewPairing
+         * @description A request to become another server's partner.
+         */
+        NewPairing: {
+            /** @description The link from that server's administrator. */
+            link: string;
         };
         /**
          * NewPasskey
@@ -11076,6 +11757,104 @@ export interface components {
             supports: boolean;
         };
         /**
+         * PairedElection
+         * @description An election or a meeting of a pairing.
+         */
+        PairedElection: {
+            /** @description Its id. */
+            id: string;
+            /** @description The address of the partner's page about it. */
+            page: string;
+            /** @description Its phase. */
+            phase: components["schemas"]["Phase"];
+            /** @description What the partner says about it. */
+            standing: components["schemas"]["GuardStanding"];
+            /** @description Its title. */
+            title: string;
+        };
+        /**
+         * Pairing
+         * @description One pairing. Two servers that guard each other have two.
+         */
+        Pairing: {
+            /**
+             * Format: date-time
+             * @description When the invitation was accepted.
+             */
+            created_at: string;
+            /** @description The elections and meetings that it guards or has guarded, the newest first. */
+            elections: components["schemas"]["PairedElection"][];
+            /** @description Its id, which is the same on both servers. */
+            id: string;
+            /** @description Whether the two servers are in touch now. */
+            is_present: boolean;
+            /**
+             * Format: date-time
+             * @description When they last were.
+             */
+            last_seen_at?: string;
+            /** @description The organisation that operates the other server. */
+            name: string;
+            /** @description What keeps the pairing from working, in one English sentence. */
+            problem?: string;
+            /** @description What the other server is to this one. */
+            role: components["schemas"]["PairingRole"];
+            /**
+             * @description Who approves those addresses and gets the objections. The partner's administrator names them, and so agrees to tell the members.
+             *     Home learns only the name.
+             */
+            scrutineer?: components["schemas"]["Scrutineer"];
+            /** @description Whether home gives its members' names and addresses to the partner. */
+            shares_addresses: boolean;
+            /** @description How far it has got. */
+            state: components["schemas"]["PairingState"];
+            /** @description The other server's address. */
+            url: string;
+            /** @description The six words that both administrators compare. */
+            words: string[];
+        };
+        /**
+         * PairingChange
+         * @description A change of a pairing. What is omitted stays as it is.
+         */
+        PairingChange: {
+            /** @description At the partner: who approves them. With an empty address, members are no longer told. */
+            scrutineer?: components["schemas"]["Scrutineer"];
+            /** @description At home: whether the partner gets the names and addresses of the voters. */
+            shares_addresses?: boolean;
+            /** @description At the partner: the new address of a home that has moved. */
+            url?: string;
+        };
+        /**
+         * PairingList
+         * @description The pairings of a server, in both directions.
+         */
+        PairingList: {
+            /** @description Whether this server can send mail, and so tell another organisation's members. */
+            can_mail: boolean;
+            /** @description False for a network and for a practice. Only a single server can pair. */
+            can_pair: boolean;
+            /** @description Whether this server's continuous copy works. Without one, it guards nothing. */
+            has_copy: boolean;
+            /**
+             * Format: date-time
+             * @description Present while an invitation can still be accepted.
+             */
+            invitation_expires_at?: string;
+            /** @description The pairings, the oldest first. */
+            pairings: components["schemas"]["Pairing"][];
+        };
+        /**
+         * @description What the other server of a pairing is.
+         * @enum {string}
+         */
+        PairingRole: "partner" | "home";
+        /**
+         * @description The state of a pairing.
+         * @enum {string}
+         */
+        PairingState: "unconfirmed" | "awaits-other" | "active" | "ending" | "ended";
+        /**
          * PairsModel
          * @description Pairwise comparisons of the options.
          */
@@ -11284,6 +12063,63 @@ export interface components {
             codes?: string[];
             /** @description Labels on the roll. */
             labels?: string[];
+        };
+        /**
+         * PartnerConfirmation
+         * @description The proof that a partner has a ballot in its own history.
+         */
+        PartnerConfirmation: {
+            /** @description The ballot's entry in base64, where the proof begins; a receipt has only its hash. Omitted unless the ballot is sealed. */
+            entry?: string;
+            /** @description The inclusion proof from there to the statement's root, in hexadecimal. */
+            hashes: string[];
+            /**
+             * Format: uint64
+             * @description The ballot's place on the board that the statement covers.
+             */
+            index: number;
+            /** @description The partner's newest statement about the election, as a signed note. */
+            note: string;
+        };
+        /**
+         * PartnerContact
+         * @description A partner, and whether it can do its part now.
+         */
+        PartnerContact: {
+            /** @description Whether its continuous copy works. Otherwise it makes no key, and decrypts nothing. */
+            has_copy: boolean;
+            /** @description Whether it is in touch with this server now. */
+            is_present: boolean;
+            /**
+             * Format: date-time
+             * @description When it last was.
+             */
+            last_seen_at?: string;
+            /** @description The organisation that operates it. */
+            name: string;
+            /** @description Its address. */
+            url: string;
+        };
+        /**
+         * PartnerInvitation
+         * @description The link that invites a partner. It works once, and is shown only this once.
+         */
+        PartnerInvitation: {
+            /**
+             * Format: date-time
+             * @description When it stops working.
+             */
+            expires_at: string;
+            /** @description The link. */
+            link: string;
+        };
+        /**
+         * PartnerOffer
+         * @description The partner that would guard a new election.
+         */
+        PartnerOffer: {
+            /** @description Present if this server has an active pairing. */
+            partner?: components["schemas"]["PartnerContact"];
         };
         /**
          * PasskeyInfo
@@ -12366,6 +13202,82 @@ export interface components {
             contests: components["schemas"]["RunOffOffer"][];
         };
         /**
+         * Scrutineer
+         * @description The person who checks the members' addresses, and gets their objections.
+         */
+        Scrutineer: {
+            /** @description Their address. */
+            email: string;
+            /** @description Their name. */
+            name: string;
+        };
+        /**
+         * ScrutinyApproval
+         * @description A scrutineer's approval of a list.
+         */
+        ScrutinyApproval: {
+            /** @description The part of their link after the `#`. */
+            code: string;
+            /** @description The `version` of the list that they have read. */
+            version: string;
+        };
+        /**
+         * ScrutinyList
+         * @description The addresses that home has supplied for an election, compared with the last ones that were approved.
+         */
+        ScrutinyList: {
+            /** @description New members. In a first list, these are all. */
+            added: components["schemas"]["ScrutinyMember"][];
+            /**
+             * Format: date-time
+             * @description When this version was approved.
+             */
+            approved_at?: string;
+            /** @description Members with another name or address. */
+            changed: components["schemas"]["ScrutinyMember"][];
+            /** @description The organisation that holds it. */
+            home_name: string;
+            /** @description Whether there is no earlier list to compare with. */
+            is_first: boolean;
+            /** @description The members who say "That was not me". */
+            objections: components["schemas"]["ScrutinyMember"][];
+            /** @description Members who are no longer there. */
+            removed: components["schemas"]["ScrutinyMember"][];
+            /**
+             * Format: uint64
+             * @description The number of voters on the roll, by the ledger.
+             */
+            roll_size: number;
+            /** @description The title of the election or meeting. */
+            title: string;
+            /**
+             * Format: uint64
+             * @description The number of the others.
+             */
+            unchanged: number;
+            /** @description Names this list in an approval. */
+            version: string;
+            /**
+             * Format: uint64
+             * @description The number of voters who cannot be told.
+             */
+            without_address: number;
+        };
+        /**
+         * ScrutinyMember
+         * @description A member on a scrutineer's list.
+         */
+        ScrutinyMember: {
+            /** @description Their address. */
+            email?: string;
+            /** @description Their address before, if it has changed. */
+            former_email?: string;
+            /** @description Their name before, if it has changed. */
+            former_name?: string;
+            /** @description Their name. */
+            name: string;
+        };
+        /**
          * SealingModel
          * @description The trustees, key ceremony and key of a sealed election.
          */
@@ -12599,7 +13511,7 @@ export interface components {
         ServerTrouble: {
             /** @description The cause, in English, for whoever runs the server. */
             detail: string;
-            /** @description `copy`, `disk`, `clock`, `certificate` or `webhook`. Later versions may add kinds. */
+            /** @description `copy`, `disk`, `clock`, `certificate`, `webhook`, `partner` or `guarding`. Later versions may add kinds. */
             kind: string;
         };
         /**
@@ -13091,14 +14003,14 @@ export interface components {
             roll_size?: number;
             /** @description Its title. */
             title?: string;
-            /** @description For `server-trouble`: `copy`, `disk`, `clock` or `certificate`. */
+            /** @description For `server-trouble`: its kind, such as `copy`, `disk` or `partner`. */
             trouble?: string;
         };
         /**
          * @description The kinds of item, the most urgent first.
          * @enum {string}
          */
-        TodayKind: "server-trouble" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
+        TodayKind: "server-trouble" | "partner-stopped" | "meeting-in-session" | "approve-late-voters" | "approve-withdrawal" | "mail-stuck" | "close-voting" | "count-paper" | "count-votes" | "partner-awaited" | "held-result" | "publish-result" | "meeting-soon" | "invite" | "mail-bounced" | "print-letters" | "open-voting" | "decide-nominations" | "close-nominations" | "trustees-awaited" | "announce" | "mail-result" | "erasure-due" | "voting" | "counting" | "announced" | "nominations" | "draft" | "other";
         /**
          * TokenExpiringFrame
          * @description Asks for an `auth` frame.
@@ -18932,6 +19844,79 @@ export interface operations {
             503: components["responses"]["ServiceUnavailable"];
         };
     };
+    getElectionPartner: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ElectionPartner"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getPartnerConfirmation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                ballot: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PartnerConfirmation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
     findPractice: {
         parameters: {
             query?: never;
@@ -20801,6 +21786,354 @@ export interface operations {
                 };
                 content: {
                     "application/octet-stream": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getGuarded: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["GuardedElection"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    acceptAlarm: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+                alarm: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["GuardStanding"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getGuardedBallot: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                ballot: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["GuardedBallot"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getGuardedBundle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    /** @description Indicate if the content is expected to be displayed inline in the browser, that is, as a Web page or as part of a Web page, or as an attachment, that is downloaded and saved locally. */
+                    "Content-Disposition": string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getGuardedRules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                election: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Election"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getScrutinyList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["GuardCode"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ScrutinyList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    approveList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["ScrutinyApproval"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ScrutinyList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getMemberNotice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["GuardCode"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MemberNotice"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    setObjection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["MemberObjection"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["MemberNotice"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -24463,6 +25796,301 @@ export interface operations {
                 };
                 content: {
                     "application/json; charset=utf-8": components["schemas"]["OutboxMail"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    getPartnerOffer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PartnerOffer"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    listPairings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PairingList"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    acceptPartnerLink: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["NewPairing"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Pairing"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    invitePartner: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["PartnerInvitation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    changePairing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json; charset=utf-8": components["schemas"]["PairingChange"];
+            };
+        };
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Pairing"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    removePairing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Removed. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    confirmPairing: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Pairing"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            405: components["responses"]["MethodNotAllowed"];
+            408: components["responses"]["RequestTimeout"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableEntity"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["InternalServerError"];
+            503: components["responses"]["ServiceUnavailable"];
+        };
+    };
+    endPairing: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the request safe to repeat for 24 hours: a repetition gets the first response, and does nothing. With a different request, the response is 422 `idempotency_key_reused`. Up to 255 visible ASCII characters, such as a UUID. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["Pairing"];
                 };
             };
             400: components["responses"]["BadRequest"];
