@@ -59,6 +59,7 @@ mod organisers;
 mod own_secrets;
 mod paging;
 mod paper;
+mod partner;
 mod people;
 mod practice;
 mod proceedings;

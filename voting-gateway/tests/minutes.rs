@@ -13,8 +13,12 @@ use crate::support::{Gateway, key_of};
 pub(crate) async fn pdf_text(gateway: &Gateway, path: &str, token: Option<&str>) -> String {
     let response = gateway.send(Method::GET, path, token, None).await;
     assert_eq!((response.status().as_u16(), response.headers()["content-type"].to_str().unwrap()), (200, "application/pdf"));
+    text_of_pdf(&response.bytes().await.unwrap())
+}
+
+pub(crate) fn text_of_pdf(pdf: &[u8]) -> String {
     let file = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&file, response.bytes().await.unwrap()).unwrap();
+    std::fs::write(&file, pdf).unwrap();
     let output =
         Command::new("pdftotext").arg("-layout").arg(file.path()).arg("-").output().expect("pdftotext, from poppler-utils");
     String::from_utf8_lossy(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ")

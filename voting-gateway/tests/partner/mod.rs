@@ -1,0 +1,10 @@
+//! Two servers on this machine, one of which guards the other's elections. The tests of voting-cli also kill them.
+
+mod counts;
+mod follower;
+mod notices;
+mod pair;
+mod pairing;
+mod refusals;
+mod restores;
+mod site;

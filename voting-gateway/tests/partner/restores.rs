@@ -1,0 +1,105 @@
+//! Either server goes back in time: in silence, from a backup, or from its continuous copy.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::sync::Arc;
+
+use voting_api::GuardAlarmKind;
+use voting_cluster::clock::SystemClock;
+use voting_cluster::store::RedbStore;
+use voting_core::Phase;
+use voting_gateway::backup::copy::Download;
+use voting_gateway::backup::{Options, Rebuild, socket};
+
+use super::pair::{HOMES_PART, Pair, assert_refused, board, members, votes};
+
+async fn finish(rebuild: Rebuild, data: &Path) {
+    let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+    rebuild.finish(&store, Options::default(), None).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_home_that_goes_back_after_a_count_gets_no_second_share_and_a_public_alarm() {
+    let mut pair = Pair::start().await;
+    let id = pair.open(board(), members(4)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    let (data, image) = (pair.home.path("data"), pair.home.path("image"));
+    pair.home.stop().await;
+    assert!(Command::new("cp").arg("-a").args([&data, &image]).status().unwrap().success());
+    pair.home.start().await;
+
+    // The operator reads the result without publishing it, so the partner still has its key.
+    assert_eq!(pair.home.election(id).close_unpublished().await.unwrap().shown.election.phase, Phase::Tallied);
+    pair.page(id, |page| page.phase == "tallied").await;
+    pair.partner.stop().await;
+    pair.home.stop().await;
+    fs::remove_dir_all(&data).unwrap();
+    fs::rename(&image, &data).unwrap();
+    pair.home.start().await;
+    pair.vote(id, 4..=4, "Bob").await;
+    pair.close_alone(id).await;
+
+    pair.partner.start().await;
+    let alarm = pair.alarm(id, GuardAlarmKind::SecondHistory).await;
+    assert!(!alarm.can_accept);
+    assert_refused(pair.partner.partners().accept_alarm(id, &alarm.id).await, "alarm_is_final", "");
+    let page = pair.page(id, |page| page.standing.is_stopped).await;
+    assert_eq!((page.counts[0].voted, page.standing.key_destroyed_at), (3, None), "it stands by the first history");
+
+    pair.partner.restart().await;
+    pair.alarm(id, GuardAlarmKind::SecondHistory).await;
+    assert_eq!(pair.parts(id), [HOMES_PART]);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_home_that_is_restored_before_the_count_goes_on_once_its_losses_are_accepted() {
+    let mut pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=2, "Ada").await;
+    let (data, backup, lost) = (pair.home.path("data"), pair.home.path("backup"), pair.home.path("lost"));
+    let (from, to) = (data.clone(), backup.clone());
+    tokio::task::spawn_blocking(move || socket::fetch(&from, &to, false)).await.unwrap().unwrap().unwrap();
+    pair.vote(id, 3..=3, "Ada").await;
+    pair.page(id, |page| page.counts[0].voted == 3).await;
+
+    pair.home.stop().await;
+    fs::rename(&data, &lost).unwrap();
+    fs::create_dir(&data).unwrap();
+    fs::copy(lost.join("identity.json"), data.join("identity.json")).unwrap();
+    finish(Rebuild::prepare(&backup, &data).await.unwrap().unwrap(), &data).await;
+    pair.home.start().await;
+
+    let alarm = pair.alarm(id, GuardAlarmKind::Restored).await;
+    assert_eq!(alarm.losses.map(|losses| (losses.ballots, losses.keys, losses.trustee_steps)), Some((1, 1, 0)));
+    pair.vote(id, 3..=3, "Bob").await;
+    pair.close_alone(id).await;
+    assert_eq!(pair.parts(id), [HOMES_PART]);
+
+    assert!(!pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap().is_stopped);
+    assert_eq!(pair.finish(id).await, votes(2, 1));
+    assert!(pair.alarm(id, GuardAlarmKind::Restored).await.accepted_at.is_some(), "it stays beside the result");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_partner_that_is_recovered_from_its_copy_has_its_key_but_decrypts_nothing_unasked() {
+    let mut pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.stop_partner().await;
+    pair.close_alone(id).await;
+
+    let (data, scratch) = (pair.partner.path("data"), tempfile::tempdir().unwrap());
+    fs::remove_dir_all(&data).unwrap();
+    let copy = Download::fetch(pair.partner.place_of_copy(), &pair.partner.recovery_key, scratch.path()).await.unwrap();
+    finish(copy.rebuild(&data).await.unwrap(), &data).await;
+    pair.partner.start().await;
+
+    let alarm = pair.alarm(id, GuardAlarmKind::PartnerRestored).await;
+    assert_eq!(pair.parts(id), [HOMES_PART]);
+    pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
+    assert_eq!(pair.finish(id).await, votes(3, 0));
+    pair.stop().await;
+}
