@@ -108,7 +108,7 @@ one-build: test-programs
 	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
 
 # These run networks of several processes, the simulator or the verifier in Python for a minute or more. CI has quicker tests of the same features.
-SLOW_COMMANDS := backup|bench|board|chains|change|lost_server|methods|moving|one_owner|standstill
+SLOW_COMMANDS := backup|bench|board|chains|change|lost_server|methods|moving|one_owner|partner|standstill
 SLOW_FAULTS := (binary_id(voting-cli::it) & test(/^($(SLOW_COMMANDS))::|^cli::the_simulator/)) | (binary_id(voting-core::it) & test(/^peer_(sealed|statutes)::/))
 
 .PHONY: test-faults

@@ -46,6 +46,7 @@ mod one_owner;
 mod order;
 mod organisation;
 mod paper;
+mod partner;
 mod people;
 mod practice;
 mod private;
