@@ -9,4 +9,4 @@ use voting_gateway::testing::fuzz::{MORE_TARGETS, TARGETS, seeds};
 static ALL: LazyLock<[Target; TARGETS.len() + MORE_TARGETS.len()]> =
     LazyLock::new(|| [&TARGETS[..], MORE_TARGETS].concat().try_into().unwrap());
 
-voting_core::corpus_tests!("gateway_", *ALL, seeds(); gateway_json gateway_live gateway_backup gateway_roll gateway_bounce gateway_sign_in gateway_upload gateway_address gateway_draft_file);
+voting_core::corpus_tests!("gateway_", *ALL, seeds(); gateway_json gateway_live gateway_backup gateway_roll gateway_bounce gateway_sign_in gateway_upload gateway_address gateway_draft_file gateway_partner);

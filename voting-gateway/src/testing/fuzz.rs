@@ -4,12 +4,15 @@
 use std::fmt::Write as _;
 
 use data_encoding::HEXLOWER;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 use voting_client::link::{Link, Secret, is_key};
 use voting_core::Canonical as _;
 use voting_core::testing::fuzz::{Seed, Target, fixture};
 pub use voting_gateway_lists::fuzz::roll_file;
+use voting_gateway_partner::{invitation, wire};
 
 use crate::auth::{device, providers};
 use crate::ledger::cursor;
@@ -31,7 +34,10 @@ pub const TARGETS: [Target; 8] = [
 ];
 
 /// The other targets of this crate.
-pub const MORE_TARGETS: &[Target] = &[Target { name: "gateway_draft_file", run: draft_file, variants: 300 }];
+pub const MORE_TARGETS: &[Target] = &[
+    Target { name: "gateway_draft_file", run: draft_file, variants: 300 },
+    Target { name: "gateway_partner", run: partner, variants: 300 },
+];
 
 /// Checks that strict JSON parses, and is still strict after a round trip.
 pub fn json(data: &[u8]) {
@@ -103,6 +109,27 @@ pub fn draft_file(data: &[u8]) {
     voting_client::draft_file::fuzz(data);
 }
 
+/// Checks the reading of an invitation to be a partner, of a request's signature, and of what two paired servers send each other.
+pub fn partner(data: &[u8]) {
+    let text = String::from_utf8_lossy(data);
+    if let Some(link) = invitation::Link::parse(&text) {
+        assert_eq!(invitation::Link::parse(&link.to_string()), Some(link));
+    }
+    assert_eq!(wire::signer_of_request(&text, voting_core::Digest::ZERO, wire::WATCH, data), None, "nothing signs itself");
+    is_read_back::<wire::Join>(data);
+    is_read_back::<wire::Watch>(data);
+    is_read_back::<wire::Work>(data);
+    is_read_back::<wire::Follow>(data);
+    is_read_back::<wire::Followed>(data);
+}
+
+fn is_read_back<T: Serialize + DeserializeOwned>(data: &[u8]) {
+    let Ok(message) = serde_json::from_slice::<T>(data) else { return };
+    let written = serde_json::to_string(&message).expect("a message that was read");
+    let again: T = serde_json::from_str(&written).expect("a message that was written");
+    assert_eq!(serde_json::to_string(&again).ok(), Some(written));
+}
+
 /// Checks that only a failure names mails, and that its reason is one short line.
 pub fn bounce(data: &[u8]) {
     let Report { failures, ids } = Report::read(data);
@@ -125,6 +152,26 @@ pub fn backup_file(data: &[u8]) {
         }
         Err(error) => assert!(error.to_string().starts_with("input: "), "{error}"),
     }
+}
+
+fn partner_messages() -> Vec<String> {
+    let messages = [
+        "https://vote.example.org/club/app/partner#ID.HEX",
+        "KEY HEX HEXHEX",
+        r#"{"token":"ID","genesis":"HEX","name":"Riverside","url":"https://r.example","contact":null}"#,
+        r#"{"has_copy":true,"scrutineer":"Sue","keys":{"ID":{"key":"KEY"}},"keys_wanted":{"ID":5},"seen":"HEX"}"#,
+        concat!(
+            r#"{"election":"ID","head":{"height":7,"hash":"HEX"},"entries":["QWRh"],"statements":{"ID":"note"},"#,
+            r#""standing":{"alarms":[{"kind":"restored","losses":{"ballots":1}}]},"is_done":false,"may_hold":true}"#
+        ),
+        concat!(
+            r#"{"blocks":{"is_from_start":true,"opening":"","frames":"QWRh"},"#,
+            r#""roll":{"voters":{"HEX":1},"contacts":[{"pseudonym":"HEX","member":"HEX","name":"Ann"}]}}"#
+        ),
+    ];
+    // The key is the curve's base point.
+    let (id, key, hex) = ("03".repeat(16), format!("58{}", "66".repeat(31)), "07".repeat(32));
+    messages.map(|message| message.replace("ID", &id).replace("KEY", &key).replace("HEX", &hex)).into()
 }
 
 fn backups() -> Vec<Seed> {
@@ -235,6 +282,7 @@ pub fn seeds() -> Vec<Seed> {
         numbered("gateway_upload", uploads.map(str::to_owned).into()),
         numbered("gateway_address", addresses.map(str::to_owned).into()),
         numbered("gateway_draft_file", drafts.map(str::to_owned).into()),
+        numbered("gateway_partner", partner_messages()),
         backups(),
     ]
     .concat()
