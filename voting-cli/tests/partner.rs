@@ -89,7 +89,7 @@ impl Pair {
         get(&self.home.server.url, &format!("/elections/{id}{below}")).unwrap().json()
     }
 
-    /// Publishes a held result, and checks that both servers' bundles prove it. Returns what `voting verify` says about the partner's.
+    /// Publishes a held result, and checks that both servers' bundles prove it. Returns the words of `voting verify`.
     fn check_one_result(&self, id: &str, ballots: u64) -> String {
         eventually("the count finishes by itself", || self.public(id, "")["phase"] == "tallied");
         self.home.secretary.json(&["elections", "publish-result", id]);
