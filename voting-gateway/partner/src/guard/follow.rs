@@ -26,6 +26,8 @@ use crate::wire::{self, Blocks, Bytes, Follow, MAX_REQUEST_BYTES, MAX_VOTERS, Ro
 
 /// The pause after an answer that cannot be used. The next one may mean replaying the whole history.
 const UNUSABLE_PAUSE: Duration = Duration::from_secs(10);
+/// How often a count looks whether this server's own copy or clock lets it go ahead. Home cannot tell it that.
+const LOOK_AGAIN: Duration = Duration::from_secs(1);
 /// The entries and statements in one request. They leave room for base64 and the rest.
 const SENT_BYTES: usize = MAX_REQUEST_BYTES / 2;
 /// A pass is shown on pages and in mails.
@@ -130,9 +132,11 @@ impl Following {
         }
 
         let request = self.request(&record);
+        let waits_here = matches!(record.waits_for, Some(GuardWait::Copy | GuardWait::Deadline));
         let answer: wire::Followed = tokio::select! {
             answer = self.remote.ask(wire::FOLLOW, &request) => answer?,
             () = self.wake.notified(), if request.may_hold => return Ok(Next::Again),
+            () = sleep(LOOK_AGAIN), if request.may_hold && waits_here => return Ok(Next::Again),
         };
         let Some(update) = answer else { return Ok(self.mind_absence(&home, &record).await?) };
         self.has_heard = true;

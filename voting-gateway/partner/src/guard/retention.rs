@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use tracing::info;
 use voting_core::ids::ElectionId;
+use voting_core::time::Timestamp;
 
 use super::record::{Guarded, RollRecord};
 use super::roll;
@@ -35,8 +36,8 @@ impl Guard {
         self.storage.change(id, mark).await
     }
 
-    /// Erases what has reached its deadline.
-    pub(super) async fn tidy(&self) -> Result<(), Problem> {
+    /// Erases what has reached its deadline, and clears the store's free pages of the keys that were destroyed `since` then.
+    pub(super) async fn tidy(&self, since: Option<Timestamp>) -> Result<(), Problem> {
         if self.ledgers.ignores_date() {
             return Ok(());
         }
@@ -50,6 +51,11 @@ impl Guard {
                 self.erase(record.id).await?;
                 self.report_again(record.id).await?;
             }
+        }
+        // This holds up the store's other writers, so it is not done at the moment of each result.
+        let is_fresh = |record: &Guarded| record.key_destroyed_at.is_some_and(|at| since.is_none_or(|since| at >= since));
+        if !self.storage.elections(|record| record.erased_at.is_none() && is_fresh(record)).await?.is_empty() {
+            self.storage.0.purge().await?;
         }
         Ok(())
     }

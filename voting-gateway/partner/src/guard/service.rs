@@ -177,7 +177,7 @@ impl Guard {
 
     async fn keep_links(self: &Arc<Self>) {
         let (mut links, mut running, mut changed) = (JoinSet::new(), BTreeMap::new(), self.changed.subscribe());
-        let mut tidy_at = Instant::now();
+        let (mut tidy_at, mut tidied_at) = (Instant::now(), None);
         loop {
             changed.mark_unchanged();
             while links.try_join_next().is_some() {}
@@ -191,8 +191,10 @@ impl Guard {
             let guards_nobody = homes.is_ok_and(|homes| homes.is_empty());
             if !guards_nobody && Instant::now() >= tidy_at {
                 tidy_at = Instant::now() + TIDY_EVERY;
-                if let Err(problem) = self.tidy().await {
-                    warn!(?problem, "the data of guarded elections could not be tidied; it will be tried again");
+                let began_at = self.clock.now();
+                match self.tidy(tidied_at).await {
+                    Ok(()) => tidied_at = Some(began_at),
+                    Err(problem) => warn!(?problem, "the data of guarded elections could not be tidied; it will be tried again"),
                 }
             }
             tokio::select! {
