@@ -23,7 +23,7 @@ import {
 const PHONE = { viewport: { width: 390, height: 844 } };
 const [HOME, PARTNER] = ['Hillside Chess Club', 'Riverside Rowing Club'];
 const TITLE = 'Treasurer 2030';
-const MEMBERS = ['ann@example.org', 'ben@example.org', 'cem@example.org', 'dee@example.org'];
+const MEMBERS = ['ann@example.org', 'ben@example.org', 'cem@example.org'];
 
 test.afterAll(closeWindows);
 
@@ -98,8 +98,8 @@ test('guards an election with a partner, whose pages check it and take an object
   const list = page.url();
 
   const links = await linksOf(home.gatewayUrl, await tokenOf(home.gatewayUrl, PEOPLE.admin), id);
-  const [ann, ben, cem] = MEMBERS.map((member) => `/vote/${id}#${links.find(({ email }) => email === member).code}`);
-  await voter.page.goto(ann);
+  const [own, ...others] = MEMBERS.map((member) => `/vote/${id}#${links.find(({ email }) => email === member).code}`);
+  await voter.page.goto(own);
   await voter.page.getByLabel('Grace').check();
   await toLastPage(voter.page);
   await openDetails(voter.page);
@@ -115,8 +115,18 @@ test('guards an election with a partner, whose pages check it and take an object
   await voted(voter.page);
   await sees(voter.page, `${PARTNER} has this ballot too.`);
   const code = await voter.page.locator('[data-code]').getAttribute('data-code');
-  for (const path of [ben, cem]) await runVoting(home.gatewayUrl, ['vote', home.gatewayUrl + path, '--choice', 'Ada', '--yes']);
+  for (const path of others) await runVoting(home.gatewayUrl, ['vote', home.gatewayUrl + path, '--choice', 'Ada', '--yes']);
   await confirm(office.page, 'Close voting');
+
+  // It is for members only, and the test of the seal has left no pass behind.
+  await page.goto(guarded);
+  await sees(page, 'cannot show this election');
+  const { page: withPass } = await call(home.gatewayUrl, 'GET', `/elections/${id}/partner`, undefined, PEOPLE.admin);
+  await page.goto(withPass.slice(partnerUrl.length));
+  // So few ballots say much about each other, and their result is held back at both servers.
+  await sees(page, `${HOME} has not published the result`);
+  assert.equal(await button(page, 'Verify everything').count(), 0);
+  await confirm(office.page, 'Publish the result');
   await office.page.locator('.chip', { hasText: 'Final result' }).waitFor({ timeout: 60_000 });
 
   await voter.page.goto(`/app/elections/${id}/board`);

@@ -11,7 +11,7 @@ const ABOUT = { title: 'Annual meeting', home_name: 'Chess Club' };
 
 const refusal = (status: number, code: string): Response => Response.json({ code, status, title: code, detail: code }, { status });
 
-it('shows alarms first, then each vote and what its count cannot show, and only with the pass', async () => {
+it('shows alarms first, then objections and each vote, and only with the pass', async () => {
   const pass = 'f0'.repeat(16);
   const alarm = { id: 'a', kind: 'too-few-voters', at: AT, detail: '', vote: 'b', can_accept: false } as const;
   const guarded: Schemas['GuardedElection'] = {
@@ -48,9 +48,9 @@ it('shows alarms first, then each vote and what its count cannot show, and only 
   const inOrder = [
     'Chess Club runs this meeting. As its partner, Rowing Club',
     'alarm about “Chair”',
+    '2 members have objected.*1 voter has no email address',
     'Dues.*but Chess Club has not published the result',
     'Chair.*was cancelled',
-    '2 members have objected.*1 voter has no email address',
     'The list of voters came late.*2 voters: “Joined late”',
     'cannot be verified or downloaded for now',
   ];
@@ -95,7 +95,7 @@ it('takes a member’s objection and its withdrawal, also if nothing is recorded
 
   notice = { ...notice, ballots: 2, key_changes: 1 };
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
-  expect(shownText()).toMatch(/2 ballots were cast online.*replaced once.*the scrutineer, Sam.*That was not me/);
+  expect(shownText()).toMatch(/2 ballots were cast online.*replaced once.*The scrutineer, Sam.*That was not me/);
   await visit(`/app/guarded/${ID}/notice#${CODE.slice(1)}`);
   await heading('This link does not work');
 });

@@ -63,7 +63,7 @@ function Member({
       <p>
         <strong>{name}</strong>
       </p>
-      <p className={email ? 'mono' : 'muted'}>{email ?? t('noAddress')}</p>
+      <p className={email ? 'mono small' : 'muted'}>{email ?? t('noAddress')}</p>
       {before && <p className="small muted">{t('before', { before })}</p>}
     </li>
   );

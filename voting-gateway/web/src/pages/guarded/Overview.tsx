@@ -1,6 +1,6 @@
 /** The partner's page about an election or a meeting: its alarms, its own count, and the means to check them. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { translated } from 'voting-sdk/api/languages';
 import { useParams } from 'wouter';
@@ -20,6 +20,13 @@ export default function Overview(): ReactNode {
   const { id = '' } = useParams();
   const t = useTranslations('guarded');
   const query = useQuery(guardedQuery(id));
+  const { refetch } = query;
+  // Opening the link with its pass in this tab changes only the fragment, and loads no page.
+  useEffect(() => {
+    const retry = (): void => void refetch();
+    addEventListener('hashchange', retry);
+    return () => removeEventListener('hashchange', retry);
+  }, [refetch]);
   return (
     <Found query={query} title={t('title')} what="election">
       {(guarded) => <Guarded guarded={guarded} />}
@@ -31,6 +38,7 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
   const t = useTranslations('guarded');
   const locale = useLocale();
   const { id, phase, counts, is_meeting: isMeeting, home_name: home, partner_name: partner } = guarded;
+  const hasObjections = !!guarded.standing.objections;
   // Alarms and figures must not wait for the rules, which add only translations and the means to verify.
   const rules = useQuery({
     queryKey: ['guarded', id, 'rules', phase],
@@ -41,12 +49,20 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
     <Page
       title={rules.data ? translated(rules.data, locale).title : guarded.title}
       lead={t('lead', { meeting: String(isMeeting), home, partner })}
-      over={<div>{!isMeeting && <PhaseChip phase={phase} />}</div>}
+      over={
+        !isMeeting && (
+          <div>
+            <PhaseChip phase={phase} />
+          </div>
+        )
+      }
       narrow
     >
       <Alarms standing={guarded.standing} votes={counts} />
+      {/* Below a long result, objections would be missed. */}
+      {hasObjections && <Objections guarded={guarded} />}
       {isMeeting ? <MeetingCounts guarded={guarded} /> : <ElectionCount guarded={guarded} rules={rules.data} />}
-      <Objections guarded={guarded} />
+      {!hasObjections && <Objections guarded={guarded} />}
       <Roll guarded={guarded} />
       <CheckBallot guarded={guarded} />
       <Evidence guarded={guarded} rules={rules} />
