@@ -14,7 +14,7 @@ const FIRST_LOAD_JS = 129.7 * KB;
 /** The styles of all pages together. */
 const ALL_CSS = 17.2 * KB;
 /** The ballot route, beyond the election list. */
-const BALLOT_JS = 20.7 * KB;
+const BALLOT_JS = 20.9 * KB;
 /** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
 /** The verifying worker, which replays every rule and loads only on request. */

@@ -103,7 +103,10 @@ function Facts({ election }: { election: Election }) {
         {!isCancelled(phase) && (
           <>
             <dt>{t(election.sealing ? 'admin.rules.resultsSealed' : 'admin.rules.results')}</dt>
-            <dd>{t(`admin.rules.resultsOf.${visibilityOf(election.results)}.name`)}</dd>
+            <dd>
+              {t(`admin.rules.resultsOf.${visibilityOf(election.results)}.name`)}
+              {name && `. ${t('admin.partner.sees', { name })}`}
+            </dd>
             <dt>{t('admin.rules.revote')}</dt>
             <dd>{t(`admin.rules.revoteOf.${revoteOf(election.revote)}.name`)}</dd>
           </>

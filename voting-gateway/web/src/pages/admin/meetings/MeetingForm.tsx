@@ -142,7 +142,11 @@ function Form({ meeting, election, partner }: MeetingFormProps & { partner: stri
               legend={t('partner.legend')}
               value={hasPartner ? 'with' : 'without'}
               choices={[
-                { value: 'with', name: levels('partner.name', { name }), hint: t('partner.hint') },
+                {
+                  value: 'with',
+                  name: levels('partner.name', { name }),
+                  hint: `${t('partner.hint')} ${t('partner.sees', { name })}`,
+                },
                 { value: 'without', name: t('partner.without'), hint: t('partner.withoutHint') },
               ]}
               onChange={(choice) => setHasPartner(choice === 'with')}

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
 import { getElectionDetails } from '../../../services/elections';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
@@ -60,6 +61,7 @@ export function HeldFigures({ meeting, vote }: VoteProps) {
   const announcing = useAct(id, () => announceVerdict(id, vote.id));
   const publishing = useAct(id, () => publishVote(id, vote.id));
   const few = election?.discloses?.few;
+  const name = partnerOf(election?.sealing)?.name;
   const mayBeTied = vote.verdicts?.some(({ outcome }) => outcome !== 'carried') ?? true;
   const error = announcing.error ?? publishing.error;
   return (
@@ -69,7 +71,7 @@ export function HeldFigures({ meeting, vote }: VoteProps) {
       ) : (
         <Notice tone="warning" title={t('title')}>
           {election && <p>{few === undefined ? t('weights') : t(election.paper ? 'fewBesidePaper' : 'few', { count: few })}</p>}
-          <p>{t('body')}</p>
+          <p>{name ? t('bodyPartner', { name }) : t('body')}</p>
         </Notice>
       )}
       <div className="row">

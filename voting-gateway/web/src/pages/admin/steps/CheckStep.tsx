@@ -101,6 +101,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
   if (roll.isLoading || terms.isLoading || audiences === undefined || invitable === undefined) return null;
   return (
     <div className="stack">
+      {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
       {isReady ? (
         <Notice tone="success" title={t('readyTitle')}>
           <p>{t(hasCeremony ? 'readyBodySealed' : 'readyBody')}</p>
@@ -109,7 +110,6 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       ) : (
         <IssueList title={t('missingTitle', { count: issues.length })} issues={issues} current="check" onFix={onGo} />
       )}
-      {draft.secrecy === 'partner' && <OfferPresence name={partner} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
@@ -249,6 +249,7 @@ function Summary({ step, draft, partner, onRoll }: SummaryProps) {
           <p>
             {t(draft.secrecy === 'open' ? 'admin.rules.results' : 'admin.rules.resultsSealed')}:{' '}
             {t(`admin.rules.resultsOf.${draft.results}.name`)}
+            {draft.secrecy === 'partner' && `. ${t('admin.partner.sees', { name: partner })}`}
           </p>
           <p>
             {t('admin.rules.revote')}: {t(`admin.rules.revoteOf.${draft.revote}.name`)}

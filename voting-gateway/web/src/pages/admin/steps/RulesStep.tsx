@@ -25,6 +25,7 @@ const PRECEDENCES = ordered<Precedence>({ 'paper-wins': 0, 'online-wins': 1, 'fi
 
 export function RulesStep({ state }: { state: DraftState }) {
   const t = useTranslations('admin.rules');
+  const ofPartner = useTranslations('admin.partner');
   const { draft, saved, issues, change, partner: name = '' } = state;
   const levels = LEVELS.filter((level) => level !== 'partner' || name !== '');
   const roll = useRollFacts(saved?.id ?? null);
@@ -55,6 +56,7 @@ export function RulesStep({ state }: { state: DraftState }) {
         }))}
         onChange={(results) => change({ results })}
       />
+      {draft.secrecy === 'partner' && <p className="small muted">{ofPartner('seesResult', { name })}</p>}
       <ChoiceField
         legend={t('revote')}
         value={draft.revote}

@@ -7,19 +7,19 @@ import { TimeText } from '../../../ui/TimeText';
 import { Change } from '../../account/Change';
 import { Card } from '../../account/layout';
 import { GuardedList } from './GuardedList';
-import { changePairing, endPairing, isGuarding, type Pairing, type PairingList, removePairing } from './service';
+import { changePairing, endPairing, isComparing, isGuarding, type Pairing, type PairingList, removePairing } from './service';
 import { Telling } from './Telling';
 import { Words } from './Words';
 
 export function PairingCard({ pairing, list }: { pairing: Pairing; list: PairingList }): ReactNode {
   const t = useTranslations('partners');
   const { name, url, role, state, problem } = pairing;
-  const isComparing = state === 'unconfirmed' || state === 'awaits-other';
   return (
     <Card title={name} lead={url}>
-      {isComparing ? <Words pairing={pairing} /> : <p>{t(`states.${role}.${state}`, { name })}</p>}
+      {!isComparing(pairing) && <p>{t(`states.${role}.${state}`, { name })}</p>}
       {state !== 'ended' && <Contact pairing={pairing} />}
-      {problem && (
+      {isComparing(pairing) && <Words pairing={pairing} />}
+      {problem && pairing.is_present && (
         <Notice tone="warning" title={t('problem')}>
           <p lang="en">{problem}</p>
         </Notice>
@@ -37,7 +37,11 @@ export function PairingCard({ pairing, list }: { pairing: Pairing; list: Pairing
   );
 }
 
-function Contact({ pairing: { role, state, is_present: isPresent, last_seen_at: seen } }: { pairing: Pairing }): ReactNode {
+function Contact({
+  pairing: { role, state, is_present: isPresent, last_seen_at: seen, problem },
+}: {
+  pairing: Pairing;
+}): ReactNode {
   const t = useTranslations('partners.contact');
   return (
     <div role="status">
@@ -47,6 +51,11 @@ function Contact({ pairing: { role, state, is_present: isPresent, last_seen_at: 
         <Notice tone="warning" title={t('away')}>
           {seen && <p>{t.rich('lastSeen', { time: () => <TimeText iso={seen} /> })}</p>}
           <p>{t(state === 'active' || state === 'ending' ? role : 'pairing')}</p>
+          {problem && (
+            <p className="small" lang="en">
+              {problem}
+            </p>
+          )}
         </Notice>
       )}
     </div>

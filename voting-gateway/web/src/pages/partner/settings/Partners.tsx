@@ -9,7 +9,7 @@ import { Notice } from '../../../ui/Notice';
 import { Page } from '../../../ui/Page';
 import { PairingCard } from './PairingCard';
 import { Guard, Invite } from './Starts';
-import { isGuarding, type Pairing, type PairingList, pairingsQuery } from './service';
+import { isComparing, isGuarding, type Pairing, type PairingList, pairingsQuery } from './service';
 
 export default function Partners(): ReactNode {
   const t = useTranslations('partners');
@@ -27,6 +27,7 @@ export default function Partners(): ReactNode {
   );
 }
 
+const isWorking = ({ state }: Pairing): boolean => state === 'active' || state === 'ending';
 const isCurrent = ({ state }: Pairing): boolean => state !== 'ending' && state !== 'ended';
 
 function Pairings({ list }: { list: PairingList }): ReactNode {
@@ -35,7 +36,7 @@ function Pairings({ list }: { list: PairingList }): ReactNode {
     shown.map((pairing) => <PairingCard key={pairing.id} pairing={pairing} list={list} />);
   return (
     <>
-      {cards(pairings.filter(({ state }) => state !== 'ended'))}
+      {cards([...pairings.filter(isComparing), ...pairings.filter(isWorking)])}
       {/* A server has one partner at a time. */}
       {!pairings.some((pairing) => !isGuarding(pairing) && isCurrent(pairing)) && <Invite list={list} />}
       <Guard list={list} />

@@ -21,6 +21,8 @@ export const pairingsQuery = queryOptions({
 /** Whether this server guards the other one's elections, and not the other way round. */
 export const isGuarding = ({ role }: Pairing): boolean => role === 'home';
 
+export const isComparing = ({ state }: Pairing): boolean => state === 'unconfirmed' || state === 'awaits-other';
+
 export const invite = (): Promise<PartnerInvitation> => responseBody(api.POST('/partners/invitations'));
 export const acceptLink = (link: string): Promise<Pairing> => responseBody(api.POST('/partners', { body: { link } }));
 export const confirmPairing = (id: string): Promise<Pairing> => responseBody(api.POST('/partners/{id}/confirm', path(id)));
