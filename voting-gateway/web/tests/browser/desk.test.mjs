@@ -179,6 +179,7 @@ test('the lists and the settings', async () => {
     ['/app/people', 'Invite somebody', LIST],
     ['/app/mail-server', null],
     ['/app/retention', 'Set the period'],
+    ['/app/admin/partners', 'Invite a partner', LIST],
     ['/app/webhooks', 'Add a webhook', LIST],
     ['/app/log', null, LIST],
     ['/app/network', null, LIST],

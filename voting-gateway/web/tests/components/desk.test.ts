@@ -170,6 +170,7 @@ describe('a saved address', () => {
     ['/app/organisation', 'Name and logo'],
     ['/app/people', 'Who can sign in'],
     ['/app/mail-server', 'Mail server'],
+    ['/app/admin/partners', 'Partners'],
     ['/app/webhooks', 'Webhooks'],
     ['/app/log', 'Audit log'],
     ['/count', 'Count a file'],

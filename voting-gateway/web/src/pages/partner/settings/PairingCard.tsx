@@ -16,7 +16,7 @@ export function PairingCard({ pairing, list }: { pairing: Pairing; list: Pairing
   const { name, url, role, state, problem } = pairing;
   return (
     <Card title={name} lead={url}>
-      {!isComparing(pairing) && <p>{t(`states.${role}.${state}`, { name })}</p>}
+      {state !== 'unconfirmed' && state !== 'awaits-other' && <p>{t(`states.${role}.${state}`, { name })}</p>}
       {state !== 'ended' && <Contact pairing={pairing} />}
       {isComparing(pairing) && <Words pairing={pairing} />}
       {problem && pairing.is_present && (
