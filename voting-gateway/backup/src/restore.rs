@@ -8,9 +8,11 @@ use std::path::Path;
 use futures_util::future::BoxFuture;
 use futures_util::future::try_join_all;
 use serde::Serialize;
+use voting_cluster::clock::SystemClock;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey, Versioned};
+use voting_core::seams::{Clock as _, Condition, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
+use voting_gateway_partner::guard::storage as guard;
 
 use super::erased::Erased;
 use super::file::Reader;
@@ -103,6 +105,7 @@ pub(super) fn restore_verified<'a>(
         let made = checked.created_at;
         let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
         let (kept_list, mut has_members) = (if options.overwrite { None } else { members::version(store).await? }, false);
+        let mut has_guarded = false;
         while let Some((key, value)) = reader.next()? {
             if erased.covers(store, &key).await? {
                 continue;
@@ -111,6 +114,14 @@ pub(super) fn restore_verified<'a>(
                 has_members = true;
                 // The member list is restored whole or not at all.
                 if kept_list.as_deref().zip(members::version_of_part(key.path())).is_some_and(|(kept, version)| kept != version) {
+                    continue;
+                }
+            }
+            if scope != Scope::Server && key.tag() == guard::TAG {
+                if !std::mem::replace(&mut has_guarded, true) && !options.dry_run {
+                    guard::note_restore(store, SystemClock::new().now()).await?;
+                }
+                if guard::is_restore_note(key.path()) {
                     continue;
                 }
             }

@@ -36,6 +36,12 @@ pub fn per_minute(times: u32) -> Quota {
     Quota::per_minute(NonZeroU32::new(times).unwrap_or(NonZeroU32::MIN))
 }
 
+/// Returns a quota of so many requests an hour, of which `at_once` can be saved up. Both are at least one.
+pub fn per_hour(times: u32, at_once: u32) -> Quota {
+    let [times, at_once] = [times, at_once].map(|number| NonZeroU32::new(number).unwrap_or(NonZeroU32::MIN));
+    Quota::per_hour(times).allow_burst(at_once)
+}
+
 #[cfg(test)]
 mod tests {
     use std::num::NonZeroU32;

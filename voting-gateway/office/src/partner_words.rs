@@ -104,6 +104,7 @@ const fn cause(kind: GuardAlarmKind) -> &'static str {
         GuardAlarmKind::InvalidHistory => "result-partner-cause-invalid-history",
         GuardAlarmKind::Vanished => "result-partner-cause-vanished",
         GuardAlarmKind::PartnerRestored => "result-partner-cause-partner-restored",
+        GuardAlarmKind::CountDropped => "result-partner-cause-count-dropped",
         GuardAlarmKind::KeyMissing => "result-partner-cause-key-missing",
         _ => "result-partner-cause-other",
     }

@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use poem::http::StatusCode;
 use poem::web::Data;
 use poem::{Request, Response, handler};
 use voting_gateway_partner::wire;
@@ -32,7 +33,8 @@ pub(crate) async fn answer(state: Data<&GatewayState>, request: &Request, body: 
         biased;
         answered = Box::pin(state.home.answer(path, signature, &body)) => answered?,
         () = state.live.stopping(), if is_held => return Err(Problem::new(Code::Timeout, "the server is stopping")),
-        () = abandoned(seat), if is_held => return Err(Code::Timeout.into()),
+        // A partner hangs up whenever it has news of its own. That is no refusal for the audit log.
+        () = abandoned(seat), if is_held => return Ok(StatusCode::NO_CONTENT.into()),
     };
     if let Some(seat) = seat {
         seat.move_to_hall();

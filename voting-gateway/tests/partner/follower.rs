@@ -2,6 +2,7 @@
 
 use voting_core::block::FinalizedBlock;
 use voting_core::bundle::{BundleBlock, BundleItem, BundleReader, BundleWriter, EncodedBlock, Opening, StatePath};
+use voting_core::codec::Canonical as _;
 use voting_core::ids::PartitionId;
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Check, Follower, Options};

@@ -8,6 +8,7 @@ use voting_api::{GuardAlarm, GuardAlarmKind, GuardStanding, GuardedElection, Pai
 use voting_client::office::{Meeting, MeetingVote, Member};
 use voting_client::partner::Confirmation;
 use voting_client::{Choice, Draft, MeetingDraft, ProxyRules, Question, Voter};
+use voting_core::codec::Canonical as _;
 use voting_core::{ElectionId, Phase};
 
 use super::site::{Site, StoredKey, seen};

@@ -7,6 +7,7 @@ use reqwest::Method;
 use serde_json::Value;
 use voting_api::{GuardStanding, GuardWait, PairingList, PairingState};
 use voting_client::{Draft, Question};
+use voting_core::codec::Canonical as _;
 use voting_core::{Digest, ElectionId, SigningKey};
 use voting_gateway_partner::wire::{self, Follow};
 

@@ -6,11 +6,12 @@ use std::time::Duration;
 use tokio::time::Instant;
 use voting_cluster::EntryStatus;
 use voting_core::ballot::{Ballot, SignedBallot};
-use voting_core::election::Entitlement;
+use voting_core::election::{Entitlement, RevoteRule};
 use voting_core::entry::{CertifiedVoter, EntryBytes, VerifiedEntry};
 use voting_core::ids::{BallotHash, ElectionId, Pseudonym};
 use voting_core::state::{ElectionState, Position, Refusal};
 
+use super::partnered::has_partner;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::members::own_key;
@@ -128,10 +129,11 @@ impl Elections {
         Ok(())
     }
 
-    async fn verified(&self, election: &ElectionState, signed: &SignedBallot) -> Result<Arc<VerifiedEntry>, Problem> {
+    async fn verified(&self, election: &Arc<ElectionState>, signed: &SignedBallot) -> Result<Arc<VerifiedEntry>, Problem> {
         let entry = self.ledgers.check_signature(signed).await?;
         // Voters' keys are public. If forged ballots were charged too, anyone could use up a voter's limit.
         self.check_rate(&signed.ballot, election.proxy_number(signed.ballot.sequence))?;
+        self.check_replacements(election, &signed.ballot)?;
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         self.ledgers.check_proofs(&entry, election).await?;
         Ok(entry)
@@ -144,6 +146,21 @@ impl Elections {
             return Ok(());
         }
         Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)))
+    }
+
+    fn check_replacements(&self, election: &Arc<ElectionState>, ballot: &Ballot) -> Result<(), Problem> {
+        if election.definition().revote != RevoteRule::LastCounts {
+            return Ok(());
+        }
+        let root = self.ledgers.meeting_of(election);
+        let voter = has_partner(root.definition()).then(|| election.voter_of_ballot(&root, ballot)).flatten();
+        if voter
+            .is_some_and(|(voter, record)| record.counted.is_some() && !self.replacement_rates.take_one(&(ballot.election, voter)))
+        {
+            let detail = "you have changed your vote very often; your last ballot counts, and you can change it again in an hour";
+            return Err(Problem::too_many(detail, Duration::from_hours(1)));
+        }
+        Ok(())
     }
 
     /// Converts the authorities' refusal. For `already_voted`, adds the earlier ballot and its time from the replica.

@@ -9,15 +9,20 @@ use std::sync::Arc;
 use voting_api::{ElectionPartner, PartnerName};
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, SecrecyLevel, Trustee, Trustees};
+use voting_core::sealed::SealedContest;
 use voting_core::state::ElectionState;
 
 use super::service::Elections;
 use crate::codes::Code;
-use crate::partner::{PairingRecord, refusal};
+use crate::partner::{MAX_HISTORY_BYTES, PairingRecord, refusal};
 use crate::problem::Problem;
 
 /// The partner's number as a trustee.
 const PARTNER: u16 = 2;
+/// A ballot's signature, the certification of its key, and a block of its own.
+const BYTES_AROUND_BALLOT: u64 = 1_500;
+/// The proofs of two mixes, apart from the ciphertexts.
+const MIX_BYTES_PER_ROW: u64 = 320;
 
 impl Elections {
     /// Returns the partner that would guard a new election.
@@ -152,6 +157,30 @@ pub fn too_few_voters(election: &ElectionState) -> bool {
     election.phase() == Phase::Closed && !election.duties().is_empty() && (0..election.definition().contests.len()).any(has_too_few)
 }
 
+/// Refuses an election whose history might outgrow what a partner keeps. Half of that is left for replaced ballots and late voters.
+pub(super) fn check_size(election: &ElectionState, voters: u64, partner: &PartnerName) -> Result<(), Problem> {
+    let most = MAX_HISTORY_BYTES / 2 / bytes_per_voter(&election.charter().sealed_contests()?);
+    if voters <= most || election.is_meeting() {
+        return Ok(());
+    }
+    Err(refusal(
+        &partner.name,
+        &format!("with a ballot this long, it has room for {most} voters; put fewer questions on one ballot"),
+    ))
+}
+
+/// Estimates what one voter adds to a history.
+fn bytes_per_voter(contests: &[SealedContest]) -> u64 {
+    let sealed = |contest: &SealedContest| {
+        // A proof has one branch for each value that it allows.
+        let values = (0..contest.ciphertexts()).map(|option| u64::from(contest.max_value(option)) + 1).sum::<u64>();
+        let branches = values + contest.limit().map_or(0, |limit| limit.count() as u64);
+        let bytes = 68 * contest.ciphertexts() as u64 + 128 * branches;
+        if contest.is_mixed() { 3 * bytes + MIX_BYTES_PER_ROW } else { bytes }
+    };
+    BYTES_AROUND_BALLOT + contests.iter().map(sealed).sum::<u64>()
+}
+
 /// Replaces the partner in a definition that has one.
 pub(super) fn set_partner(definition: &mut ElectionDefinition, partner: &PartnerName, key: PublicKey) {
     if let Secrecy::Sealed(trustees) = &mut definition.secrecy
@@ -177,6 +206,14 @@ fn looks_like_partner(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_largest_roll_fits_with_a_usual_ballot_but_not_with_the_longest() {
+        let fits = |contests: &[SealedContest]| 50_000 * bytes_per_voter(contests) <= MAX_HISTORY_BYTES / 2;
+        let contest = SealedContest::marks(10, 1, 3, true).unwrap();
+        assert!(fits(&vec![contest.clone(); 2]));
+        assert!(!fits(&vec![contest; 20]));
+    }
 
     #[test]
     fn a_partners_name_is_reserved_in_any_spelling() {

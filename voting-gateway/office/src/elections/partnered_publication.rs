@@ -16,7 +16,7 @@ use voting_core::election::{Charter, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
 
-use super::partnered::set_partner;
+use super::partnered::{check_size, set_partner};
 use super::phases::changed_meanwhile;
 use super::service::Elections;
 use crate::codes::Code;
@@ -75,6 +75,7 @@ impl Elections {
     async fn begin_ceremony(&self, draft: &ElectionState, partner: &PartnerName, until: Instant) -> Result<(), Problem> {
         let (id, pairing) = (draft.id(), self.pairing_with(partner).await?);
         let roll = self.rolls.check_publishable(id, |election, roll| self.check_can_be_held(election, roll)).await?;
+        check_size(draft, roll.voters, partner)?;
         let key = self.partners.key_from(&pairing, id, roll.voters, until).await?;
         // A new definition would discard a ceremony that another request has begun.
         let is_unchanged = |now: Option<&ElectionState>| -> Result<(), Problem> {

@@ -9,7 +9,7 @@ use voting_core::seams::{Clock, Store};
 
 use super::custody::Custody;
 use super::opened::OpenedBallots;
-use crate::buckets::{Buckets, per_minute};
+use crate::buckets::{Buckets, per_hour, per_minute};
 use crate::files::Files;
 use crate::ledger::Ledgers;
 use crate::limits::Limits;
@@ -19,6 +19,8 @@ use crate::roll::Rolls;
 
 /// Counts that are computed at once. A large mix takes a core and much memory, but should not hold up a small one.
 const MAX_COUNTS: usize = 2;
+/// Nobody changes their mind more often, but one voter could otherwise fill all the room that a partner has for an election.
+const MAX_REPLACEMENTS_AT_ONCE: u32 = 30;
 
 /// Carries out what organisers, trustees and voters do in an election. Whether they may is for its callers to check.
 pub struct Elections {
@@ -36,6 +38,8 @@ pub struct Elections {
     pub(super) ballot_rates: Buckets<(ElectionId, PublicKey, u32)>,
     /// Ballots that come with a new key, by voter.
     pub(super) first_ballot_rates: Buckets<Pseudonym>,
+    /// Ballots that replace another where a partner keeps them all, by election and voter.
+    pub(super) replacement_rates: Buckets<(ElectionId, Pseudonym)>,
     pub(super) opened_ballots: OpenedBallots,
     pub(super) custody: Custody,
     /// Wakes the server's work as a trustee, if this gateway is on duty.
@@ -69,6 +73,7 @@ impl Elections {
             partners,
             ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
+            replacement_rates: Buckets::new(per_hour(1, MAX_REPLACEMENTS_AT_ONCE)),
             opened_ballots: OpenedBallots::default(),
             custody: Custody::new(store, secret),
             work_for_server: Notify::new(),

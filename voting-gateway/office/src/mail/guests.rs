@@ -69,6 +69,12 @@ impl Mail {
         Ok(MAX_DUE.saturating_sub(of_election).min(MAX_ALL_DUE - due.len()))
     }
 
+    /// Whether a mail about a guarded election is waiting to be sent.
+    pub async fn has_guest_mail(&self, election: ElectionId) -> Result<bool, StoreError> {
+        let (queued, own) = (self.store.list(TAG, KeyClass::Account, NOTICE_PREFIX, None, MAX_ALL_DUE).await?, id_prefix(election));
+        Ok(queued.iter().any(|(key, _)| key.path().contains(&own)))
+    }
+
     /// Returns the write that queues a mail about a guarded election. `occasion` tells it from all others, and is not revealed.
     pub fn guest_mail(&self, election: ElectionId, occasion: &str, letter: Letter) -> Result<Op, Problem> {
         let letter = Letter { id: id_prefix(election) + &short_hash(occasion), ..letter };

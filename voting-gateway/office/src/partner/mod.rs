@@ -14,3 +14,6 @@ pub use service::Partners;
 pub(crate) use service::{away, refusal};
 pub use storage::{INVITATION_PATH, TAG, is_record};
 pub use trouble::{PartnerTrouble, Patience, Reliance};
+
+/// The most that a partner keeps of one election or meeting.
+pub const MAX_HISTORY_BYTES: u64 = 1 << 30;

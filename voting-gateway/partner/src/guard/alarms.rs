@@ -10,6 +10,8 @@ use crate::problem::Problem;
 
 /// A home that forks again and again must not fill the record.
 const MAX_ALARMS: usize = 100;
+/// Home chooses what is hashed, and must not find a loss with the id of one that was accepted.
+const ID_DIGITS: usize = 24;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Alarm {
@@ -23,7 +25,7 @@ impl Alarm {
     pub(super) fn new(kind: GuardAlarmKind, subject: &[u8], now: Timestamp) -> Self {
         let mut shown = GuardAlarm::default();
         let id = Digest::of_parts("voting/partner-alarm/v1", &[format!("{kind:?} ").as_bytes(), subject]).to_string();
-        shown.id = id.chars().take(12).collect();
+        shown.id = id.chars().take(ID_DIGITS).collect();
         shown.kind = kind;
         shown.at = now.to_string();
         explanation(kind).clone_into(&mut shown.detail);
@@ -115,11 +117,11 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
              A second count could reveal how people voted, so the partner will not help with one."
         }
         GuardAlarmKind::ChangedWeight => {
-            "A voter has another weight or other groups than on the roll that was fixed when voting opened. \
+            "A voter has another weight or other groups than on the roll that was fixed at the announcement. \
              The partner will not decrypt, so the election must be cancelled and held again."
         }
         GuardAlarmKind::UnknownVoter => {
-            "Somebody has a key or a paper ballot who is not on the roll that was fixed when voting opened, and was not added in public. \
+            "Somebody has a key or a paper ballot who is not on the roll that was fixed at the announcement, and was not added in public. \
              The partner will not decrypt, so the election must be cancelled and held again."
         }
         GuardAlarmKind::OtherTerms => "The election does not name the partner and its key as agreed, so the partner takes no part.",
@@ -130,6 +132,10 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
         GuardAlarmKind::TooFewVoters => {
             "Fewer than three different people have answered a question, so its result would show how they voted. \
              The partner will not decrypt, so the vote must be cancelled."
+        }
+        GuardAlarmKind::CountDropped => {
+            "The vote was cancelled after the partner had sent its part of the count. \
+             Whoever operates the voting server may have seen the result first."
         }
         GuardAlarmKind::InvalidHistory => {
             "The partner cannot verify what the voting server has sent. If the partner runs an older release, it needs an upgrade."

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::Notify;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep, sleep_until};
 use tracing::{debug, warn};
 use voting_api::{GuardAlarmKind, GuardWait};
 use voting_core::codec::Canonical as _;
@@ -45,8 +45,6 @@ pub(super) struct Following {
     pub(super) voters: Voters,
     /// A roll that home has sent and that is not taken yet, with its version.
     pub(super) offered: Option<(Digest, Roll)>,
-    /// The version of home's roll, as of its last answer.
-    pub(super) roll_at_home: Option<Digest>,
     /// Steps as a trustee that are still to be sent.
     pub(super) outbox: VecDeque<Bytes>,
     /// The statements that home has, by the digest of their states.
@@ -75,7 +73,6 @@ impl Following {
             own_marks: Vec::new(),
             voters: Voters::default(),
             offered: None,
-            roll_at_home: None,
             outbox: VecDeque::new(),
             reported: BTreeMap::new(),
             has_heard: false,
@@ -131,7 +128,7 @@ impl Following {
             return Ok(self.mind_absence(&home, &record).await?);
         }
 
-        let request = self.request(&record);
+        let (request, asked_at) = (self.request(&record), Instant::now());
         let waits_here = matches!(record.waits_for, Some(GuardWait::Copy | GuardWait::Deadline));
         let answer: wire::Followed = tokio::select! {
             answer = self.remote.ask(wire::FOLLOW, &request) => answer?,
@@ -144,6 +141,10 @@ impl Following {
         let is_last = request.is_done && update.blocks.is_none() && (!update.is_erased || record.erased_at.is_some());
         if is_last && self.settle(&record).await? {
             return Ok(Next::Done);
+        }
+        // A home that never holds a request must not keep a core busy.
+        if request.may_hold && update.blocks.as_ref().is_none_or(|blocks| blocks.frames.0.is_empty()) && update.roll.is_none() {
+            sleep_until(asked_at + RETRY_MIN).await;
         }
         Ok(self.take(&home, &record, update).await?)
     }
@@ -172,19 +173,24 @@ impl Following {
 
     async fn take(&mut self, home: &HomeRecord, record: &Guarded, update: Update) -> Result<Next, Problem> {
         let Update { blocks, roll_version, roll, pass, units, is_erased, refusal } = update;
-        if is_erased && record.erased_at.is_none() {
+        // Erasing must not be home's way to keep members from being told, or a count from being finished.
+        let is_erasure_due = is_erased && record.erased_at.is_none();
+        if is_erasure_due && record.sealed_key.is_none() && !self.guard.owes_notices(home, record).await? {
             self.guard.erase(self.id).await?;
             self.voters = Voters::default();
+        } else if is_erasure_due && blocks.is_none() {
+            sleep(LOOK_AGAIN).await;
         }
         let pass = pass.map(|pass| pass.chars().filter(char::is_ascii_alphanumeric).take(MAX_PASS_BYTES).collect::<String>());
         let describe = |record: &mut Guarded| {
-            // A page that was for members only stays so, whatever home has forgotten.
-            record.pass = pass.clone().or_else(|| record.pass.take().filter(|_| record.is_announced));
+            // Otherwise home could hide a page that has an alarm on it.
+            if !record.is_announced {
+                record.pass.clone_from(&pass);
+            }
             record.units = if units.is_known() { units } else { record.units };
             Ok(())
         };
         self.guard.storage.change(self.id, describe).await?;
-        self.roll_at_home = roll_version;
         // Late additions may take a roll beyond the size for which a key is made.
         if roll.as_ref().is_some_and(|roll| roll.voters.len() as u64 > 2 * MAX_VOTERS) {
             return self.refuse("its roll is too large").await;
@@ -244,6 +250,9 @@ impl Following {
             Ok(after) => after,
             Err(reason) => return Ok(Err(reason)),
         };
+        if !self.guard.has_room_for(home, self.id, after.bytes).await? {
+            return Ok(Err("the partner has no room for more of this server's elections".to_owned()));
+        }
         let parts = storage.put_parts(self.id, &history::name_of(after.number), after.parts, &frames).await?;
         self.history = Some(after.with_parts(parts));
         Ok(Ok(()))
@@ -262,11 +271,11 @@ impl Following {
             self.guard.storage.delete_data(self.id, "").await?;
             return Ok(Next::Done);
         }
-        if record.is_over || home.is_ending {
-            return Ok(if self.settle(record).await? { Next::Done } else { Next::Again });
+        if record.is_over {
+            return Ok(if self.settle(record).await? { Next::Done } else { Next::After(RETRY_MIN) });
         }
-        self.raise(Alarm::new(GuardAlarmKind::Vanished, b"", self.guard.clock.now()).passing(true)).await?;
-        Ok(Next::After(UNUSABLE_PAUSE))
+        self.raise(Alarm::new(GuardAlarmKind::Vanished, b"", self.guard.clock.now()).passing(!home.is_ending)).await?;
+        Ok(if home.is_ending { Next::Done } else { Next::After(UNUSABLE_PAUSE) })
     }
 
     /// Notes that home has heard the last word. Returns false if the record has changed since it was `reported`.
@@ -276,7 +285,13 @@ impl Following {
             Ok(())
         };
         self.guard.to_report.lock().remove(&(reported.home.clone(), self.id));
-        Ok(self.guard.storage.change(self.id, settle).await?.is_settled)
+        let record = self.guard.storage.change(self.id, settle).await?;
+        // A rival history is of no more use.
+        if record.is_settled && self.history.as_ref().map(|history| history.number) != record.branch.as_ref().map(|own| own.number)
+        {
+            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &record.history_names()).await?;
+        }
+        Ok(record.is_settled)
     }
 
     async fn raise(&self, alarm: Alarm) -> Result<(), Problem> {

@@ -34,6 +34,10 @@ impl Mark {
         Self { height, hash, at, ballots: 0, keys: 0, acts: 0, trustee_steps: 0 }
     }
 
+    pub(super) fn time_of_ballots(&self) -> Option<Timestamp> {
+        (self.ballots > 0).then_some(self.at)
+    }
+
     pub(super) fn count(&mut self, entry: &Entry) {
         match entry {
             Entry::Cast(_) => self.ballots += 1,

@@ -19,14 +19,13 @@ use super::notices::Deeds;
 use super::record::Branch;
 use super::replayed::Replayed;
 use super::storage::Storage;
+use crate::partner::MAX_HISTORY_BYTES;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::wire::{Bytes, Head, PAGE_BYTES};
 
 /// The names of all stored histories begin with this.
 pub(super) const NAME_PREFIX: &str = "history-";
-/// Ten thousand bytes for each of the most voters. Only a home that abuses its partner comes near it.
-const MAX_BYTES: u64 = 512 * 1024 * 1024;
 /// An opening is kept in the election's record. That of a single server takes about a kilobyte.
 const MAX_OPENING_BYTES: usize = 128 * 1024;
 
@@ -40,7 +39,7 @@ pub(super) struct History {
     /// See [`Branch`].
     pub(super) number: u32,
     pub(super) parts: u32,
-    bytes: u64,
+    pub(super) bytes: u64,
     /// Present while the last block is known to be final, and no entry to be hidden.
     closing: Option<Closing>,
     pub(super) seen: Seen,
@@ -94,8 +93,8 @@ impl History {
 
     fn replay(mut self, mut frames: &[u8], path: Option<StatePath>) -> Result<Self, String> {
         self.bytes += frames.len() as u64;
-        if self.bytes > MAX_BYTES {
-            return Err(format!("it takes more than {} MiB", MAX_BYTES >> 20));
+        if self.bytes > MAX_HISTORY_BYTES {
+            return Err(format!("it takes more than {} MiB", MAX_HISTORY_BYTES >> 20));
         }
         let all_cores = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).into_par_iter().for_each(job);
         while !frames.is_empty() {

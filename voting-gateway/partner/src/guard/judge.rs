@@ -13,11 +13,11 @@ use voting_core::time::Timestamp;
 
 use super::alarms::Alarm;
 use super::follow::Following;
-use super::fork::{self, Rival};
+use super::fork::{self, Mark, Rival};
 use super::history::{self, Seen};
-use super::record::{Guarded, HomeRecord, Statement};
+use super::record::{Guarded, HomeRecord, RollRecord, Statement};
 use super::replayed::Replayed;
-use super::roll::{self, Verdict, Voters};
+use super::roll::{self, Declared, Verdict, Voters};
 use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
 
@@ -37,11 +37,11 @@ impl Following {
         };
         let record = self.take_roll(home, record, &replayed).await?;
 
-        let verdict = match (record.roll.pinned_at, self.seen()) {
-            (Some(_), Some(seen)) if record.roll.stored.is_some() => self.voters.judge(&seen.claims, replayed.election.roll_size()),
-            _ => Verdict::Incomplete,
-        };
-        let mut found = self.objections_to(home, &record, &replayed, now);
+        let size = replayed.election.roll_size() + record.roll.spare;
+        let claims =
+            self.seen().map(|seen| &seen.claims).filter(|_| record.roll.pinned_at.is_some() && record.roll.stored.is_some());
+        let verdict = claims.map_or(Verdict::Incomplete, |claims| self.voters.judge(claims, size));
+        let mut found = Self::objections_to(home, &record, &replayed, self.guard.own_restore().await?, now);
         if let Verdict::Broken(kind) = verdict {
             found.push(Alarm::new(kind, b"", now));
         }
@@ -49,7 +49,7 @@ impl Following {
         alarms.update(&found);
         let mut waits_for = None;
         if alarms.stopping().is_none() {
-            if verdict == Verdict::Kept || replayed.election.phase() < Phase::Open {
+            if verdict == Verdict::Kept {
                 self.sign(home, &record, &replayed).await?;
             }
             waits_for = self.attend(&record, &replayed, verdict == Verdict::Kept, &mut found).await?;
@@ -73,12 +73,15 @@ impl Following {
 
     /// Makes a history the one that this server stands by.
     async fn stand_by(&mut self, replayed: &Arc<Replayed>, was_rival: bool, has_losses: bool) -> Result<Guarded, Problem> {
-        let (now, election) = (self.guard.clock.now(), &replayed.election);
+        let (now, election, pinned) = (self.guard.clock.now(), &replayed.election, self.voters.0.len() as u64);
         let advance = |record: &mut Guarded| {
             if has_losses {
                 record.lost = record.branch.clone();
-                // What was added to the roll may be lost too, or home may be back before the opening.
-                (record.roll.version, record.roll.pinned_at) = (None, None);
+                if election.was_announced() {
+                    record.roll.spare = record.roll.spare.max(pinned.saturating_sub(election.roll_size()));
+                } else {
+                    record.roll = RollRecord { stored: record.roll.stored, ..RollRecord::default() };
+                }
                 record.statements.retain(|id, statement| replayed.all().any(|one| one.id() == *id && one.digest() == statement.of));
             }
             if record.branch.as_ref() != Some(&replayed.branch) {
@@ -95,13 +98,12 @@ impl Following {
         }
         if was_rival {
             self.own_marks = Vec::new();
-            let kept: Vec<_> = record.branch.iter().chain(&record.lost).map(|branch| history::name_of(branch.number)).collect();
-            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &kept).await?;
+            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &record.history_names()).await?;
         }
         Ok(record)
     }
 
-    /// Takes the roll that home has offered, as far as it may still change, and pins it once voting has opened.
+    /// Pins the first roll that home offers after the announcement, and takes the late voters from the next ones.
     async fn take_roll(&mut self, home: &HomeRecord, record: Guarded, replayed: &Replayed) -> Result<Guarded, Problem> {
         let (storage, election, mut taken) = (self.guard.storage.clone(), &replayed.election, record.roll.clone());
         if record.erased_at.is_some() {
@@ -109,13 +111,17 @@ impl Following {
         }
         let voters = self.offered.as_ref().and_then(|(_, offered)| match taken.pinned_at {
             // The act that makes room for new voters may be in the next block. The offer is kept for then.
-            Some(_) => self.voters.extended(&offered.voters, election.roll_size()),
-            None => Some(Voters(offered.voters.clone())),
+            Some(_) => self.voters.extended(&offered.voters, election.roll_size() + taken.spare),
+            None => Some(Voters(offered.voters.clone()))
+                .filter(|voters| election.was_announced() && voters.fit(&Declared::of(election))),
         });
         if let Some(voters) = voters
             && let Some((version, offered)) = self.offered.take()
         {
-            taken.is_late |= !self.voters.is_part_of(&voters) && replayed.all().any(|one| one.ballots() > 0);
+            if taken.pinned_at.is_none() {
+                taken.pinned_at = Some(self.guard.clock.now());
+                taken.is_late = replayed.all().any(|one| one.ballots() > 0);
+            }
             if taken.stored.is_none() || voters != self.voters {
                 taken.stored = Some(voters.store(&storage, self.id).await?);
             }
@@ -125,10 +131,10 @@ impl Following {
             }
             (self.voters, taken.version) = (voters, Some(version));
         }
-        let has_opened = election.acts().iter().any(|act| act.phase == Phase::Open);
-        if has_opened && taken.stored.is_some() && taken.version.is_some() && taken.version == self.roll_at_home {
-            taken.pinned_at.get_or_insert_with(|| self.guard.clock.now());
-        }
+        // Home may have held back the ballots that it had by then.
+        let first_ballot = self.seen().and_then(|seen| seen.marks.iter().find_map(Mark::time_of_ballots));
+        taken.is_late |=
+            first_ballot.zip(taken.pinned_at).is_some_and(|(cast, pinned)| cast.saturating_add(CLOCK_TOLERANCE) < pinned);
         if taken == record.roll {
             return Ok(record);
         }
@@ -144,8 +150,19 @@ impl Following {
     }
 
     /// Returns the alarms that follow from the state and this server's own circumstances.
-    fn objections_to(&self, home: &HomeRecord, record: &Guarded, replayed: &Replayed, now: Timestamp) -> Vec<Alarm> {
+    fn objections_to(
+        home: &HomeRecord,
+        record: &Guarded,
+        replayed: &Replayed,
+        own_restore: Option<Timestamp>,
+        now: Timestamp,
+    ) -> Vec<Alarm> {
         let (election, mut found) = (&replayed.election, Vec::new());
+        // Home has had this server's part, and need not have recorded it in order to read the result.
+        let is_dropped = |one: &&Arc<ElectionState>| one.phase() == Phase::Cancelled && one.tally().is_none();
+        for one in replayed.all().filter(is_dropped).filter(|one| record.decrypted.contains_key(&one.id())) {
+            found.push(Alarm::new(GuardAlarmKind::CountDropped, &one.id().0, now).in_vote(one.meeting_id().map(|_| one.id())));
+        }
         if election.phase() == Phase::Draft || election.phase() == Phase::Cancelled {
             return found;
         }
@@ -158,9 +175,10 @@ impl Following {
         if is_fixed && election.closed_height().is_some() && now.saturating_add(CLOCK_TOLERANCE) < election.closes_at() {
             found.push(Alarm::new(GuardAlarmKind::ClosedEarly, b"", now));
         }
-        if let Some(restored) = self.guard.own_restore().filter(|restored| Some(*restored) > record.known_restore)
+        if let Some(restored) = own_restore.filter(|restored| Some(*restored) > record.known_restore)
             && record.sealed_key.is_some()
             && !replayed.is_over()
+            && (election.is_meeting() || election.tally().is_none())
         {
             found.push(Alarm::new(GuardAlarmKind::PartnerRestored, &restored.as_millis().to_le_bytes(), now));
         }

@@ -15,6 +15,10 @@ use crate::wire::{KeyAnswer, MAX_VOTERS};
 pub(super) const MAX_RUNNING: usize = 30;
 /// The stored histories of one home, beyond which it gets no further key.
 const MAX_STORED_BYTES: u64 = 2 << 30;
+/// The same, beyond which none of them grows. The difference lets the running elections finish.
+const MAX_BYTES_OF_HOME: u64 = 6 << 30;
+/// That is checked whenever a history has grown by this much.
+const BYTES_PER_CHECK: u64 = 8 << 20;
 /// Ended elections cost little, but a home must not add them without end.
 const MAX_ELECTIONS: usize = 2_000;
 const NO_COPY: &str = "its continuous copy is not working, and it guards nothing without one";
@@ -50,6 +54,11 @@ impl Guard {
         if !self.has_copy() {
             return refused(NO_COPY);
         }
+        if let Some(record) = self.storage.find(id).await?
+            && self.is_abandoned(&record, home).await?
+        {
+            self.storage.remove_election(id).await?;
+        }
         let record = match self.storage.find(id).await? {
             Some(record) if record.home != home.id => return refused("it guards an election with this id for another pairing"),
             Some(record) => record,
@@ -68,7 +77,7 @@ impl Guard {
     /// Returns why this server takes on no further election of a home.
     pub(super) async fn lack_of_room(&self, home: &HomeRecord) -> Result<Option<String>, Problem> {
         let all = self.storage.elections(|record| record.home == home.id).await?;
-        let stored: u64 = all.iter().flat_map(|record| record.branch.iter().chain(&record.lost)).map(|branch| branch.bytes).sum();
+        let stored: u64 = all.iter().map(Guarded::stored_bytes).sum();
         Ok(if all.iter().filter(|record| !record.is_over).count() >= MAX_RUNNING {
             Some(format!("it already guards {MAX_RUNNING} unfinished elections of this server; finish or cancel one"))
         } else if stored >= MAX_STORED_BYTES || all.len() >= MAX_ELECTIONS {
@@ -78,11 +87,40 @@ impl Guard {
         })
     }
 
+    /// Notes the size of the history that a task holds, and returns whether its home is still within its share.
+    pub(super) async fn has_room_for(&self, home: &HomeRecord, id: ElectionId, bytes: u64) -> Result<bool, Problem> {
+        let before = self.followed.lock().get_mut(&id).map(|followed| std::mem::replace(&mut followed.bytes, bytes));
+        if before.is_some_and(|before| before / BYTES_PER_CHECK == bytes / BYTES_PER_CHECK) {
+            return Ok(true);
+        }
+        let all = self.storage.elections(|record| record.home == home.id).await?;
+        let mut followed = self.followed.lock();
+        let size = |record: &Guarded| record.stored_bytes().max(followed.get(&record.id).map_or(0, |followed| followed.bytes));
+        let has_room = all.iter().map(size).sum::<u64>() <= MAX_BYTES_OF_HOME;
+        if let Some(refused) = followed.get_mut(&id).filter(|_| !has_room) {
+            refused.bytes = 0;
+        }
+        Ok(has_room)
+    }
+
+    /// Whether a record is all that is left of an announcement that never happened.
+    async fn is_abandoned(&self, record: &Guarded, home: &HomeRecord) -> Result<bool, Problem> {
+        let is_useless = if record.home == home.id {
+            record.sealed_key.is_none()
+        } else {
+            self.storage.home(&record.home).await?.ended_at.is_some()
+        };
+        Ok(is_useless && !record.is_announced && !self.followed.lock().contains_key(&record.id))
+    }
+
     async fn make_key(&self, home: &HomeRecord, id: ElectionId) -> Result<Guarded, Problem> {
         let key = Self::new_key()?;
         let sealed_key = Some(self.seal_key(&id.to_string(), &key)?);
-        let record =
-            Guarded { key: Some(key.public()), sealed_key, ..Guarded::new(id, &home.id, self.clock.now(), self.own_restore()) };
+        let record = Guarded {
+            key: Some(key.public()),
+            sealed_key,
+            ..Guarded::new(id, &home.id, self.clock.now(), self.own_restore().await?)
+        };
         self.storage.insert_election(&record).await?;
         info!(election = %id, pairing = home.id, "made half the key of another server's election");
         Ok(record)

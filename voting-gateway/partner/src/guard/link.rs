@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::task::{AbortHandle, JoinSet};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, sleep_until};
 use tracing::{info, warn};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
@@ -128,13 +128,17 @@ impl Link {
         let remote = self.connect(home).await?;
         self.follow_those_with_news(home, &remote);
         let request = self.request(home);
+        let asked_at = Instant::now();
         let work: Work = tokio::select! {
             work = remote.ask(wire::WATCH, &request) => work?,
             _ = changed.changed() => return Ok(()),
         };
         self.note_answer();
         let home = self.guard.storage.change_home(&self.id, |home| take_over(home, &work)).await?;
-        self.seen = work.version;
+        // A home that never holds a request must not keep a core busy.
+        if std::mem::replace(&mut self.seen, work.version) == work.version {
+            sleep_until(asked_at + RETRY_MIN).await;
+        }
         if home.is_confirmed {
             for id in work.elections.iter().take(2 * MAX_RUNNING) {
                 self.follow_listed(&home, &remote, *id).await?;
@@ -188,7 +192,8 @@ impl Link {
     }
 
     async fn follow_listed(&mut self, home: &HomeRecord, remote: &Arc<Remote>, id: ElectionId) -> Result<(), Problem> {
-        if self.running.get(&id).is_some_and(|task| !task.is_finished()) {
+        self.forget_finished();
+        if self.running.contains_key(&id) || self.running.len() >= 2 * MAX_RUNNING {
             return Ok(());
         }
         let guard = &self.guard;
@@ -197,7 +202,9 @@ impl Link {
             Some(_) => {}
             None if guard.lack_of_room(home).await?.is_some() => return Ok(()),
             // Following it is the way to say that the key is missing.
-            None => guard.storage.insert_election(&Guarded::new(id, &home.id, guard.clock.now(), guard.own_restore())).await?,
+            None => {
+                guard.storage.insert_election(&Guarded::new(id, &home.id, guard.clock.now(), guard.own_restore().await?)).await?
+            }
         }
         self.follow(remote, id);
         Ok(())

@@ -13,6 +13,7 @@ use voting_core::ids::{Digest, ElectionId, Height};
 use voting_core::time::Timestamp;
 
 use super::alarms::Alarms;
+use super::history;
 use crate::wire::{Bytes, Head};
 
 /// How long roll, addresses and key outlast an election's last entry, if home never erases it. Next year's list of members can
@@ -142,6 +143,15 @@ impl Guarded {
         self.pass.as_ref().map_or_else(|| page.clone(), |pass| format!("{page}{}{pass}", voting_api::PASS_FRAGMENT))
     }
 
+    /// The names of the stored histories that are to be kept.
+    pub(super) fn history_names(&self) -> Vec<String> {
+        self.branch.iter().chain(&self.lost).map(|branch| history::name_of(branch.number)).collect()
+    }
+
+    pub(super) fn stored_bytes(&self) -> u64 {
+        self.branch.iter().chain(&self.lost).map(|branch| branch.bytes).sum()
+    }
+
     pub(super) fn destroy_key(&mut self, now: Timestamp) {
         if self.sealed_key.take().is_some() {
             self.key_destroyed_at = Some(now);
@@ -183,6 +193,8 @@ pub(crate) struct RollRecord {
     /// Names the stored voters.
     pub(crate) stored: Option<Digest>,
     pub(crate) pinned_at: Option<Timestamp>,
-    /// Whether it was replaced after the first ballot.
+    /// Whether it came after the first ballot.
     pub(crate) is_late: bool,
+    /// The late voters whose addition a restore has lost. They stay pinned, but take nobody's place.
+    pub(crate) spare: u64,
 }

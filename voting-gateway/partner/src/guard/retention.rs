@@ -52,6 +52,14 @@ impl Guard {
                 self.report_again(record.id).await?;
             }
         }
+        // A restore of the store may have put back what was erased.
+        if since.is_none() && self.storage.restored_at().await?.is_some() {
+            for record in self.storage.elections(|record| record.erased_at.is_some()).await? {
+                if self.storage.has_data(record.id, roll::NAME_PREFIX).await? {
+                    self.erase(record.id).await?;
+                }
+            }
+        }
         // This holds up the store's other writers, so it is not done at the moment of each result.
         let is_fresh = |record: &Guarded| record.key_destroyed_at.is_some_and(|at| since.is_none_or(|since| at >= since));
         if !self.storage.elections(|record| record.erased_at.is_none() && is_fresh(record)).await?.is_empty() {

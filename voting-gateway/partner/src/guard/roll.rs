@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use voting_api::GuardAlarmKind;
+use voting_core::election::Terms;
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
 
 use super::storage::Storage;
 
@@ -23,6 +25,21 @@ pub(super) enum Verdict {
     Broken(GuardAlarmKind),
 }
 
+/// What the ledger says about a roll.
+pub(super) struct Declared<'a> {
+    size: u64,
+    late: u64,
+    weight: Option<u64>,
+    terms: &'a Terms,
+}
+
+impl<'a> Declared<'a> {
+    pub(super) fn of(election: &'a ElectionState) -> Self {
+        let late = election.roll_extensions().iter().map(|extension| extension.voters).sum();
+        Self { size: election.roll_size(), late, weight: election.roll_weight(), terms: election.terms() }
+    }
+}
+
 impl Voters {
     /// Returns these voters together with the new ones in `offered`, if a roll of `size` has room for them. Nobody's entry changes.
     pub(super) fn extended(&self, offered: &BTreeMap<Pseudonym, u64>, size: u64) -> Option<Self> {
@@ -31,9 +48,12 @@ impl Voters {
         (all.len() == self.0.len() || all.len() as u64 <= size).then_some(Self(all))
     }
 
-    /// Whether `later` differs only by the voters that it adds.
-    pub(super) fn is_part_of(&self, later: &Self) -> bool {
-        !self.0.is_empty() && self.0.iter().all(|(voter, entitlement)| later.0.get(voter) == Some(entitlement))
+    /// Whether this can be the roll that the ledger declares. A shorter one would leave places to be filled in secret, and a longer
+    /// one a choice of weights. Late voters may still be missing.
+    pub(super) fn fit(&self, declared: &Declared<'_>) -> bool {
+        let weights = self.0.values().map(|certified| declared.terms.entitlement(*certified).weight);
+        (declared.size.saturating_sub(declared.late)..=declared.size).contains(&(self.0.len() as u64))
+            && declared.weight.is_none_or(|most| weights.fold(0, u64::saturating_add) <= most)
     }
 
     /// Holds the ledger's certifications and paper marks against the roll. `size` is what the ledger declares.
@@ -87,6 +107,17 @@ mod tests {
         let pinned = Voters(listed(&[(1, 1), (2, 1)]));
         assert_eq!(pinned.extended(&listed(&[(1, 9), (2, 1), (3, 5)]), 3), Some(Voters(listed(&[(1, 1), (2, 1), (3, 5)]))));
         assert_eq!(pinned.extended(&listed(&[(1, 1), (3, 1)]), 2), None);
+    }
+
+    #[test]
+    fn a_roll_is_pinned_only_if_it_has_the_size_and_the_weight_on_the_ledger() {
+        let fits = |voters: &[(u8, u64)], late| {
+            Voters(listed(voters)).fit(&Declared { size: 2, late, weight: Some(5), terms: &Terms::default() })
+        };
+        assert!(fits(&[(1, 1), (2, 4)], 0) && fits(&[(1, 1)], 1));
+        assert!(!fits(&[(1, 1)], 0), "too short");
+        assert!(!fits(&[(1, 1), (2, 1), (3, 1)], 0), "too long");
+        assert!(!fits(&[(1, 1), (2, 5)], 0), "too heavy");
     }
 
     #[test]

@@ -13,7 +13,7 @@ use tracing::{info, warn};
 use voting_api::GuardStanding;
 use voting_cluster::shutdown;
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Clock, Store};
+use voting_core::seams::{Clock, Store, StoreError};
 use voting_core::time::Timestamp;
 
 use super::link::Contact;
@@ -82,6 +82,8 @@ pub(super) struct Followed {
     /// Ends the wait for home, so that the task looks at its record again.
     pub(super) wake: Arc<Notify>,
     pub(super) replayed: Option<Arc<Replayed>>,
+    /// The size of the history that it holds, complete or not.
+    pub(super) bytes: u64,
     /// What the administrator must know.
     pub(super) trouble: Option<String>,
 }
@@ -137,9 +139,10 @@ impl Guard {
         self.needs_no_copy.load(Ordering::Relaxed) || self.ledgers.secure_store(COPY_PATIENCE).await
     }
 
-    /// Returns the time of this server's own newest restore.
-    pub(super) fn own_restore(&self) -> Option<Timestamp> {
-        restores::all(self.ledgers.chains().snapshot().states()).iter().map(|restore| restore.timestamp).max()
+    /// Returns the time of this server's own newest restore, whether of all of it or of its store alone.
+    pub(super) async fn own_restore(&self) -> Result<Option<Timestamp>, StoreError> {
+        let of_store = self.storage.restored_at().await?;
+        Ok(restores::all(self.ledgers.chains().snapshot().states()).iter().map(|restore| restore.timestamp).max().max(of_store))
     }
 
     /// Lets an election go on despite one of its alarms. The alarm stays public.

@@ -6,6 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
+use voting_core::time::Timestamp;
 
 use super::record::{Guarded, HomeRecord};
 use crate::codes::Code;
@@ -18,6 +19,8 @@ const HOME_PREFIX: &str = "home:";
 const ELECTION_PREFIX: &str = "election:";
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.
 const DATA_PREFIX: &str = "data:";
+/// When records were last put back from a backup, without the ledger that would record it.
+const RESTORED_PATH: &str = "restored";
 /// The size of the parts of a large value.
 const PART_BYTES: usize = 256 * 1024;
 /// Parts that are written or read at a time.
@@ -28,6 +31,17 @@ const MAX_ATTEMPTS: u32 = 20;
 /// Whether a path with the tag belongs in a backup. Queued notices do, because the marks say that they are told.
 pub fn is_record(path: &str) -> bool {
     [HOME_PREFIX, ELECTION_PREFIX, DATA_PREFIX, guests::QUEUE_PREFIX].iter().any(|prefix| path.starts_with(prefix))
+        || path == RESTORED_PATH
+}
+
+/// Notes that older records are about to be put back. The partner then decrypts nothing until its administrator agrees.
+pub async fn note_restore(store: &dyn Store, at: Timestamp) -> Result<(), StoreError> {
+    store.put(key(RESTORED_PATH.to_owned())?, to_json(&at)?, Condition::Any, None).await
+}
+
+/// Whether this is the path of that note, which no older one may replace.
+pub fn is_restore_note(path: &str) -> bool {
+    path == RESTORED_PATH
 }
 
 fn key(path: String) -> Result<StoreKey, StoreError> {
@@ -55,6 +69,10 @@ fn election_key(id: ElectionId) -> Result<StoreKey, StoreError> {
 pub(crate) struct Storage(pub(crate) Arc<dyn Store>);
 
 impl Storage {
+    pub(super) async fn restored_at(&self) -> Result<Option<Timestamp>, StoreError> {
+        self.0.get(&key(RESTORED_PATH.to_owned())?).await?.map(|found| from_json(&found.value)).transpose()
+    }
+
     pub(crate) async fn homes(&self) -> Result<Vec<HomeRecord>, StoreError> {
         self.all(HOME_PREFIX, |_| true).await
     }
@@ -145,6 +163,10 @@ impl Storage {
             left = left.saturating_sub(page.len());
         }
         Ok(bytes)
+    }
+
+    pub(super) async fn has_data(&self, id: ElectionId, prefix: &str) -> Result<bool, StoreError> {
+        Ok(Pager::new(self.0.as_ref(), TAG, data_path(id, prefix)).with_page_len(1).page().await?.is_some())
     }
 
     /// Deletes an election's data whose names begin with `prefix`.

@@ -9,7 +9,7 @@ use voting_api::PartnerName;
 use voting_core::ids::Height;
 
 use super::service::Home;
-use crate::partner::PairingRecord;
+use crate::partner::{Guarding, PairingRecord};
 use crate::problem::Problem;
 use crate::text::line;
 use crate::wire::{self, HOLD, KeyAnswer, Watch, Work};
@@ -64,7 +64,23 @@ impl Home {
             Ok(())
         };
         let pairing = self.partners.change(id, note).await?;
+        if request.has_ended {
+            self.note_erasures(id).await?;
+        }
         self.end_if_due(pairing).await.map(drop)
+    }
+
+    /// A partner erases all rolls and keys before it ends a pairing.
+    async fn note_erasures(&self, id: &str) -> Result<(), Problem> {
+        let now = self.clock.now().to_string();
+        for guarding in self.partners.guardings(id).await? {
+            let note = |guarding: &mut Guarding| {
+                guarding.standing.key_destroyed_at.get_or_insert_with(|| now.clone());
+                guarding.standing.erased_at.get_or_insert_with(|| now.clone());
+            };
+            self.partners.change_guarding(guarding.election, note).await?;
+        }
+        Ok(())
     }
 
     async fn work_for(&self, id: &str) -> Result<Work, Problem> {

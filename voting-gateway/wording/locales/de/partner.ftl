@@ -14,14 +14,15 @@ result-partner-alarm-earlier = Frühere Alarme, die auf der Seite des Partners s
 result-partner-cause-restored = Der Wahlserver war aus einer Sicherung wiederhergestellt worden und hatte Einträge verloren, die der Partner schon geprüft hatte.
 result-partner-cause-rolled-back = Der Wahlserver hatte Einträge verloren, die der Partner schon geprüft hatte, und verzeichnete keine Wiederherstellung, die das erklärt hätte.
 result-partner-cause-second-history = Der Wahlserver war auf einen Stand vor einer Auszählung zurückgegangen, die der Partner mit entschlüsselt hatte.
-result-partner-cause-changed-weight = Stimmgewicht oder Gruppen einer Person wichen von dem Wählerverzeichnis ab, das bei Beginn der Abstimmung festgeschrieben wurde.
-result-partner-cause-unknown-voter = Jemand hatte einen Schlüssel oder einen Papierstimmzettel, stand aber bei Beginn der Abstimmung nicht im Wählerverzeichnis und wurde auch nicht öffentlich nachgetragen.
+result-partner-cause-changed-weight = Stimmgewicht oder Gruppen einer Person wichen von dem Wählerverzeichnis ab, das bei der Ankündigung festgeschrieben wurde.
+result-partner-cause-unknown-voter = Jemand hatte einen Schlüssel oder einen Papierstimmzettel, stand aber bei der Ankündigung nicht im Wählerverzeichnis und wurde auch nicht öffentlich nachgetragen.
 result-partner-cause-other-terms = Die Abstimmung nannte den Partner und seinen Schlüssel nicht wie vereinbart.
 result-partner-cause-closed-early = Nach der Uhr des Partners wurde die Abstimmung vor Ablauf der Frist beendet.
 result-partner-cause-too-few-voters = Eine Frage hatten weniger als drei verschiedene Personen beantwortet. Ihr Ergebnis hätte gezeigt, wie sie gestimmt haben.
 result-partner-cause-invalid-history = Der Partner konnte nicht bestätigen, was der Wahlserver geschickt hatte.
 result-partner-cause-vanished = Der Wahlserver hatte dem Partner gemeldet, dass er diese Abstimmung nicht mehr kennt.
 result-partner-cause-partner-restored = Der Server des Partners war aus einer Sicherung wiederhergestellt worden und hatte vielleicht vergessen, dass er schon eine Auszählung mit entschlüsselt hatte.
+result-partner-cause-count-dropped = Die Abstimmung wurde abgesagt, nachdem der Partner seinen Teil der Auszählung gesendet hatte. Wer den Wahlserver betreibt, kann das Ergebnis vorher gesehen haben.
 result-partner-cause-key-missing = Dem Partner fehlte seine Hälfte des Schlüssels.
 result-partner-cause-other = Der Grund steht auf der Seite des Partners.
 

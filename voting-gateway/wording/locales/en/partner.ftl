@@ -20,14 +20,15 @@ result-partner-alarm-earlier = Earlier alarms, which are listed on the partner�
 result-partner-cause-restored = The voting server had been restored from a backup, and had lost entries that the partner had verified.
 result-partner-cause-rolled-back = The voting server had lost entries that the partner had verified, and recorded no restore that would explain it.
 result-partner-cause-second-history = The voting server had gone back to before a count that the partner had helped to decrypt.
-result-partner-cause-changed-weight = A voter’s weight or groups differed from the roll that was fixed when voting opened.
-result-partner-cause-unknown-voter = Someone had a key or a paper ballot, but was neither on the roll when voting opened nor added to it publicly.
+result-partner-cause-changed-weight = A voter’s weight or groups differed from the roll that was fixed at the announcement.
+result-partner-cause-unknown-voter = Someone had a key or a paper ballot, but was neither on the roll at the announcement nor added to it publicly.
 result-partner-cause-other-terms = The vote did not name the partner and its key as agreed.
 result-partner-cause-closed-early = By the partner’s clock, voting was closed before its deadline.
 result-partner-cause-too-few-voters = Fewer than three different people had answered a question, so its result would have shown how they voted.
 result-partner-cause-invalid-history = The partner could not verify what the voting server had sent.
 result-partner-cause-vanished = The voting server had told the partner that it no longer knew this vote.
 result-partner-cause-partner-restored = The partner’s server had been restored from a backup, and might have forgotten that it had helped to decrypt a count.
+result-partner-cause-count-dropped = The vote was cancelled after the partner had sent its part of the count. Whoever operates the voting server may have seen the result first.
 result-partner-cause-key-missing = The partner did not have its half of the key.
 result-partner-cause-other = The partner’s page gives the reason.
 

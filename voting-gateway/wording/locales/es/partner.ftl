@@ -14,14 +14,15 @@ result-partner-alarm-earlier = Alarmas anteriores, que figuran en la página de 
 result-partner-cause-restored = El servidor de votación se había restaurado desde una copia de seguridad y había perdido entradas que la entidad asociada ya había verificado.
 result-partner-cause-rolled-back = El servidor de votación había perdido entradas que la entidad asociada ya había verificado, y no constaba ninguna restauración que lo explicara.
 result-partner-cause-second-history = El servidor de votación había vuelto a un estado anterior a un escrutinio que la entidad asociada había ayudado a descifrar.
-result-partner-cause-changed-weight = El peso o los grupos de un votante no coincidían con el censo fijado al abrirse la votación.
-result-partner-cause-unknown-voter = Alguien tenía una clave o una papeleta en papel sin figurar en el censo al abrirse la votación ni haber sido añadido públicamente.
+result-partner-cause-changed-weight = El peso o los grupos de un votante no coincidían con el censo fijado al anunciarse la votación.
+result-partner-cause-unknown-voter = Alguien tenía una clave o una papeleta en papel sin figurar en el censo al anunciarse la votación ni haber sido añadido públicamente.
 result-partner-cause-other-terms = La votación no nombraba a la entidad asociada y su clave según lo acordado.
 result-partner-cause-closed-early = Según el reloj de la entidad asociada, la votación se cerró antes de plazo.
 result-partner-cause-too-few-voters = Menos de tres personas distintas habían respondido a una pregunta, y su resultado habría revelado su voto.
 result-partner-cause-invalid-history = La entidad asociada no pudo verificar lo que había enviado el servidor de votación.
 result-partner-cause-vanished = El servidor de votación había comunicado a la entidad asociada que ya no conocía esta votación.
 result-partner-cause-partner-restored = El servidor de la entidad asociada se había restaurado desde una copia de seguridad, y podía haber olvidado que ya había ayudado a descifrar un escrutinio.
+result-partner-cause-count-dropped = La votación se anuló después de que la entidad asociada enviara su parte del recuento. Quien opera el servidor de votación pudo ver antes el resultado.
 result-partner-cause-key-missing = La entidad asociada no tenía su mitad de la clave.
 result-partner-cause-other = La página de la entidad asociada indica el motivo.
 

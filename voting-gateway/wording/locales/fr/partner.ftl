@@ -14,14 +14,15 @@ result-partner-alarm-earlier = Alertes antérieures, qui figurent sur la page du
 result-partner-cause-restored = Le serveur de vote avait été restauré à partir d’une sauvegarde, et avait perdu des entrées que le partenaire avait vérifiées.
 result-partner-cause-rolled-back = Le serveur de vote avait perdu des entrées que le partenaire avait vérifiées, sans mentionner de restauration qui l’aurait expliqué.
 result-partner-cause-second-history = Le serveur de vote était revenu à un état antérieur à un dépouillement que le partenaire avait aidé à déchiffrer.
-result-partner-cause-changed-weight = Le poids ou les groupes d’un électeur différaient de la liste arrêtée à l’ouverture du vote.
-result-partner-cause-unknown-voter = Une personne avait une clé ou un bulletin papier sans avoir figuré sur la liste à l’ouverture du vote ni y avoir été ajoutée publiquement.
+result-partner-cause-changed-weight = Le poids ou les groupes d’un électeur différaient de la liste arrêtée à l’annonce du vote.
+result-partner-cause-unknown-voter = Une personne avait une clé ou un bulletin papier sans avoir figuré sur la liste à l’annonce du vote ni y avoir été ajoutée publiquement.
 result-partner-cause-other-terms = Le vote ne désignait pas le partenaire et sa clé comme convenu.
 result-partner-cause-closed-early = D’après l’horloge du partenaire, le vote a été clos avant l’échéance.
 result-partner-cause-too-few-voters = Moins de trois personnes différentes avaient répondu à une question, dont le résultat aurait révélé leur vote.
 result-partner-cause-invalid-history = Le partenaire n’a pas pu vérifier ce que le serveur de vote avait envoyé.
 result-partner-cause-vanished = Le serveur de vote avait indiqué au partenaire qu’il ne connaissait plus ce vote.
 result-partner-cause-partner-restored = Le serveur du partenaire avait été restauré à partir d’une sauvegarde, et avait pu oublier qu’il avait déjà aidé à déchiffrer un dépouillement.
+result-partner-cause-count-dropped = Le vote a été annulé après que le partenaire a envoyé sa part du dépouillement. L’exploitant du serveur de vote a pu voir le résultat auparavant.
 result-partner-cause-key-missing = Le partenaire n’avait pas sa moitié de la clé.
 result-partner-cause-other = La page du partenaire en donne la raison.
 

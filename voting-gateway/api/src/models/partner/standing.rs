@@ -109,6 +109,8 @@ pub enum GuardAlarmKind {
     ClosedEarly,
     /// Fewer than three different people have answered a question.
     TooFewVoters,
+    /// The vote was cancelled after the partner had sent its part of the count, and home has not recorded that part.
+    CountDropped,
     /// The history does not verify, or is too large.
     InvalidHistory,
     /// Home no longer knows the election.

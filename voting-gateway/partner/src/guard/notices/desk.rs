@@ -8,6 +8,7 @@
 //! | `notices-objection:PSEUDONYM` | the name and address of a member who objects |
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use tokio::sync::MutexGuard;
@@ -16,6 +17,8 @@ use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
+/// The most voters take five days at the limit of mails for one home.
+const LAST_MAILS_WITHIN: Duration = Duration::from_hours(7 * 24);
 use super::due::Told;
 use super::list::List;
 use super::scrutineer::Mailed;
@@ -182,6 +185,14 @@ impl Guard {
         telling.without_address = self.replayed(record).await?.election.roll_size().saturating_sub(state.with_address);
         telling.approved_at = state.approved.and(state.approved_at).map(|at| at.to_string());
         Ok(Some(telling))
+    }
+
+    /// Whether members of a finished election have yet to get their last mail. A mail account that fails delays an erasure only so long.
+    pub(in crate::guard) async fn owes_notices(&self, home: &HomeRecord, record: &Guarded) -> Result<bool, Problem> {
+        let state = State::load(self, record.id).await?;
+        let are_told =
+            state.approved.is_some() && home.scrutineer.is_some() && self.clock.now().since(record.grown_at) < LAST_MAILS_WITHIN;
+        Ok(are_told && (state.finished.is_none() || self.mail.has_guest_mail(record.id).await?))
     }
 
     /// Deletes an election's lists, marks, objectors and mails. The number of objections stays in its record.
