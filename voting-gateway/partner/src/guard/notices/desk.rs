@@ -17,8 +17,6 @@ use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
-/// The most voters take five days at the limit of mails for one home.
-const LAST_MAILS_WITHIN: Duration = Duration::from_hours(7 * 24);
 use super::due::Told;
 use super::list::List;
 use super::scrutineer::Mailed;
@@ -28,6 +26,9 @@ use crate::guard::storage::data_key;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
 use crate::store::{from_json, to_json};
+
+/// How long an erasure waits for the last notices. The largest roll takes five days at the daily limit.
+const LAST_MAILS_WITHIN: Duration = Duration::from_hours(7 * 24);
 
 const PREFIX: &str = "notices-";
 const STATE: &str = "notices-desk";
