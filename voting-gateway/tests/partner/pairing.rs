@@ -67,7 +67,8 @@ async fn home_answers_only_its_partners_signature_and_only_about_guarded_electio
 
     let (client, genesis) = (pair.home.client(), pair.home.genesis().digest());
     let sign = |key: &SigningKey, home, path, id| wire::sign_request(key, Digest::ZERO, home, path, &follow(id));
-    let request = |id| client.request(Method::POST, wire::FOLLOW).bytes("application/json", follow(id));
+    let request =
+        |id| client.request(Method::POST, wire::FOLLOW).auth(voting_client::Auth::None).bytes("application/json", follow(id));
     let ask = async |id, signature: String| request(id).header(wire::SIGNATURE_HEADER, signature).fetch::<Value>().await;
 
     assert!(ask(guarded, sign(&key, genesis, wire::FOLLOW, guarded)).await.unwrap()["blocks"].is_object());

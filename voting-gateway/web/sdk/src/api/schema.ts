@@ -7776,7 +7776,7 @@ export interface components {
          * @description The cause of an alarm.
          * @enum {string}
          */
-        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "too-few-voters" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
+        GuardAlarmKind: "restored" | "rolled-back" | "second-history" | "changed-weight" | "unknown-voter" | "other-terms" | "closed-early" | "too-few-voters" | "count-dropped" | "invalid-history" | "vanished" | "partner-restored" | "key-missing" | "other";
         /**
          * GuardCode
          * @description The code from a link that a partner has mailed to a member or to the scrutineer.
