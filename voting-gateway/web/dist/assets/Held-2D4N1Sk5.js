@@ -1,1 +1,0 @@
-import{n as e,u as t,xt as n}from"./ballot-DqLQsm1n.js";import{_n as r}from"./application-B1-8xko3.js";var i=r();function a({contests:r,held:a}){return(0,i.jsx)(`div`,{className:`paper`,children:r.map((r,o)=>{let s=a[o]??`blank`;return!n(s)&&(0,i.jsx)(e,{contest:r,draft:t(s)},r.title+o.toString())})})}export{a as t};

@@ -1,0 +1,1 @@
+export{default}from"./count.en-1ddedfe4.js"

@@ -1,1 +1,0 @@
-import{Ct as e,Kt as t,Lt as n}from"./ballot-DqLQsm1n.js";import{n as r,r as i}from"./strict-B2pAsC_j.js";async function a(a,o){let s=r(o),c=i(o,t(await e(`voting/key-proof/v1`,t(a),s)));return`key.${a}.${n(s)}.${n(c)}`}export{a as keyProof};

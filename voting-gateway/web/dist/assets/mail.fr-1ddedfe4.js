@@ -1,0 +1,1 @@
+export{default}from"./mail.en-1ddedfe4.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-1ddedfe4.js"

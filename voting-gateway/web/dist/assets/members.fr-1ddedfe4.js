@@ -1,0 +1,1 @@
+export{default}from"./members.en-1ddedfe4.js"

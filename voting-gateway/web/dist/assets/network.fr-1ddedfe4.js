@@ -1,0 +1,1 @@
+export{default}from"./network.en-1ddedfe4.js"

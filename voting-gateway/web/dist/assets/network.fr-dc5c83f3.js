@@ -1,1 +1,0 @@
-export{default}from"./network.en-dc5c83f3.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-1ddedfe4.js"

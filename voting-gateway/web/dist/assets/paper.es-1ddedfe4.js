@@ -1,0 +1,1 @@
+export{default}from"./paper.en-1ddedfe4.js"

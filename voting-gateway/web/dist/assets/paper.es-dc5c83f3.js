@@ -1,1 +1,0 @@
-export{default}from"./paper.en-dc5c83f3.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-1ddedfe4.js"

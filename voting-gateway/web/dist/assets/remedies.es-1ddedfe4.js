@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-1ddedfe4.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-1ddedfe4.js"

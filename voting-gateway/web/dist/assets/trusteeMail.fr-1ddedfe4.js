@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-1ddedfe4.js"

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-1ddedfe4.js"
