@@ -370,6 +370,13 @@ impl GatewayState {
         Err(crate::problem::Problem::new(Code::CannotPair, detail))
     }
 
+    /// Returns the number of other servers' elections that this one holds in memory as their partner.
+    #[cfg(feature = "testing")]
+    #[must_use]
+    pub fn guarded_in_memory(&self) -> usize {
+        self.guard.in_memory()
+    }
+
     /// Makes this gateway report on a continuous copy, and wait for it if its plan says so. Call it once, before serving.
     pub fn watch_copy(&self, monitor: CopyMonitor) {
         self.ledgers.set_copy(Some(Arc::new(monitor)));

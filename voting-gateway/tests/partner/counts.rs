@@ -168,3 +168,19 @@ async fn without_the_partner_voting_goes_on_but_nothing_can_be_decrypted_until_i
     assert_eq!(pair.home.election(next).announce().await.unwrap().shown.election.phase, Phase::Scheduled);
     pair.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_partner_keeps_only_the_last_two_finished_elections_in_memory() {
+    let pair = Pair::start().await;
+    let mut ids = Vec::new();
+    for _ in 0..4 {
+        let id = pair.open(board(), members(3)).await;
+        pair.home.election(id).cancel("The wrong date").await.unwrap();
+        ids.push(id);
+    }
+    for id in ids {
+        pair.page(id, |page| page.phase == "cancelled").await;
+    }
+    seen(async || pair.partner.gateway().guarded_in_memory(), |held: &usize| *held == 2).await;
+    pair.stop().await;
+}

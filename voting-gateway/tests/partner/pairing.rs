@@ -132,6 +132,7 @@ async fn an_ending_pairing_finishes_the_running_election_and_takes_no_new_one() 
     pair.vote(running, 1..=3, "Ada").await;
     assert_eq!(pair.finish(running).await, votes(3, 0));
     pair.are_both(PairingState::Ended).await;
+    pair.heard(running, |standing| standing.erased_at.is_some()).await;
     let public = pair.partner.client().guarded(running);
     assert!(public.show().await.unwrap().counts[0].result.is_some(), "the recount outlasts the pairing");
     pair.partner.partners().remove(&pair.id).await.unwrap();

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
+use serde_json::json;
 use voting_api::{GuardAlarmKind, GuardWait};
-use voting_client::Question;
+use voting_client::{Choice, Question, RevoteRule};
 use voting_core::crypto::HashRng;
 use voting_core::entry::{Certification, CertifiedVoter, TrusteeAct};
 use voting_core::ids::Pseudonym;
-use voting_core::seams::Clock as _;
+use voting_core::seams::{Clock as _, Condition, KeyClass, StoreKey};
 use voting_core::{ElectionId, Entry, Phase};
 
 use super::pair::{HOMES_PART, Pair, assert_refused, board, members, votes};
@@ -57,7 +58,7 @@ async fn a_changed_weight_or_an_extra_key_stops_that_election_for_good() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_close_before_the_deadline_raises_an_alarm_and_even_if_accepted_waits_for_the_partners_clock() {
     const PERIOD: Duration = Duration::from_hours(1);
-    let mut pair = Pair::start().await;
+    let pair = Pair::start().await;
     let now = pair.home.clock.now();
     let id = pair.draft(board().fixed_times(now, now.saturating_add(PERIOD)), members(3)).await;
     pair.home.election(id).announce().await.unwrap();
@@ -70,10 +71,7 @@ async fn a_close_before_the_deadline_raises_an_alarm_and_even_if_accepted_waits_
     pair.heard(id, |standing| !standing.is_stopped && standing.waits_for == Some(GuardWait::Deadline)).await;
     assert_eq!(pair.parts(id), [HOMES_PART]);
 
-    // A running partner would look at its clock only after its present request, which home holds for seconds.
-    pair.partner.stop().await;
     pair.partner.clock.advance(PERIOD);
-    pair.partner.start().await;
     pair.home.reaches(id, Phase::Tallied).await;
     assert_eq!(pair.finish(id).await, votes(3, 0));
     pair.stop().await;
@@ -101,5 +99,37 @@ async fn three_ballots_from_two_people_are_not_decrypted_and_the_meeting_goes_on
     next.close_full().await.unwrap();
     pair.home.reaches(next.id(), Phase::Published).await;
     assert_eq!(pair.parts(vote.id()), [HOMES_PART]);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cancelling_after_the_partner_has_sent_its_part_leaves_an_alarm() {
+    let pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    // An honest home records the part at once, so the partner's note of it is put in place by hand.
+    let mut record = pair.guarded_record(id).await;
+    record["decrypted"] = json!({ id.to_string(): { "ballots_hash": "", "fixed_at": 0 } });
+    let (key, store) =
+        (StoreKey::new("guard", KeyClass::Account, format!("election:{id}")), &pair.partner.gateway().backend().store);
+    store.put(key.unwrap(), serde_json::to_vec(&record).unwrap(), Condition::Any, None).await.unwrap();
+
+    pair.home.election(id).cancel("The wrong date").await.unwrap();
+    assert!(!pair.alarm(id, GuardAlarmKind::CountDropped).await.can_accept);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_voter_cannot_fill_the_partners_room_by_changing_their_vote() {
+    let pair = Pair::start().await;
+    let id = pair.open(board().revote(RevoteRule::LastCounts), members(3)).await;
+    // Each key may cast only ten ballots a minute, so the voter keeps changing devices.
+    let mut voter = pair.voter(id, 1).await;
+    for cast in 0..=30 {
+        if cast % 8 == 7 {
+            voter = pair.voter(id, 1).await;
+        }
+        voter.cast([Choice::one("Ada")]).await.unwrap();
+    }
+    assert_refused(voter.cast([Choice::one("Bob")]).await, "too_many_requests", "in an hour");
     pair.stop().await;
 }

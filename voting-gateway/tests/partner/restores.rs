@@ -1,7 +1,7 @@
 //! Either server goes back in time: in silence, from a backup, or from its continuous copy.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Arc;
 
@@ -9,14 +9,32 @@ use voting_api::GuardAlarmKind;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
 use voting_core::Phase;
+use voting_core::codec::Canonical as _;
 use voting_gateway::backup::copy::Download;
-use voting_gateway::backup::{Options, Rebuild, socket};
+use voting_gateway::backup::{Options, Rebuild, restore, socket};
 
 use super::pair::{HOMES_PART, Pair, assert_refused, board, members, votes};
+use super::site::Site;
 
 async fn finish(rebuild: Rebuild, data: &Path) {
     let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
     rebuild.finish(&store, Options::default(), None).await.unwrap();
+}
+
+async fn back_up(site: &Site) -> PathBuf {
+    let (from, to) = (site.path("data"), site.path("backup"));
+    tokio::task::spawn_blocking(move || socket::fetch(&from, &to, false)).await.unwrap().unwrap().unwrap();
+    site.path("backup")
+}
+
+async fn rebuild(site: &mut Site, backup: &Path) {
+    let (data, lost) = (site.path("data"), site.path("lost"));
+    site.stop().await;
+    fs::rename(&data, &lost).unwrap();
+    fs::create_dir(&data).unwrap();
+    fs::copy(lost.join("identity.json"), data.join("identity.json")).unwrap();
+    finish(Rebuild::prepare(backup, &data).await.unwrap().unwrap(), &data).await;
+    site.start().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -58,18 +76,11 @@ async fn a_home_that_is_restored_before_the_count_goes_on_once_its_losses_are_ac
     let mut pair = Pair::start().await;
     let id = pair.open(board(), members(3)).await;
     pair.vote(id, 1..=2, "Ada").await;
-    let (data, backup, lost) = (pair.home.path("data"), pair.home.path("backup"), pair.home.path("lost"));
-    let (from, to) = (data.clone(), backup.clone());
-    tokio::task::spawn_blocking(move || socket::fetch(&from, &to, false)).await.unwrap().unwrap().unwrap();
+    let backup = back_up(&pair.home).await;
     pair.vote(id, 3..=3, "Ada").await;
     pair.page(id, |page| page.counts[0].voted == 3).await;
 
-    pair.home.stop().await;
-    fs::rename(&data, &lost).unwrap();
-    fs::create_dir(&data).unwrap();
-    fs::copy(lost.join("identity.json"), data.join("identity.json")).unwrap();
-    finish(Rebuild::prepare(&backup, &data).await.unwrap().unwrap(), &data).await;
-    pair.home.start().await;
+    rebuild(&mut pair.home, &backup).await;
 
     let alarm = pair.alarm(id, GuardAlarmKind::Restored).await;
     assert_eq!(alarm.losses.map(|losses| (losses.ballots, losses.keys, losses.trustee_steps)), Some((1, 1, 0)));
@@ -101,5 +112,37 @@ async fn a_partner_that_is_recovered_from_its_copy_has_its_key_but_decrypts_noth
     assert_eq!(pair.parts(id), [HOMES_PART]);
     pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
     assert_eq!(pair.finish(id).await, votes(3, 0));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_home_that_loses_only_the_count_gets_the_same_part_again_after_the_key_is_destroyed() {
+    let mut pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.stop_partner().await;
+    pair.close_alone(id).await;
+    let backup = back_up(&pair.home).await;
+    pair.partner.start().await;
+    pair.home.reaches(id, Phase::Tallied).await;
+    assert_eq!(pair.finish(id).await, votes(3, 0));
+
+    rebuild(&mut pair.home, &backup).await;
+    let alarm = pair.alarm(id, GuardAlarmKind::Restored).await;
+    assert_eq!(alarm.losses.map(|losses| (losses.ballots, losses.trustee_steps)), Some((0, 1)));
+    pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
+    pair.home.reaches(id, Phase::Tallied).await;
+    assert_eq!(pair.finish(id).await, votes(3, 0));
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_partner_whose_store_alone_is_put_back_stops_too() {
+    let pair = Pair::start().await;
+    let id = pair.open(board(), members(3)).await;
+    let (backup, store) = (back_up(&pair.partner).await, &pair.partner.gateway().backend().store);
+    restore(store.as_ref(), &backup, pair.partner.genesis().digest(), Options::default()).await.unwrap();
+    pair.vote(id, 1..=1, "Ada").await;
+    pair.alarm(id, GuardAlarmKind::PartnerRestored).await;
     pair.stop().await;
 }

@@ -90,6 +90,12 @@ impl Recent {
 }
 
 impl Guard {
+    /// Returns the number of elections whose states are in memory.
+    pub fn in_memory(&self) -> usize {
+        let followed = self.followed.lock().len();
+        followed + self.recent.kept.lock().len()
+    }
+
     /// Returns the state of the history that this server stands by.
     pub(super) async fn replayed(&self, record: &Guarded) -> Result<Arc<Replayed>, Problem> {
         let branch = record.branch.as_ref().ok_or_else(|| Problem::no_election(record.id))?;
