@@ -146,3 +146,19 @@ async fn a_partner_whose_store_alone_is_put_back_stops_too() {
     pair.alarm(id, GuardAlarmKind::PartnerRestored).await;
     pair.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_partner_that_has_lost_a_key_raises_an_alarm_only_where_it_is_still_needed() {
+    let mut pair = Pair::start().await;
+    let backup = back_up(&pair.partner).await;
+    let (counted, running) = (pair.open(board(), members(3)).await, pair.open(board(), members(3)).await);
+    pair.vote(counted, 1..=3, "Ada").await;
+    pair.home.election(counted).close_unpublished().await.unwrap();
+    pair.page(counted, |page| page.phase == "tallied").await;
+
+    rebuild(&mut pair.partner, &backup).await;
+    pair.alarm(running, GuardAlarmKind::KeyMissing).await;
+    pair.home.election(counted).publish_result().await.unwrap();
+    assert_eq!(pair.page(counted, |page| page.phase == "published").await.standing.alarms, []);
+    pair.stop().await;
+}

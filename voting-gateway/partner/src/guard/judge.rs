@@ -166,8 +166,9 @@ impl Following {
         if election.phase() == Phase::Draft || election.phase() == Phase::Cancelled {
             return found;
         }
+        let needs_key = !replayed.is_over() && (election.is_meeting() || election.tally().is_none());
         if record.key.is_none() {
-            found.push(Alarm::new(GuardAlarmKind::KeyMissing, b"", now).passing(true));
+            found.extend(needs_key.then(|| Alarm::new(GuardAlarmKind::KeyMissing, b"", now).passing(true)));
         } else if !has_agreed_terms(election, &home.own(), record) {
             found.push(Alarm::new(GuardAlarmKind::OtherTerms, b"", now).passing(!election.was_announced()));
         }
@@ -177,8 +178,7 @@ impl Following {
         }
         if let Some(restored) = own_restore.filter(|restored| Some(*restored) > record.known_restore)
             && record.sealed_key.is_some()
-            && !replayed.is_over()
-            && (election.is_meeting() || election.tally().is_none())
+            && needs_key
         {
             found.push(Alarm::new(GuardAlarmKind::PartnerRestored, &restored.as_millis().to_le_bytes(), now));
         }

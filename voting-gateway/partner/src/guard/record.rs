@@ -65,6 +65,8 @@ pub(crate) struct Guarded {
     pub(crate) key: Option<PublicKey>,
     pub(crate) sealed_key: Option<String>,
     pub(crate) key_destroyed_at: Option<Timestamp>,
+    /// Whether the store's free pages have been cleared since.
+    pub(crate) is_purged: bool,
     /// This server's own newest restore when the key was made.
     pub(crate) known_restore: Option<Timestamp>,
     /// The counts that it has helped to decrypt, by election or vote.
@@ -105,6 +107,7 @@ impl Guarded {
             key: None,
             sealed_key: None,
             key_destroyed_at: None,
+            is_purged: false,
             known_restore,
             decrypted: BTreeMap::new(),
             branch: None,

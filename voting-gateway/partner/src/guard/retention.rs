@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use tracing::info;
 use voting_core::ids::ElectionId;
-use voting_core::time::Timestamp;
 
 use super::record::{Guarded, RollRecord};
 use super::roll;
@@ -31,13 +30,14 @@ impl Guard {
         info!(election = %id, "erased the personal data of a guarded election");
         let mark = |record: &mut Guarded| {
             record.erased_at.get_or_insert(now);
+            record.is_purged = true;
             Ok(())
         };
         self.storage.change(id, mark).await
     }
 
-    /// Erases what has reached its deadline, and clears the store's free pages of the keys that were destroyed `since` then.
-    pub(super) async fn tidy(&self, since: Option<Timestamp>) -> Result<(), Problem> {
+    /// Erases what has reached its deadline, and clears the store's free pages of destroyed keys.
+    pub(super) async fn tidy(&self) -> Result<(), Problem> {
         if self.ledgers.ignores_date() {
             return Ok(());
         }
@@ -53,7 +53,7 @@ impl Guard {
             }
         }
         // A restore of the store may have put back what was erased.
-        if since.is_none() && self.storage.restored_at().await?.is_some() {
+        if self.storage.restored_at().await?.is_some() {
             for record in self.storage.elections(|record| record.erased_at.is_some()).await? {
                 if self.storage.has_data(record.id, roll::NAME_PREFIX).await? {
                     self.erase(record.id).await?;
@@ -61,9 +61,16 @@ impl Guard {
             }
         }
         // This holds up the store's other writers, so it is not done at the moment of each result.
-        let is_fresh = |record: &Guarded| record.key_destroyed_at.is_some_and(|at| since.is_none_or(|since| at >= since));
-        if !self.storage.elections(|record| record.erased_at.is_none() && is_fresh(record)).await?.is_empty() {
+        let unpurged = self.storage.elections(|record| record.key_destroyed_at.is_some() && !record.is_purged).await?;
+        if !unpurged.is_empty() {
             self.storage.0.purge().await?;
+        }
+        for record in unpurged {
+            let mark = |record: &mut Guarded| {
+                record.is_purged = true;
+                Ok(())
+            };
+            self.storage.change(record.id, mark).await?;
         }
         Ok(())
     }

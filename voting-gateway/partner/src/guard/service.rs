@@ -30,6 +30,8 @@ use crate::troubles::{Trouble, Troubles};
 /// How often troubles are reported, and links that have failed are started again.
 const LOOK_EVERY: Duration = Duration::from_secs(2);
 const TIDY_EVERY: Duration = Duration::from_hours(1);
+/// A purge would break off the backup and the copy that are made at the start.
+const FIRST_TIDY_AFTER: Duration = Duration::from_mins(5);
 /// How long a key or a count waits for the continuous copy, before home is told that it does.
 const COPY_PATIENCE: Duration = Duration::from_secs(8);
 
@@ -180,7 +182,7 @@ impl Guard {
 
     async fn keep_links(self: &Arc<Self>) {
         let (mut links, mut running, mut changed) = (JoinSet::new(), BTreeMap::new(), self.changed.subscribe());
-        let (mut tidy_at, mut tidied_at) = (Instant::now(), None);
+        let mut tidy_at = Instant::now() + FIRST_TIDY_AFTER;
         loop {
             changed.mark_unchanged();
             while links.try_join_next().is_some() {}
@@ -194,10 +196,8 @@ impl Guard {
             let guards_nobody = homes.is_ok_and(|homes| homes.is_empty());
             if !guards_nobody && Instant::now() >= tidy_at {
                 tidy_at = Instant::now() + TIDY_EVERY;
-                let began_at = self.clock.now();
-                match self.tidy(tidied_at).await {
-                    Ok(()) => tidied_at = Some(began_at),
-                    Err(problem) => warn!(?problem, "the data of guarded elections could not be tidied; it will be tried again"),
+                if let Err(problem) = self.tidy().await {
+                    warn!(?problem, "the data of guarded elections could not be tidied; it will be tried again");
                 }
             }
             tokio::select! {
