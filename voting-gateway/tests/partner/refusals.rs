@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use serde_json::json;
 use voting_api::{GuardAlarmKind, GuardWait};
-use voting_client::{Choice, Question, RevoteRule};
+use voting_client::error::VoteError;
+use voting_client::{Choice, Error, Question, RevoteRule};
 use voting_core::crypto::HashRng;
 use voting_core::entry::{Certification, CertifiedVoter, TrusteeAct};
 use voting_core::ids::Pseudonym;
@@ -130,6 +131,9 @@ async fn one_voter_cannot_fill_the_partners_room_by_changing_their_vote() {
         }
         voter.cast([Choice::one("Ada")]).await.unwrap();
     }
-    assert_refused(voter.cast([Choice::one("Bob")]).await, "too_many_requests", "in an hour");
+    // The client gives up at once: if it resent the ballot, that would take a minute.
+    let outcome = tokio::time::timeout(Duration::from_secs(30), voter.cast([Choice::one("Bob")])).await.unwrap();
+    let Err(Error::Vote(VoteError::NotTaken { reason, .. })) = outcome else { panic!("the ballot should not be taken") };
+    assert!(reason.contains("429") && reason.contains("in an hour"), "{reason}");
     pair.stop().await;
 }

@@ -94,15 +94,16 @@ impl Caster<'_> {
                 Err(Setback::Final(error)) => return Err(error),
                 Err(Setback::Retry { reason, wait, sent }) => {
                     any_sent |= sent;
-                    (reason, wait.unwrap_or_else(|| jittered(backoff)).min(RETRY_AFTER_MAX))
+                    (reason, wait.unwrap_or_else(|| jittered(backoff)))
                 }
             };
             backoff = (backoff * 2).min(BACKOFF_MAX);
-            if Instant::now() + wait >= deadline {
+            // All of the wait counts: a server that asks for more than is left would only refuse again.
+            if wait >= deadline.saturating_duration_since(Instant::now()) {
                 return Err(CastError::Unknown { reason, sent: any_sent });
             }
             on_delay(Notice::Resending(&reason));
-            sleep(wait).await;
+            sleep(wait.min(RETRY_AFTER_MAX)).await;
         }
     }
 
