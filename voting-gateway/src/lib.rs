@@ -122,6 +122,8 @@ pub use config::Config;
 pub use limits::Limits;
 pub use live::hello_frame;
 pub use log_text::without_addresses;
+#[doc(hidden)] // for the command line
+pub use partner::{Remedy, Stop, Stopped, guards_others};
 pub use problem::{LineError, ProblemBody};
 pub use released_problem::Problem;
 pub use router::build;

@@ -21,7 +21,7 @@ pub(crate) struct PartnerWords<'a> {
 }
 
 impl PartnerWords<'_> {
-    /// Returns what must be read before the result: a paragraph for each alarm, accepted or not, and one about objections.
+    /// Returns what must be read before the result: a paragraph for each alarm, accepted or not, and one about any objections.
     pub(crate) fn reservations(&self, now: Timestamp) -> Vec<String> {
         let id = self.election.id().to_string();
         let applies = |alarm: &&GuardAlarm| self.election.is_meeting() || alarm.vote.as_ref().is_none_or(|vote| *vote == id);
@@ -31,8 +31,15 @@ impl PartnerWords<'_> {
         if earlier > 0 {
             paragraphs.push(self.language.say("result-partner-alarm-earlier", &[("count", &self.language.number(earlier as u64))]));
         }
-        paragraphs.extend(self.partner.standing.objections.map(|count| self.objections(count, now)));
+        paragraphs.extend(self.partner.standing.objections.filter(|count| *count > 0).map(|count| self.objections(count, now)));
         paragraphs
+    }
+
+    /// Says that nobody has objected, if members could. That can wait until after the result.
+    pub(crate) fn no_objections(&self, now: Timestamp) -> Option<String> {
+        let at = format_time(now, self.zone, self.language);
+        let say = || self.language.say("result-partner-objections-none", &[("partner", self.name()), ("at", &at)]);
+        (self.partner.standing.objections == Some(0)).then(say)
     }
 
     /// Says who held the key, and introduces the address of the partner's page.
@@ -82,8 +89,8 @@ impl PartnerWords<'_> {
         let number =
             words.say("result-partner-objections", &[("partner", self.name()), ("at", &at), ("count", &words.number(count))]);
         let scope = self.election.meeting_id().map(|_| words.text("result-partner-objections-of-meeting"));
-        let effect = (count > 0).then(|| words.text("result-partner-objections-stay"));
-        [Some(number), scope, effect].into_iter().flatten().collect::<Vec<_>>().join(" ")
+        let effect = words.text("result-partner-objections-stay");
+        [Some(number), scope, Some(effect)].into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
     fn time(&self, at: &str) -> String {
@@ -133,7 +140,7 @@ mod tests {
     #[test]
     fn nothing_is_said_that_the_partner_has_not_reported_or_that_needs_a_key() {
         let (reservations, introduction) = worded(json!({}));
-        assert!(reservations.is_empty());
+        assert!(reservations.is_empty() && worded(json!({ "objections": 0 })).0.is_empty());
         assert!(introduction.starts_with("Riverside acts as a partner"), "{introduction}");
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use voting_api::{ElectionPartner, PartnerName};
+use voting_api::{ElectionPartner, PairingState, PartnerName};
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, SecrecyLevel, Trustee, Trustees};
 use voting_core::sealed::SealedContest;
@@ -27,9 +27,19 @@ const MIX_BYTES_PER_ROW: u64 = 320;
 impl Elections {
     /// Returns the partner that would guard a new election.
     pub async fn active_partner(&self) -> Result<PartnerName, Problem> {
-        let detail = "this server has no partner: an administrator must pair it with another organisation's server first";
-        let active = self.partners.active().await?;
-        active.map(|pairing| pairing.trustee()).ok_or_else(|| Problem::new(Code::NoPartner, detail))
+        if let Some(active) = self.partners.active().await? {
+            return Ok(active.trustee());
+        }
+        let pending = self.partners.pairings().await?.into_iter().find_map(|pairing| {
+            let who = match pairing.state() {
+                PairingState::Unconfirmed => "an administrator of this server",
+                PairingState::AwaitsOther => "their administrator",
+                _ => return None,
+            };
+            Some(format!("the pairing with {} is not complete: {who} must still confirm the six words", pairing.name))
+        });
+        let unpaired = "this server has no partner: an administrator must pair it with another organisation's server first";
+        Err(Problem::new(Code::NoPartner, pending.unwrap_or_else(|| unpaired.to_owned())))
     }
 
     /// Returns the active pairing, if it is with this partner. No other takes its place unless an organiser has seen that.

@@ -39,8 +39,10 @@ impl Mail {
         let partner = self.partners.of_election(election).await;
         let Some(partner) = partner.map_err(|problem| StoreError::Unavailable(format!("{problem:?}")))? else { return Ok(()) };
         let words = PartnerWords { state: &state, election, partner: &partner, language: draft.language, zone: self.post().zone() };
-        draft.remarks.extend(words.reservations(self.clock.now()));
-        draft.further_link = Some((words.introduction(), partner.page.clone()));
+        let now = self.clock.now();
+        draft.remarks.extend(words.reservations(now));
+        let afterwards: Vec<String> = words.no_objections(now).into_iter().chain([words.introduction()]).collect();
+        draft.further_link = Some((afterwards.join(" "), partner.page.clone()));
         Ok(())
     }
 }

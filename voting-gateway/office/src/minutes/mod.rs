@@ -111,6 +111,7 @@ impl Issuer<'_> {
         if let Some(partner) = &self.partner {
             let worded = PartnerWords { state: &state, election, partner, language: words.unwrap_or_default(), zone: reader.zone };
             particulars.remarks.extend(worded.reservations(self.now));
+            particulars.remarks.extend(worded.no_objections(self.now));
             particulars.partner = Some(without_pass(partner));
         }
         if !election.is_meeting() {

@@ -5,6 +5,7 @@
 mod contact;
 mod records;
 mod service;
+mod stop;
 mod storage;
 mod trouble;
 
@@ -12,7 +13,8 @@ pub use contact::Visit;
 pub use records::{Guarding, PairingRecord};
 pub use service::Partners;
 pub(crate) use service::{away, refusal};
-pub use storage::{INVITATION_PATH, TAG, is_record};
+pub use stop::{Remedy, Stop, Stopped};
+pub use storage::{GUARDED_HOME_PREFIX, INVITATION_PATH, TAG, guards_others, is_record};
 pub use trouble::{PartnerTrouble, Patience, Reliance};
 
 /// The most that a partner keeps of one election or meeting.

@@ -8,6 +8,7 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use crate::codes::Code;
+use crate::mail::guests;
 use crate::problem::Problem;
 use crate::store::{Pager, from_json, to_json};
 
@@ -17,6 +18,8 @@ pub const TAG: &str = "partner";
 pub const INVITATION_PATH: &str = "invitation";
 pub(super) const PAIRING_PREFIX: &str = "pairing:";
 pub(super) const GUARDING_PREFIX: &str = "guarding:";
+/// Begins the records of the pairings in which this server is the partner. They have the tag [`guests::TAG`].
+pub const GUARDED_HOME_PREFIX: &str = "home:";
 /// Records that are read at a time. That of a meeting has a statement for each vote.
 const PAGE_LEN: usize = 100;
 /// Attempts at a write that conflicts with others.
@@ -27,6 +30,11 @@ pub fn is_record(path: &str) -> bool {
     path == INVITATION_PATH
         || path.starts_with(PAIRING_PREFIX)
         || path.strip_prefix(GUARDING_PREFIX).is_some_and(|election| election.parse::<ElectionId>().is_ok())
+}
+
+/// Whether the server with this store is, or has been, the partner of another.
+pub async fn guards_others(store: &dyn Store) -> Result<bool, StoreError> {
+    Ok(!store.list(guests::TAG, KeyClass::Account, GUARDED_HOME_PREFIX, None, 1).await?.is_empty())
 }
 
 /// The id may come from a request, and so be anything.

@@ -7,20 +7,25 @@ use std::time::Duration;
 
 use voting_api::{GuardStanding, GuardWait, PartnerName};
 use voting_core::election::Phase;
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::records::PairingRecord;
 use super::service::Partners;
+use super::stop::{Stop, Stopped};
 use crate::problem::Problem;
 
 /// A partner may restart or be upgraded without alarming anybody. It has as long to find this server after its start.
 const PATIENCE: Duration = Duration::from_mins(2);
 /// A hall may be waiting for the count.
 const PATIENCE_AT_COUNT: Duration = Duration::from_secs(30);
+/// More titles would bury what to do.
+const MAX_NAMED: usize = 3;
 
 /// An election or a meeting that still needs its partner.
 #[derive(Debug, Clone)]
 pub struct Reliance {
+    id: ElectionId,
     pairing: PairingRecord,
     is_present: bool,
     standing: GuardStanding,
@@ -40,7 +45,7 @@ enum Fault {
 /// What is wrong with this server's partners.
 #[derive(Debug, Default)]
 pub struct PartnerTrouble {
-    /// One English sentence, about a count that is waiting if there is one.
+    /// In English, and above all about a count that is waiting.
     pub detail: Option<String>,
     /// The partners that have been away for too long, by the pairing's id.
     pub away: BTreeMap<String, PairingRecord>,
@@ -67,7 +72,15 @@ impl Partners {
                 awaits_decryption(root)
             };
             let (is_present, title) = (self.presence(&pairing.id).0, root.definition().title.clone());
-            reliances.push(Reliance { pairing, is_present, standing: guarding.standing, title, is_meeting, count_waits });
+            reliances.push(Reliance {
+                id: root.id(),
+                pairing,
+                is_present,
+                standing: guarding.standing,
+                title,
+                is_meeting,
+                count_waits,
+            });
         }
         Ok(reliances)
     }
@@ -110,7 +123,7 @@ impl Patience {
         let gravest = due.iter().min_by_key(|(fault, reliance)| (!reliance.count_waits, *fault));
         let away = due.iter().filter(|(fault, _)| *fault == Fault::Away).map(|(_, reliance)| &reliance.pairing);
         PartnerTrouble {
-            detail: gravest.map(|(fault, reliance)| reliance.sentence(*fault)),
+            detail: gravest.map(|(fault, reliance)| reliance.describe(*fault, reliances)),
             away: away.map(|pairing| (pairing.id.clone(), pairing.clone())).collect(),
         }
     }
@@ -124,20 +137,47 @@ impl Reliance {
         self.standing.is_stopped.then_some(Fault::Stopped).into_iter().chain(passing).collect()
     }
 
-    fn sentence(&self, fault: Fault) -> String {
-        let Self { pairing: PairingRecord { name, contact, .. }, title, .. } = self;
-        let (cause, until) = match fault {
-            Fault::Stopped => ("has raised an alarm", "while that stands"),
-            Fault::Away => ("is not responding", "until it is back"),
-            Fault::NoCopy => ("has no working continuous copy", "until it has one"),
+    /// Describes a fault, and names the others among `all` that it holds up.
+    fn describe(&self, fault: Fault, all: &[Self]) -> String {
+        let PairingRecord { name, contact, .. } = &self.pairing;
+        let is_alike =
+            |other: &&Self| other.id != self.id && other.pairing.id == self.pairing.id && other.faults().contains(&fault);
+        let others: Vec<String> = all.iter().filter(is_alike).map(Self::ballots).collect();
+        let id = self.id.to_string();
+        let (cause, until) = match (fault, Stop::of(&self.standing, &id)) {
+            (Fault::Stopped, Some(Stop { remedy, .. })) => {
+                let advice = remedy.advice(if self.is_meeting { Stopped::Meeting(&id) } else { Stopped::Election(&id) });
+                let also =
+                    if others.is_empty() { String::new() } else { format!(" It has also stopped guarding {}.", list(others)) };
+                let address = contact.as_ref().map(|address| format!(" Its administrator is {address}.")).unwrap_or_default();
+                return format!(
+                    "The partner, {name}, has raised an alarm about “{}”.{also}{address} What to do: {advice}",
+                    self.title
+                );
+            }
+            (Fault::Stopped, None) => ("has raised an alarm", "while that stands"),
+            (Fault::Away, _) => ("is not responding", "until it is back"),
+            (Fault::NoCopy, _) => ("has no working continuous copy", "until it has one"),
         };
-        let ballots = if self.is_meeting { format!("the secret votes of “{title}”") } else { format!("“{title}”") };
+        let ballots = list(std::iter::once(self.ballots()).chain(others).collect());
         let address = contact.as_ref().map(|address| format!(" ({address})")).unwrap_or_default();
         format!(
             "The partner, {name}, {cause}: voting is not affected, but {ballots} cannot be counted {until}, \
              so please call its administrator{address}."
         )
     }
+
+    fn ballots(&self) -> String {
+        if self.is_meeting { format!("the secret votes of “{}”", self.title) } else { format!("“{}”", self.title) }
+    }
+}
+
+/// Lists the first few as a sentence does, and counts the rest.
+fn list(mut names: Vec<String>) -> String {
+    let rest = names.len().saturating_sub(MAX_NAMED);
+    names.truncate(MAX_NAMED);
+    let last = if rest > 0 { format!("{rest} more") } else { names.pop().unwrap_or_default() };
+    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
 }
 
 #[cfg(test)]
@@ -169,7 +209,15 @@ mod tests {
             has_copy: true,
         };
         let standing = GuardStanding::default();
-        Reliance { pairing, is_present: true, standing, title: "Board".to_owned(), is_meeting: false, count_waits: false }
+        Reliance {
+            id: ElectionId([1; 16]),
+            pairing,
+            is_present: true,
+            standing,
+            title: "Board".to_owned(),
+            is_meeting: false,
+            count_waits: false,
+        }
     }
 
     fn away() -> Reliance {
@@ -199,6 +247,24 @@ mod tests {
         let waiting = |_: u64| vec![away(), Reliance { count_waits: true, is_meeting: true, ..away() }];
         assert_eq!([HOUR, 0].map(|from| first_trouble(from, waiting).unwrap().0), [30, 120]);
         assert!(first_trouble(0, waiting).unwrap().1.detail.unwrap().contains("the secret votes of “Board”"));
+    }
+
+    #[test]
+    fn every_election_that_is_held_up_is_named_or_counted() {
+        let detail = |count: u8| {
+            let one = |at: u8| Reliance { id: ElectionId([at; 16]), title: at.to_string(), ..away() };
+            first_trouble(HOUR, |_| (1..=count).map(one).collect()).unwrap().1.detail.unwrap()
+        };
+        assert!(detail(2).contains("but “1” and “2” cannot"), "{}", detail(2));
+        assert!(detail(5).contains("but “1”, “2”, “3” and 2 more cannot"), "{}", detail(5));
+    }
+
+    #[test]
+    fn a_final_alarm_comes_with_the_command_that_cancels() {
+        let standing = serde_json::json!({ "is_stopped": true, "alarms": [{ "kind": "second-history" }] });
+        let stopped = Reliance { standing: serde_json::from_value(standing).unwrap(), ..well() };
+        let detail = first_trouble(0, |_| vec![stopped.clone()]).unwrap().1.detail.unwrap();
+        assert!(detail.ends_with(&format!("voting elections cancel {} --reason TEXT", stopped.id)), "{detail}");
     }
 
     #[test]

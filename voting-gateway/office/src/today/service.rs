@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_api::{Today, TodayItem, TodayKind};
+use voting_api::{GuardStanding, Today, TodayItem, TodayKind};
 use voting_core::election::{Phase, SERVER_TRUSTEE};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -19,6 +19,7 @@ use crate::ledger::Ledgers;
 use crate::ledger::visibility::is_visible;
 use crate::mail::Mail;
 use crate::nominations::Nominations;
+use crate::partner::Stop;
 use crate::problem::Problem;
 use crate::proposals::Request;
 use crate::roll::Rolls;
@@ -67,14 +68,23 @@ impl Desk<'_> {
                 today.needs.extend(self.afterwards(&election, &conditions).await?);
                 continue;
             }
+            let partner = self.elections.partner_of(&election).await?;
+            let standing = partner.as_ref().map(|partner| &partner.standing);
+            let stop = standing.and_then(Stop::anywhere);
+            today.needs.extend(standing.and_then(|standing| self.with_partner(&election, standing)));
+            // A meeting can go on with other votes.
+            if !election.is_meeting() && stop.is_some_and(|stop| stop.remedy.is_cancellation()) {
+                continue;
+            }
             match self.next_step(&election, now) {
                 Some(next) => today.needs.push(next),
+                // It is not being counted.
+                None if stop.is_some() && election.phase() == Phase::Closed => {}
                 None => {
                     let call = calls.iter().find(|(called, _)| called.id() == election.id()).map(|(_, call)| call);
                     today.under_way.push(progress(&election, call));
                 }
             }
-            today.needs.extend(self.with_partner(&election).await?);
             today.needs.extend(self.decisions(&election, account).await?);
             // A draft's mailing is its call for nominations.
             let mailings = self.mail.mailings(election.id()).await?;
@@ -112,13 +122,12 @@ impl Desk<'_> {
     }
 
     /// Says whether an election's partner has stopped, or a count is waiting for it.
-    async fn with_partner(&self, election: &Arc<ElectionState>) -> Result<Option<TodayItem>, Problem> {
-        let Some(partner) = self.elections.partner_of(election).await? else { return Ok(None) };
-        if partner.standing.is_stopped {
-            return Ok(Some(item(TodayKind::PartnerStopped, election)));
+    fn with_partner(&self, election: &Arc<ElectionState>, standing: &GuardStanding) -> Option<TodayItem> {
+        if standing.is_stopped || Stop::anywhere(standing).is_some() {
+            return Some(item(TodayKind::PartnerStopped, election));
         }
         let is_awaited = awaits_partner(election) || self.ledgers.votes_of(election).iter().any(|vote| awaits_partner(vote));
-        Ok(is_awaited.then(|| item(TodayKind::PartnerAwaited, election)))
+        is_awaited.then(|| item(TodayKind::PartnerAwaited, election))
     }
 
     /// Returns the requests that wait for a decision of `account`.

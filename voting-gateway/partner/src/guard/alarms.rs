@@ -105,7 +105,7 @@ impl Alarms {
 const fn explanation(kind: GuardAlarmKind) -> &'static str {
     match kind {
         GuardAlarmKind::Restored => {
-            "The voting server was restored from a backup, and has lost entries that the partner had verified. \
+            "The voting server was restored, and has lost entries that the partner had verified. \
              The partner goes on only if its administrator accepts the losses."
         }
         GuardAlarmKind::RolledBack => {
@@ -114,7 +114,8 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
         }
         GuardAlarmKind::SecondHistory => {
             "The voting server has gone back to before a count that the partner had helped to decrypt. \
-             A second count could reveal how people voted, so the partner will not help with one."
+             A second count could reveal how people voted, so the partner will not help with one. \
+             The vote must be cancelled and held again."
         }
         GuardAlarmKind::ChangedWeight => {
             "A voter has another weight or other groups than on the roll that was fixed at the announcement. \
@@ -124,7 +125,10 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
             "Somebody has a key or a paper ballot who is not on the roll that was fixed at the announcement, and was not added in public. \
              The partner will not decrypt, so the election must be cancelled and held again."
         }
-        GuardAlarmKind::OtherTerms => "The election does not name the partner and its key as agreed, so the partner takes no part.",
+        GuardAlarmKind::OtherTerms => {
+            "The election does not name the partner and its key as agreed, so the partner takes no part. \
+             The election must be cancelled and held again."
+        }
         GuardAlarmKind::ClosedEarly => {
             "By the partner's clock, voting was closed before its deadline. Check both clocks. \
              The partner decrypts only if its administrator accepts this, and not before the deadline."
@@ -142,7 +146,7 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
         }
         GuardAlarmKind::Vanished => "The voting server no longer knows this election.",
         GuardAlarmKind::PartnerRestored => {
-            "The partner was restored from a backup, and may have forgotten that it has helped to decrypt a count. \
+            "The partner was restored, and may have forgotten that it has helped to decrypt a count. \
              It goes on only if its administrator accepts that."
         }
         GuardAlarmKind::KeyMissing => {

@@ -9,12 +9,12 @@ mail-guarded-deed-paper-undone = Der Vermerk über Ihren Papierstimmzettel wurde
 mail-guarded-times = { $event } ({ $count }-mal)
 mail-guarded-only = Erfasst ist nur Folgendes:
 mail-guarded-votes = In diesen Abstimmungen zählt ein Stimmzettel für Sie:
-mail-guarded-more-votes = Die Schaltfläche führt zur vollständigen Liste.
-mail-guarded-last = Damit Ihr Postfach nicht überläuft, erhalten Sie bis zum Ende der Abstimmung keine weitere solche E-Mail. Die Schaltfläche führt immer zum aktuellen Stand.
+mail-guarded-more-votes = Die vollständige Liste können Sie unten öffnen.
+mail-guarded-last = Damit Ihr Postfach nicht überläuft, erhalten Sie bis zum Ende der Abstimmung keine weitere solche E-Mail. Die Seite, zu der diese E-Mail führt, zeigt immer den aktuellen Stand.
 
-mail-guarded-advice-news = Wenn das stimmt, müssen Sie nichts tun. Andernfalls können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
-mail-guarded-advice-summary = Wenn das stimmt, müssen Sie nichts tun. Ist etwas falsch oder fehlt etwas, können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
-mail-guarded-advice-no-ballot = Wenn Sie nicht abgestimmt haben, müssen Sie nichts tun. Haben Sie doch abgestimmt oder stimmt etwas anderes nicht, können Sie über die Schaltfläche widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+mail-guarded-advice-news = Wenn das stimmt, müssen Sie nichts tun. Andernfalls können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+mail-guarded-advice-summary = Wenn das stimmt, müssen Sie nichts tun. Ist etwas falsch oder fehlt etwas, können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
+mail-guarded-advice-no-ballot = Wenn Sie nicht abgestimmt haben, müssen Sie nichts tun. Haben Sie doch abgestimmt oder stimmt etwas anderes nicht, können Sie unten widersprechen. Ihr Widerspruch geht an { $scrutineer } (Wahlprüfung).
 
 mail-guarded-news-subject = { $event } ({ $title })
 mail-guarded-news-heading = { $event }

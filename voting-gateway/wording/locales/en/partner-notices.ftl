@@ -12,12 +12,12 @@ mail-guarded-deed-paper-undone = The mark for your paper ballot was removed
 mail-guarded-times = { $event } ({ $count } times)
 mail-guarded-only = Only the following is recorded:
 mail-guarded-votes = A ballot counts for you in these votes:
-mail-guarded-more-votes = The button below leads to the full list.
-mail-guarded-last = To keep your inbox from filling up, you will get no more of these emails until voting ends. The button always leads to the latest record.
+mail-guarded-more-votes = You can open the full list below.
+mail-guarded-last = To keep your inbox from filling up, you will get no more of these emails until voting ends. The page that this email leads to always shows the latest record.
 
-mail-guarded-advice-news = If this is right, you do not need to do anything. If not, use the button to object. Your objection goes to the scrutineer, { $scrutineer }.
-mail-guarded-advice-summary = If this is right, you do not need to do anything. If something is wrong or missing, use the button to object. Your objection goes to the scrutineer, { $scrutineer }.
-mail-guarded-advice-no-ballot = If you did not vote, you do not need to do anything. If you did, or something else is wrong, use the button to object. Your objection goes to the scrutineer, { $scrutineer }.
+mail-guarded-advice-news = If this is right, you do not need to do anything. If not, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
+mail-guarded-advice-summary = If this is right, you do not need to do anything. If something is wrong or missing, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
+mail-guarded-advice-no-ballot = If you did not vote, you do not need to do anything. If you did, or something else is wrong, you can object below. Your objection goes to the scrutineer, { $scrutineer }.
 
 mail-guarded-news-subject = { $event } ({ $title })
 mail-guarded-news-heading = { $event }

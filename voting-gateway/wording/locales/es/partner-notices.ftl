@@ -9,12 +9,12 @@ mail-guarded-deed-paper-undone = Se ha retirado la anotación de su voto en pape
 mail-guarded-times = { $event } ({ $count } veces)
 mail-guarded-only = Solo consta lo siguiente:
 mail-guarded-votes = Cuenta una papeleta suya en estas votaciones:
-mail-guarded-more-votes = El botón lleva a la lista completa.
-mail-guarded-last = Para no llenar su buzón, no recibirá más correos como este hasta que termine la votación. El botón lleva siempre a la información actualizada.
+mail-guarded-more-votes = Más abajo puede abrir la lista completa.
+mail-guarded-last = Para no llenar su buzón, no recibirá más correos como este hasta que termine la votación. La página a la que lleva este correo muestra siempre la información actualizada.
 
-mail-guarded-advice-news = Si es correcto, no tiene que hacer nada. Si no, use el botón para presentar una objeción. La recibirá { $scrutineer }, que supervisa la votación.
-mail-guarded-advice-summary = Si es correcto, no tiene que hacer nada. Si hay algún error o falta algo, use el botón para presentar una objeción. La recibirá { $scrutineer }, que supervisa la votación.
-mail-guarded-advice-no-ballot = Si no ha votado, no tiene que hacer nada. Si ha votado, o si hay otro error, use el botón para presentar una objeción. La recibirá { $scrutineer }, que supervisa la votación.
+mail-guarded-advice-news = Si es correcto, no tiene que hacer nada. Si no, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
+mail-guarded-advice-summary = Si es correcto, no tiene que hacer nada. Si hay algún error o falta algo, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
+mail-guarded-advice-no-ballot = Si no ha votado, no tiene que hacer nada. Si ha votado, o si hay otro error, puede presentar una objeción más abajo. La recibirá { $scrutineer }, que supervisa la votación.
 
 mail-guarded-news-subject = { $event } ({ $title })
 mail-guarded-news-heading = { $event }

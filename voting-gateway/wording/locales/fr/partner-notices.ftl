@@ -9,12 +9,12 @@ mail-guarded-deed-paper-undone = La mention de votre vote sur papier a été ret
 mail-guarded-times = { $event } ({ $count } fois)
 mail-guarded-only = Seul ce qui suit est enregistré :
 mail-guarded-votes = Un bulletin compte pour vous dans les votes suivants :
-mail-guarded-more-votes = Le bouton ci-dessous mène à la liste complète.
-mail-guarded-last = Pour ne pas encombrer votre messagerie, vous ne recevrez plus de tels e-mails avant la fin du vote. Le bouton mène toujours aux informations à jour.
+mail-guarded-more-votes = Vous pouvez ouvrir la liste complète ci-dessous.
+mail-guarded-last = Pour ne pas encombrer votre messagerie, vous ne recevrez plus de tels e-mails avant la fin du vote. La page à laquelle mène cet e-mail affiche toujours les informations à jour.
 
-mail-guarded-advice-news = Si c’est exact, vous n’avez rien à faire. Sinon, utilisez le bouton pour contester. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
-mail-guarded-advice-summary = Si c’est exact, vous n’avez rien à faire. En cas d’erreur ou d’oubli, utilisez le bouton pour contester. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
-mail-guarded-advice-no-ballot = Si vous n’avez pas voté, vous n’avez rien à faire. Si vous avez voté, ou en cas d’autre erreur, utilisez le bouton pour contester. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
+mail-guarded-advice-news = Si c’est exact, vous n’avez rien à faire. Sinon, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
+mail-guarded-advice-summary = Si c’est exact, vous n’avez rien à faire. En cas d’erreur ou d’oubli, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
+mail-guarded-advice-no-ballot = Si vous n’avez pas voté, vous n’avez rien à faire. Si vous avez voté, ou en cas d’autre erreur, vous pouvez contester ci-dessous. Votre contestation sera transmise à { $scrutineer }, qui contrôle le scrutin.
 
 mail-guarded-news-subject = { $event } ({ $title })
 mail-guarded-news-heading = { $event }
