@@ -13,11 +13,18 @@ use voting_core::election::{Phase, Timing};
 
 use crate::exit::CliError;
 use crate::output::Output;
+use crate::partner;
 
 /// Prints what an organiser does next with an election or a meeting.
 pub(crate) async fn lead_on(handle: &Election, election: &ParsedElection, out: &Output) {
     if is_vote_of_meeting(election) {
         return;
+    }
+    if matches!(election.phase, Phase::Scheduled | Phase::Open)
+        && let Some(status) = partner::fetch(handle.client(), election, out).await
+        && let Some(step) = partner::way_out(&status, election)
+    {
+        return out.next(&[format!("the partner has stopped; {step}")]);
     }
     let id = election.id;
     let steps = match election.phase {

@@ -38,7 +38,20 @@ pub(crate) fn localize_times(text: &str) -> String {
     };
     let is_quoted = |line: &str| line.split_once(" | ").is_some_and(|(number, _)| number.trim().parse::<u32>().is_ok());
     let localize = |line: &str| -> String {
-        if is_quoted(line) { line.to_owned() } else { line.split_inclusive(char::is_whitespace).map(phrase).collect() }
+        if is_quoted(line) {
+            return line.to_owned();
+        }
+        let mut text = String::new();
+        for word in line.split_inclusive(char::is_whitespace) {
+            let local = phrase(word);
+            // A timestamp begins with its date, but a local time with the hour.
+            if local != word && text.ends_with(" on ") {
+                text.truncate(text.len() - "on ".len());
+                text.push_str("at ");
+            }
+            text.push_str(&local);
+        }
+        text
     };
     text.split_inclusive('\n').map(localize).collect()
 }
@@ -133,6 +146,7 @@ mod tests {
         assert!(!text.contains("T12") && text.starts_with("`Board` opens at ") && text.ends_with("line 2: 2026"), "{text}");
         assert_eq!(text.matches("on Friday 1 May 2026").count(), 2, "{text}");
         assert!(text.contains("2026, not before ("), "{text}");
+        assert!(localize_times("it was last written on 2026-05-01T12:00:00Z").starts_with("it was last written at "));
         assert!(localize_times("it has passed\n  3 | end_date = 2026-05-01T12:00:00Z").ends_with("12:00:00Z"));
     }
 }

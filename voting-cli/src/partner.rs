@@ -1,13 +1,42 @@
 //! Words for an election's partner: whether it is there, what it waits for, its alarms, and the members' objections.
 
+use std::collections::BTreeMap;
+use std::ops::Deref;
+use std::time::Duration;
+
 use serde::Serialize;
-use voting_client::api::{ElectionPartner, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
+use voting_client::Client;
+use voting_client::api::{AudienceSize, ElectionPartner, GuardAlarm, GuardLosses, GuardStanding, GuardWait, ParsedElection};
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
+use voting_gateway::{Remedy, Stop, Stopped};
 
-use crate::client::Client;
+use crate::journey::is_meeting;
 use crate::local_time::format_relative;
 use crate::output::{Output, join_with_and, pluralize};
+
+/// A voter's ballot is dealt with, and news of the partner is not worth a longer wait.
+const VOTERS_PATIENCE: Duration = Duration::from_secs(5);
+
+/// The titles of a meeting's votes, by id.
+pub(crate) type Titles = BTreeMap<String, String>;
+
+/// An election's partner, with the titles of the votes that its alarms name.
+#[derive(Serialize)]
+pub(crate) struct Status {
+    #[serde(flatten)]
+    reported: ElectionPartner,
+    #[serde(skip)]
+    titles: Titles,
+}
+
+impl Deref for Status {
+    type Target = ElectionPartner;
+
+    fn deref(&self) -> &ElectionPartner {
+        &self.reported
+    }
+}
 
 /// A command's result, with the partner if there is one.
 #[derive(Serialize)]
@@ -15,20 +44,21 @@ pub(crate) struct WithPartner<'a, T> {
     #[serde(flatten)]
     pub(crate) shown: &'a T,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) partner: Option<&'a ElectionPartner>,
+    pub(crate) partner: Option<&'a Status>,
 }
 
 /// Fetches the partner of an election, a meeting or a vote. A failure is only a warning, because the command works without it.
-pub(crate) async fn fetch(client: &Client, election: &ParsedElection, out: &Output) -> Option<ElectionPartner> {
+pub(crate) async fn fetch(client: &Client, election: &ParsedElection, out: &Output) -> Option<Status> {
     // A vote by name does not show whether its meeting has a partner.
     let is_by_name = election.full.meeting.is_some() && election.full.sealing.is_none();
     if election.partner().is_some() || is_by_name { fetch_by_id(client, election.id, out).await } else { None }
 }
 
 /// Like [`fetch`], for a caller that does not have the election.
-pub(crate) async fn fetch_by_id(client: &Client, id: ElectionId, out: &Output) -> Option<ElectionPartner> {
+pub(crate) async fn fetch_by_id(client: &Client, id: ElectionId, out: &Output) -> Option<Status> {
     match client.election_partner(id).await {
-        Ok(partner) => partner,
+        Ok(Some(reported)) => Some(Status { titles: client.alarmed_votes(&reported.standing).await, reported }),
+        Ok(None) => None,
         // A token may run an election without reading it.
         Err(error) if error.has_code("scope_required") => None,
         Err(error) => {
@@ -38,8 +68,21 @@ pub(crate) async fn fetch_by_id(client: &Client, id: ElectionId, out: &Output) -
     }
 }
 
+/// Asks, for a voter, whether the partner has stopped. If so, says what that means for ballots that are not counted yet.
+pub(crate) async fn stop_for_voter(client: &Client, id: ElectionId) -> Option<String> {
+    let status = tokio::time::timeout(VOTERS_PATIENCE, client.election_partner_discreetly(id)).await.ok()?.ok()??;
+    let Stop { alarm, remedy } = Stop::of(&status.standing, &id.to_string())?;
+    let outlook = match remedy {
+        Remedy::Cancel => "The ballots can never be counted, so expect the vote to be cancelled.",
+        Remedy::CancelUnlessRestored | Remedy::Repair => "The ballots cannot be counted unless that is put right.",
+        Remedy::Accept => "The ballots cannot be counted until its administrator accepts the alarm.",
+    };
+    let alarm = describe_alarm(alarm, &Titles::new());
+    Some(format!("the partner, {}, has raised an alarm and stopped. {outlook}\n{alarm}", status.partner.name))
+}
+
 /// Describes the partner of an election or a meeting in this phase, as a paragraph after an empty line.
-pub(crate) fn describe(status: &ElectionPartner, phase: Phase) -> String {
+pub(crate) fn describe(status: &Status, phase: Phase) -> String {
     let (name, mut lines) = (&status.partner.name, Vec::new());
     if phase < Phase::Tallied {
         lines.push(format!(
@@ -55,12 +98,12 @@ pub(crate) fn describe(status: &ElectionPartner, phase: Phase) -> String {
     if phase >= Phase::Scheduled {
         lines.push(format!("{name} publishes its own record of this at {}", status.page));
     }
-    lines.extend(describe_standing(&status.standing));
+    lines.extend(describe_standing(&status.standing, &status.titles));
     format!("\n{}\n", lines.join("\n"))
 }
 
 /// Returns a sentence for each thing that a partner reports.
-pub(crate) fn describe_standing(standing: &GuardStanding) -> Vec<String> {
+pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Vec<String> {
     let wait = standing.waits_for.map(|wait| format!("Before it decrypts, the partner is waiting for {}.", describe_wait(wait)));
     let objections = standing.objections.map(|number| match number {
         0 => "No member has objected to what was recorded in their name.".to_owned(),
@@ -69,12 +112,14 @@ pub(crate) fn describe_standing(standing: &GuardStanding) -> Vec<String> {
             pluralize(number, "member has", "members have")
         ),
     });
-    standing.alarms.iter().map(describe_alarm).chain(wait).chain(objections).collect()
+    standing.alarms.iter().map(|alarm| describe_alarm(alarm, titles)).chain(wait).chain(objections).collect()
 }
 
 /// Describes an alarm with its losses.
-pub(crate) fn describe_alarm(alarm: &GuardAlarm) -> String {
-    let vote = alarm.vote.as_ref().map(|vote| format!(" in the vote {vote}")).unwrap_or_default();
+pub(crate) fn describe_alarm(alarm: &GuardAlarm, titles: &Titles) -> String {
+    let named =
+        |id: &String| titles.get(id).map_or_else(|| format!(" in the vote {id}"), |title| format!(" in the vote `{title}`"));
+    let vote = alarm.vote.as_ref().map(named).unwrap_or_default();
     let losses = alarm.losses.as_ref().map(|losses| format!(" {}", describe_losses(losses))).unwrap_or_default();
     let accepted = alarm.accepted_at.as_deref().map(|at| format!(" The partner's administrator accepted this at {}.", time(at)));
     format!("ALARM{vote} at {}: {}{losses}{}", time(&alarm.at), alarm.detail, accepted.unwrap_or_default())
@@ -89,17 +134,12 @@ pub(crate) fn presence(is_present: bool, last_seen_at: Option<&str>) -> String {
     }
 }
 
-/// Returns what keeps a partner from helping to count an election or a vote, and what can be done about it.
-pub(crate) fn obstacle(status: &ElectionPartner, id: &str) -> Option<String> {
-    let ElectionPartner { partner, standing, .. } = status;
+/// Returns what keeps a partner from helping to count an election or a vote.
+pub(crate) fn obstacle(status: &Status, id: &str) -> Option<String> {
+    let ElectionPartner { partner, standing, .. } = &status.reported;
     let name = &partner.name;
-    let stops = |alarm: &&GuardAlarm| alarm.accepted_at.is_none() && alarm.vote.as_deref().is_none_or(|vote| vote == id);
-    Some(match (standing.alarms.iter().filter(stops).min_by_key(|alarm| alarm.can_accept), standing.waits_for) {
-        (Some(alarm), _) if alarm.can_accept => format!(
-            "the partner, {name}, has stopped. Its administrator can let it go on, on their server: voting partner accept-alarm\n{}",
-            describe_alarm(alarm)
-        ),
-        (Some(alarm), _) => format!("the partner, {name}, has stopped.\n{}", describe_alarm(alarm)),
+    Some(match (Stop::of(standing, id), standing.waits_for) {
+        (Some(stop), _) => format!("the partner, {name}, has stopped.\n{}", describe_alarm(stop.alarm, &status.titles)),
         _ if !partner.is_present => format!(
             "the partner, {name}, is {}. Nothing secret can be counted until it is back",
             presence(false, partner.last_seen_at.as_deref())
@@ -108,6 +148,41 @@ pub(crate) fn obstacle(status: &ElectionPartner, id: &str) -> Option<String> {
         _ if !partner.has_copy => format!("the partner, {name}, decrypts nothing until its continuous copy works again"),
         _ => return None,
     })
+}
+
+/// Returns what must be done if an alarm has stopped an election, a meeting or a vote.
+pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<String> {
+    let id = election.id.to_string();
+    let stopped = match election.full.meeting.as_deref() {
+        _ if is_meeting(election) => Stopped::Meeting(&id),
+        // A vote by name is counted without the partner.
+        Some(_) if election.partner().is_none() => return None,
+        Some(meeting) => Stopped::Vote { meeting, vote: &id },
+        None => Stopped::Election(&id),
+    };
+    Stop::of(&status.standing, &id).map(|stop| stop.remedy.advice(stopped))
+}
+
+/// Returns a warning if proxies make it likely that fewer than three people answer for a group of this size.
+pub(crate) fn proxy_risk(election: &ParsedElection, group: &str, voters: u64, size: AudienceSize) -> Option<String> {
+    let rules = election.full.proxies.filter(|_| election.partner().is_some())?;
+    let (lost, safer) = if is_meeting(election) {
+        ("that vote", "take it by name")
+    } else {
+        ("the whole election, with all its questions,", "put this question in an election of its own")
+    };
+    is_at_risk(voters, size, rules.most_held).then(|| {
+        format!(
+            "`{group}` is a small group, and proxies are allowed. If only one or two people cast all its ballots on a secret question, \
+             the partner decrypts nothing, and {lost} has to be cancelled. To be safe, allow no proxies, or {safer}"
+        )
+    })
+}
+
+/// A group that is too small for any result has a warning of its own.
+fn is_at_risk(voters: u64, size: AudienceSize, most_held: u16) -> bool {
+    let two_can_cast = 2 * (1 + u64::from(most_held));
+    matches!(size, AudienceSize::Small) || (matches!(size, AudienceSize::Fine) && voters <= two_can_cast)
 }
 
 /// Formats a time of the API for use after "at".
@@ -128,15 +203,15 @@ fn describe_losses(losses: &GuardLosses) -> String {
     let kinds = [
         (losses.ballots, "ballot", "ballots"),
         (losses.keys, "voter's key", "voters' keys"),
-        (losses.acts, "act of the office", "acts of the office"),
-        (losses.trustee_steps, "step of the key ceremony or the count", "steps of the key ceremony or the count"),
+        (losses.acts, "action by an organiser", "actions by organisers"),
+        (losses.trustee_steps, "step in making the key or counting", "steps in making the key or counting"),
     ];
     let lost: Vec<String> =
         kinds.into_iter().filter(|(number, ..)| *number > 0).map(|(number, one, many)| pluralize(number, one, many)).collect();
     if lost.is_empty() {
         return "No entries were lost.".to_owned();
     }
-    format!("Lost, from {} on: {}.", time(&losses.since), join_with_and(lost.as_slice()))
+    format!("This is what was lost, starting at {}: {}.", time(&losses.since), join_with_and(lost.as_slice()))
 }
 
 #[cfg(test)]
@@ -145,9 +220,10 @@ mod tests {
 
     use super::*;
 
-    fn status(is_present: bool, standing: &Value) -> ElectionPartner {
+    fn status(is_present: bool, standing: &Value) -> Status {
         let partner = json!({"name": "Riverside", "is_present": is_present, "has_copy": true});
-        serde_json::from_value(json!({"partner": partner, "page": "https://r.example/p", "standing": standing})).unwrap()
+        let reported = json!({"partner": partner, "page": "https://r.example/p", "standing": standing});
+        Status { reported: serde_json::from_value(reported).unwrap(), titles: Titles::from([("a".to_owned(), "Fee".to_owned())]) }
     }
 
     #[test]
@@ -155,10 +231,16 @@ mod tests {
         let losses = json!({"since": "noon", "ballots": 2, "acts": 1});
         let alarm = json!({"at": "one", "detail": "It was restored.", "losses": losses, "accepted_at": "two"});
         let text = describe(&status(false, &json!({"objections": 3, "alarms": [alarm]})), Phase::Published);
-        for words in ["3 members have objected", "2 ballots and 1 act of the office", "accepted this at two", "r.example/p"] {
+        for words in ["3 members have objected", "2 ballots and 1 action by an organiser", "accepted this at two", "r.example/p"] {
             assert!(text.contains(words), "{text}");
         }
         assert!(!text.contains("connected"), "a finished election no longer needs its partner: {text}");
+    }
+
+    #[test]
+    fn a_group_is_at_risk_if_it_is_small_or_two_holders_could_vote_for_all_of_it() {
+        assert!(is_at_risk(9, AudienceSize::Small, 1) && is_at_risk(12, AudienceSize::Fine, 5));
+        assert!(!is_at_risk(13, AudienceSize::Fine, 5) && !is_at_risk(2, AudienceSize::TooSmall, 5));
     }
 
     #[test]
@@ -169,7 +251,7 @@ mod tests {
     #[test]
     fn an_alarm_in_one_vote_holds_up_no_other() {
         let stopped = status(true, &json!({"alarms": [{"vote": "a", "detail": "Too few."}]}));
-        assert!(obstacle(&stopped, "a").unwrap().contains("Too few."));
+        assert!(obstacle(&stopped, "a").unwrap().contains("in the vote `Fee` at : Too few."));
         assert_eq!(obstacle(&stopped, "b"), None);
         assert!(obstacle(&status(false, &json!({})), "b").unwrap().contains("not connected"));
     }

@@ -56,7 +56,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("invalid_pairing", "`voting partner show` says where the pairing stands"),
     (
         "invalid_partner_link",
-        "copy the whole link, in single quotes; the other administrator gets a new one with `voting partner invite`",
+        "if you need a new link, the other administrator gets one with `voting partner invite`; give all of it, in single quotes",
     ),
     ("invalid_ticket", "run the command again, and give the second factor within ten minutes"),
     ("invalid_groups", "choose other columns with --group-by, or correct the file"),
@@ -93,10 +93,7 @@ const ADVICE: &[(&str, &str)] = &[
     ("no_mail_server", "ask an administrator to set one up, or hand the links out yourself: voting voters links ELECTION"),
     ("no_meeting_time", "an organiser gives it one with `voting meetings notice MEETING --starts TIME`"),
     ("no_members", "an administrator creates it with `voting members import FILE`"),
-    (
-        "no_partner",
-        "an administrator pairs this server with `voting partner invite`; `voting partner list` shows how far that has got",
-    ),
+    ("no_partner", "`voting partner list` shows an administrator the next step in pairing this server"),
     ("no_proxies", "proxies must be allowed from the start, with --proxies"),
     (
         "inquorate",

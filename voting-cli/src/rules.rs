@@ -14,7 +14,7 @@ use voting_core::election::{CountMethodId, Order, Precedence, ResultVisibility, 
 use voting_core::report::Rules;
 use voting_gateway::api::{NewSealing, NewTrustee, ProxyRulesModel, RunOffKeep};
 
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 
 /// Rules for irregular marks, which occur only on paper ballots.
 #[derive(Debug, Clone, Copy, clap::Args)]
@@ -105,6 +105,16 @@ pub(crate) struct SealingArgs {
 }
 
 impl SealingArgs {
+    /// Refuses trustees beside a partner, and says why.
+    pub(crate) fn check_beside(&self, has_partner: bool) -> Result<()> {
+        if !has_partner || self.trustees.is_empty() {
+            return Ok(());
+        }
+        let what = "--partner cannot be used with --trustee: this server and its partner each hold half the key, \
+                    so nobody else has a share";
+        Err(CliError::usage(what, "choose either the partner or people as trustees"))
+    }
+
     /// Returns the trustees for the request, or `None` if none is named.
     pub(crate) fn to_model(&self) -> Option<NewSealing> {
         (!self.trustees.is_empty()).then(|| NewSealing {

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use serde_json::json;
+use voting_client::partner::GuardedLink;
 use voting_client::voter::{CheckedSeal, SealTest};
 
 use crate::client::Client;
@@ -33,6 +34,12 @@ pub(crate) struct Args {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
+    // A partner does not serve the authorities' certificates, against which this command checks the key.
+    if GuardedLink::parse(&args.test).is_some() {
+        let next =
+            "open the link in a browser, or save the test as a file on the device that made it, and give that file to this command";
+        return Err(CliError::usage("this link is for the partner's page, which checks the test in a browser", next));
+    }
     let test: SealTest = match args.test.contains("://") {
         true => args.test.parse()?,
         false => String::from_utf8_lossy(&read_file(Path::new(&args.test))?).parse()?,

@@ -174,7 +174,7 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
     let ballots = meant(&held, args.which.as_deref());
     let receipts = ballots.iter().filter_map(|ballot| Some((ballot.id(), ballot.hash(), ballot.stored.recorded_at()?)));
     let losses = find_missing(receipts, &held, args.offline, context).await?;
-    let mut confirmed = confirmations(ballots.iter().copied(), args.offline || losses.is_unanswered, context).await?;
+    let mut confirmed = confirmations(ballots.iter().copied(), &losses, args.offline, context).await?;
     let lines: Vec<_> =
         ballots.iter().map(|ballot| line(ballot, losses.missing.get(&ballot.hash()), confirmed.remove(&ballot.hash()))).collect();
     if let (Some(which), true) = (&args.which, lines.is_empty()) {
@@ -264,7 +264,7 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
     let title_of = |hash: BallotHash| held.get(hash).map_or("(title not kept)", title);
     proved.iter_mut().for_each(|proved| proved.lost = losses.missing.get(&proved.ballot_hash).map(MissingBallot::to_string));
     let own = proved.iter().filter_map(|proved| held.get(proved.ballot_hash));
-    let mut confirmed = confirmations(own, is_offline || losses.is_unanswered, context).await?;
+    let mut confirmed = confirmations(own, &losses, is_offline, context).await?;
     proved.iter_mut().for_each(|proved| proved.partner = confirmed.remove(&proved.ballot_hash));
     context.out.result(&proved, || match proved.as_slice() {
         [] => "no receipts are held for this server".to_owned(),

@@ -1,11 +1,15 @@
 //! `voting today`: what needs an organiser.
 
+use voting_core::ElectionId;
 use voting_gateway::api::{Today, TodayItem, TodayKind};
+use voting_gateway::{Stop, Stopped};
 
+use crate::client::Client;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::local_time::localize_times;
 use crate::output::table;
+use crate::partner::describe_alarm;
 
 /// Show what needs you, the most urgent first, and what is under way (organisers).
 #[derive(Debug, clap::Args)]
@@ -18,7 +22,29 @@ pub(crate) struct Args {}
 pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let today = client.office().today().await?;
-    context.out.result(&today, || describe(&today, &format!("{}/app/admin", client.address())))
+    let advice: String = ways_out(&client, &today).await.iter().map(|line| format!("\n\n{line}")).collect();
+    context.out.result(&today, || describe(&today, &format!("{}/app/admin", client.address())) + &advice)
+}
+
+/// Says what must be done about each election whose partner has stopped.
+async fn ways_out(client: &Client, today: &Today) -> Vec<String> {
+    let mut lines = Vec::new();
+    for item in today.needs.iter().filter(|item| item.kind == TodayKind::PartnerStopped) {
+        let (Some(id), Some(title)) = (item.election_id.as_deref(), &item.title) else { continue };
+        let Ok(election) = id.parse::<ElectionId>() else { continue };
+        // Only a hint: the list stands without it.
+        let Ok(Some(status)) = client.election_partner(election).await else { continue };
+        let Some(Stop { alarm, remedy }) = Stop::anywhere(&status.standing) else { continue };
+        // The partner names the vote, and the command will be pasted into a shell.
+        let stopped = match alarm.vote.as_deref().filter(|vote| vote.parse::<ElectionId>().is_ok()) {
+            Some(vote) => Stopped::Vote { meeting: id, vote },
+            None if item.meeting => Stopped::Meeting(id),
+            None => Stopped::Election(id),
+        };
+        let alarm = describe_alarm(alarm, &client.alarmed_votes(&status.standing).await);
+        lines.push(format!("`{title}`: {alarm}\n next: {}", remedy.advice(stopped)));
+    }
+    lines
 }
 
 /// `home` is the address of the page Today.
@@ -44,7 +70,11 @@ fn command(item: &TodayItem, id: &str) -> Option<String> {
         TodayKind::MailBounced => return Some(format!("voting voters list {id} --bounced")),
         TodayKind::MailResult => "voters mail-result",
         TodayKind::PrintLetters => "voters letters",
+        TodayKind::ServerTrouble if matches!(item.trouble.as_deref(), Some("partner" | "guarding")) => {
+            return Some("voting partner list".to_owned());
+        }
         _ if item.meeting => return None,
+        TodayKind::PartnerStopped | TodayKind::PartnerAwaited => "elections show",
         TodayKind::ApproveLateVoters => "voters late",
         TodayKind::ApproveWithdrawal => "elections withdraw",
         TodayKind::CloseVoting | TodayKind::CountVotes => "elections close",
@@ -75,7 +105,11 @@ fn sentence(item: &TodayItem) -> String {
     let with_count = |text: &str| format!("{text} ({count})");
     let with_time = |text: &str, word: &str| item.at.as_ref().map_or_else(|| text.to_owned(), |at| format!("{text}, {word} {at}"));
     match item.kind {
-        TodayKind::ServerTrouble => format!("Check the server's {}", item.trouble.as_deref().unwrap_or("state")),
+        TodayKind::ServerTrouble => match item.trouble.as_deref() {
+            Some("partner") => "The partner cannot do its part".to_owned(),
+            Some("guarding") => "This server cannot do its part as a partner".to_owned(),
+            trouble => format!("Check the server's {}", trouble.unwrap_or("state")),
+        },
         TodayKind::MeetingInSession => "The meeting is in session".to_owned(),
         TodayKind::ApproveLateVoters => with_count("Answer requests to add voters"),
         TodayKind::ApproveWithdrawal => with_count("Answer requests to withdraw a candidate"),
@@ -92,7 +126,7 @@ fn sentence(item: &TodayItem) -> String {
         TodayKind::OpenVoting => "Open voting".to_owned(),
         TodayKind::DecideNominations => with_count("Decide on nominations"),
         TodayKind::CloseNominations => "The deadline has passed: close the nominations".to_owned(),
-        TodayKind::PartnerStopped => "Find out why the partner has stopped".to_owned(),
+        TodayKind::PartnerStopped => "The partner has stopped, and will not count".to_owned(),
         TodayKind::PartnerAwaited => "The count is waiting for the partner".to_owned(),
         TodayKind::TrusteesAwaited => "Remind the trustees".to_owned(),
         TodayKind::Announce => "The key is ready: announce it".to_owned(),

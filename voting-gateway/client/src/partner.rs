@@ -22,7 +22,10 @@ mod confirmation;
 mod guarded;
 mod pairings;
 
-use voting_api::{ElectionPartner, PartnerContact, PartnerOffer};
+use std::collections::BTreeMap;
+
+use http::Method;
+use voting_api::{ElectionPartner, GuardStanding, PartnerContact, PartnerOffer};
 use voting_core::ElectionId;
 
 pub use self::confirmation::{Confirmation, ConfirmedBallot};
@@ -32,6 +35,9 @@ use crate::client::Client;
 use crate::error::{Error, Result};
 use crate::office::{Election, Office};
 
+/// The most votes whose titles are fetched. Each takes a request, and the other server chooses how many alarms there are.
+const MAX_TITLES: usize = 20;
+
 impl Client {
     /// Fetches the partner of an election, a meeting or a vote: whether it is there, and what it last reported. This is the
     /// gateway's word. The partner's own is at [`Self::guarded`].
@@ -40,6 +46,25 @@ impl Client {
             Err(error) if has_no_partner(&error) => Ok(None),
             fetched => fetched.map(Some),
         }
+    }
+
+    /// Like [`Self::election_partner`], for a voter. It does not say who is asking, unless the election is for members only.
+    pub async fn election_partner_discreetly(&self, id: ElectionId) -> Result<Option<ElectionPartner>> {
+        match self.discreet(Method::GET, format!("/elections/{id}/partner")).fetch().await {
+            Err(error) if has_no_partner(&error) => Ok(None),
+            fetched => fetched.map(Some),
+        }
+    }
+
+    /// Fetches the titles of this gateway's votes that a partner's alarms name, by id. Those that cannot be fetched are left out.
+    pub async fn alarmed_votes(&self, standing: &GuardStanding) -> BTreeMap<String, String> {
+        let (mut titles, votes) = (BTreeMap::new(), votes_in(standing));
+        for vote in votes {
+            if let Ok(shown) = self.election(vote).await {
+                titles.insert(vote.to_string(), shown.election.full.title);
+            }
+        }
+        titles
     }
 }
 
@@ -58,6 +83,10 @@ impl Election {
     pub async fn partner(&self) -> Result<Option<ElectionPartner>> {
         self.client().election_partner(self.id()).await
     }
+}
+
+fn votes_in(standing: &GuardStanding) -> Vec<ElectionId> {
+    standing.alarms.iter().filter_map(|alarm| alarm.vote.as_ref()?.parse().ok()).take(MAX_TITLES).collect()
 }
 
 /// An older gateway lacks the routes.

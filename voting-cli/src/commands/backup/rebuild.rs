@@ -8,6 +8,7 @@ use voting_core::seams::Store;
 use voting_core::state::ElectionState;
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::backup::{Options, Rebuild, Rebuilt, RestoreSummary};
+use voting_gateway::guards_others;
 
 use super::file_error;
 use crate::consent::Consent;
@@ -16,6 +17,10 @@ use crate::exit::{CliError, Result};
 use crate::local_time::{format_relative, parse_time};
 use crate::output::table;
 use crate::session::now;
+
+const GUARDED_ELECTIONS_WAIT: &str = "this server is another organisation's partner. Any unfinished election that it guards cannot be \
+counted until you accept the alarm about this restore. Once the server runs, see them with `voting partner list`, and accept each with \
+`voting partner accept-alarm`";
 
 /// Options for bringing back a ledger.
 #[derive(Debug, Clone, Copy, clap::Args)]
@@ -71,7 +76,12 @@ impl RebuildArgs {
                 "run the command again with --vote-until, such as --vote-until +2d",
             ));
         }
-        let Rebuilt { store, elections, .. } = rebuild.finish(store, options, self.vote_until).await.map_err(file_error)?;
+        let Rebuilt { store: restored, elections, .. } =
+            rebuild.finish(store, options, self.vote_until).await.map_err(file_error)?;
+        // Only a hint: the restore stands without it.
+        if !options.dry_run && guards_others(store).await.unwrap_or(false) {
+            context.out.warn(GUARDED_ELECTIONS_WAIT);
+        }
         let listed = elections.iter().map(|election| Unfinished {
             id: election.id(),
             title: election.definition().title.clone(),
@@ -79,7 +89,7 @@ impl RebuildArgs {
             voted: election.voted(),
             closes_at: election.closes_at(),
         });
-        Ok(Outcome { store, as_of, may_have_lost_ballots: !waited, elections: listed.collect() })
+        Ok(Outcome { store: restored, as_of, may_have_lost_ballots: !waited, elections: listed.collect() })
     }
 
     fn is_overdue(self, election: &ElectionState) -> bool {
@@ -98,7 +108,7 @@ impl Outcome {
             "Every ballot that was confirmed to a voter is there."
         };
         if self.elections.is_empty() {
-            return format!("{text}\nNo election was under way. The restore {verb} recorded publicly all the same.");
+            return format!("{text}\nNone of its own elections was under way. The restore {verb} recorded publicly all the same.");
         }
         let rows = self.elections.iter().map(|one| [one.title.clone(), one.phase.to_string(), one.voted.to_string()]);
         let _ = write!(

@@ -114,7 +114,7 @@ pub(super) struct Args {
     #[arg(long, conflicts_with_all = ["open", "trustees"])]
     secret: bool,
     /// Give half the key to this server's partner, so that neither can decrypt alone; see `voting partner --help`
-    #[arg(long, conflicts_with_all = ["open", "secret", "trustees", "short_ceremony", "key_of"])]
+    #[arg(long, conflicts_with_all = ["open", "secret", "short_ceremony", "key_of"])]
     partner: bool,
     #[command(flatten)]
     sealing: SealingArgs,
@@ -139,6 +139,7 @@ fn arranged(option: clap::Arg) -> clap::Arg {
 }
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
+    args.sealing.check_beside(args.partner)?;
     let file = args.question.read_file(&context.out)?;
     client.signed_in().await?;
     let terms = match &args.key_of {

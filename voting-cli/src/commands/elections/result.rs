@@ -3,7 +3,7 @@
 use serde::Serialize;
 use voting_core::election::Phase;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
-use voting_gateway::api::{AwaitedPaper, ElectionPartner, ParsedElection, RestoreModel};
+use voting_gateway::api::{AwaitedPaper, ParsedElection, RestoreModel};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
@@ -11,7 +11,7 @@ use crate::exit::{CliError, Result};
 use crate::journey;
 use crate::naming::readable;
 use crate::output::Format;
-use crate::partner::{self, WithPartner};
+use crate::partner::{self, Status, WithPartner};
 
 /// A result, and the restores that its reader should know of.
 #[derive(Serialize)]
@@ -47,7 +47,7 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
 }
 
 /// Rewords a refusal if the election shows why it has no result.
-fn explain(error: CliError, election: &ParsedElection, status: Option<&ElectionPartner>) -> CliError {
+fn explain(error: CliError, election: &ParsedElection, status: Option<&Status>) -> CliError {
     let (id, title) = (election.id, &election.full.title);
     let (what, next) = match (error.code.as_deref(), election.full.awaits_paper) {
         (Some("not_in_a_meeting"), _) => (
@@ -64,10 +64,13 @@ fn explain(error: CliError, election: &ParsedElection, status: Option<&ElectionP
         ),
         (Some("results_hidden"), None) if election.phase == Phase::Closed && election.partner().is_some() => {
             let Some(obstacle) = status.and_then(|status| partner::obstacle(status, &id.to_string())) else { return error };
-            (
-                format!("voting has closed, but there is no result yet: {obstacle}"),
-                format!("see where it stands: voting elections show {id}"),
-            )
+            match status.and_then(|status| partner::way_out(status, election)) {
+                Some(step) => (format!("voting has closed, but there is no result: {obstacle}"), step),
+                None => (
+                    format!("voting has closed, but there is no result yet: {obstacle}"),
+                    format!("see where it stands: voting elections show {id}"),
+                ),
+            }
         }
         _ => return error,
     };

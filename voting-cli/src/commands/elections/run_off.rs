@@ -24,8 +24,8 @@ use crate::rules::KeepChoice;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting elections run-off \"Board 2026\"
   voting elections run-off \"Board 2026\" --keep top-two
+  voting elections run-off \"Board 2026\"                   only lists what is on offer
   voting elections run-off Assembly --question Chair --keep drop-last --title \"Chair, second ballot\"")]
 pub(super) struct Args {
     #[command(flatten)]

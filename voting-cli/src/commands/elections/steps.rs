@@ -205,10 +205,12 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             .warn(format!("a cancelled election has no result and no minutes. To hold it again: voting elections replace {id}"));
     }
     let status = if election.phase < Phase::Tallied { partner::fetch(client, &election, &context.out).await } else { None };
-    if let Some(obstacle) = status.and_then(|status| partner::obstacle(&status, &id.to_string())) {
+    if let Some(obstacle) = status.as_ref().and_then(|status| partner::obstacle(status, &id.to_string())) {
         context.out.warn(obstacle);
     }
-    if let Some(awaited) = waits_for {
+    if let Some(step) = status.and_then(|status| partner::way_out(&status, &election)) {
+        context.out.next(&[step]);
+    } else if let Some(awaited) = waits_for {
         let next = match awaited {
             WaitsFor::Partner(_) => format!(
                 "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"

@@ -8,7 +8,7 @@ use super::{Args, Contents};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
-use crate::partner::describe_standing;
+use crate::partner::{Titles, describe_standing};
 use crate::{bundle, units};
 
 pub(super) async fn save(args: &Args, link: &GuardedLink, context: &Context) -> Result<()> {
@@ -21,7 +21,8 @@ pub(super) async fn save(args: &Args, link: &GuardedLink, context: &Context) -> 
         client = client.with_pass(pass);
     }
     let (guarded, path) = (client.guarded(link.election), &args.out);
-    let page = guarded.show().await?;
+    let page = guarded.show().await.map_err(|error| explain(error.into()))?;
+    let titles: Titles = page.counts.iter().map(|count| (count.id.clone(), count.title.clone())).collect();
     let genesis: Digest = page.genesis.parse().map_err(|_| client.malformed("the digest of the genesis is malformed"))?;
     let (length, hash) = bundle::save(guarded.export().await?, path, context).await?;
     let scale = page.counts.iter().find_map(|count| count.result.as_ref()).map(|result| result.units.scale());
@@ -36,7 +37,7 @@ pub(super) async fn save(args: &Args, link: &GuardedLink, context: &Context) -> 
             ("sha256", hash.clone()),
             ("kept by", format!("{} ({})", page.partner_name, client.address())),
         ];
-        let standing: Vec<String> = describe_standing(&page.standing).into_iter().map(|line| line + "\n").collect();
+        let standing: Vec<String> = describe_standing(&page.standing, &titles).into_iter().map(|line| line + "\n").collect();
         format!(
             "{}{}Check it with: voting verify {} --genesis {genesis}{option}\n",
             fields(&rows),
@@ -44,4 +45,9 @@ pub(super) async fn save(args: &Args, link: &GuardedLink, context: &Context) -> 
             path.display()
         )
     })
+}
+
+fn explain(error: CliError) -> CliError {
+    let next = "use the whole link, in single quotes: if the election is for members only, it ends in #pass=…";
+    if error.has_code("unknown_election") { CliError { next: next.to_owned(), ..error } } else { error }
 }

@@ -68,7 +68,7 @@ pub(super) struct Args {
     #[arg(long, conflicts_with = "trustees")]
     by_name: bool,
     /// Give half the key to this server's partner, so that neither can decrypt alone; see `voting partner --help`
-    #[arg(long, conflicts_with_all = ["by_name", "trustees"])]
+    #[arg(long, conflicts_with = "by_name")]
     partner: bool,
     #[command(flatten)]
     sealing: SealingArgs,
@@ -132,6 +132,7 @@ fn is_stricter(second: QuorumRule, first: QuorumRule) -> bool {
 }
 
 pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
+    args.sealing.check_beside(args.partner)?;
     let client = context.client()?;
     client.signed_in().await?;
     let quorum = QuorumRule {

@@ -2,11 +2,13 @@
 
 use voting_client::Audience;
 use voting_client::api::{AudienceSize, MeetingAudience, MemberGroup, NewAudience};
+use voting_client::office::Meeting;
 
 use super::MeetingArg;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{Output, pluralize, table};
+use crate::partner::proxy_risk;
 
 const HEADING: &str = "A group that votes can be limited to";
 
@@ -71,7 +73,22 @@ pub(super) async fn run(args: Args, context: &Context) -> Result<()> {
     }
     context.out.result(&audiences, || describe(&audiences))?;
     warn_of_sizes(&audiences, &context.out);
+    warn_of_proxy_risks(&meeting, None, &context.out).await;
     Ok(())
+}
+
+/// Warns of the groups whose votes a partner may refuse to count, or `only` of the one with this name.
+pub(super) async fn warn_of_proxy_risks(meeting: &Meeting, only: Option<&str>, out: &Output) {
+    // A token may run a meeting without reading it.
+    let Ok(shown) = meeting.roll().show().await else { return };
+    if shown.election.partner().is_none() {
+        return;
+    }
+    for MeetingAudience { name, voters, size, .. } in meeting.audiences().await.unwrap_or_default() {
+        if let Some(risk) = proxy_risk(&shown.election, &name, voters, size).filter(|_| only.is_none_or(|only| only == name)) {
+            out.warn(risk);
+        }
+    }
 }
 
 fn describe(audiences: &[MeetingAudience]) -> String {

@@ -168,6 +168,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::CancelVote(args) => return votes::cancel(&args, context).await,
         Command::Repeat(args) => return votes::repeat(&args, context).await,
         Command::Announce(args) => {
+            groups::warn_of_proxy_risks(&args.which.managed(&context.client()?).await?, None, &context.out).await;
             args.confirmed("Announce", "Its roll and its groups are fixed from then on.", context).await?.announce_now().await?
         }
         Command::Open(args) => sitting::open(&args, context).await?,

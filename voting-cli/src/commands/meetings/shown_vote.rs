@@ -1,9 +1,10 @@
 //! Prints one vote of a meeting after a step of the chair.
 
 use serde::Serialize;
-use voting_client::api::{ElectionPartner, Scale, VoteObstacle, full};
+use voting_client::api::{Scale, VoteObstacle, full};
 use voting_client::office::Meeting;
 use voting_core::election::Phase;
+use voting_gateway::{Remedy, Stop, Stopped};
 
 use super::outline::{kind_of, stage_of};
 use super::show::turnout;
@@ -14,7 +15,7 @@ use crate::disclosure::{describe_verdicts, revealed, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum};
 use crate::output::{Format, fields, pluralize};
-use crate::partner;
+use crate::partner::{self, Status};
 use crate::proceedings::quote;
 use crate::result;
 use crate::units::WithUnits;
@@ -27,7 +28,7 @@ struct Shown<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     result: Option<&'a full::ElectionResult>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    partner: Option<&'a ElectionPartner>,
+    partner: Option<&'a Status>,
     #[serde(flatten)]
     succession: Option<Succession<'a>>,
 }
@@ -126,8 +127,18 @@ pub(super) async fn print_verdict(client: &Client, meeting: &Meeting, vote: &ful
     context.out.result(&WithUnits { shown: &shown, units }, || format!("{}\n{verdicts}", describe(&now, vote, units.scale())))
 }
 
-fn next_steps(meeting: &Meeting, vote: &full::MeetingVote, status: Option<&ElectionPartner>) -> String {
+fn next_steps(meeting: &Meeting, vote: &full::MeetingVote, status: Option<&Status>) -> String {
     let (meeting, id) = (meeting.id(), &vote.id);
+    let remedy = status.filter(|_| vote.secret).and_then(|status| Stop::of(&status.standing, id)).map(|stop| stop.remedy);
+    // An alarm that may yet go away need not keep a vote from being held.
+    let is_due = |remedy: &Remedy| match vote.phase() {
+        Ok(Phase::Closed) => !matches!(vote.waiting_for, Some(VoteObstacle::Ballots)),
+        Ok(phase) => phase < Phase::Closed && remedy.is_cancellation(),
+        Err(_) => false,
+    };
+    if let Some(remedy) = remedy.filter(is_due) {
+        return format!("\nNext:\n  {}\n", remedy.advice(Stopped::Vote { meeting: &meeting.to_string(), vote: id }));
+    }
     let next = match (vote.phase(), vote.waiting_for) {
         (_, Some(VoteObstacle::Paper)) => format!("enter the paper ballots: voting paper status {id}"),
         (Ok(Phase::Closed), None | Some(VoteObstacle::Trustees)) if vote.secret && status.is_some() => {

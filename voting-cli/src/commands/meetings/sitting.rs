@@ -5,6 +5,7 @@ use voting_client::api::full::Meeting;
 use voting_core::Timestamp;
 use voting_core::election::Phase;
 
+use super::groups::warn_of_proxy_risks;
 use super::{MeetingArg, StepArgs};
 use crate::consent::Consent;
 use crate::context::Context;
@@ -44,6 +45,9 @@ pub(super) async fn open(args: &StepArgs, context: &Context) -> Result<Meeting> 
     let shown = meeting.show_full().await;
     if let Some(warning) = shown.as_ref().ok().and_then(too_early) {
         context.out.warn(warning);
+    }
+    if shown.as_ref().is_ok_and(|shown| shown.phase() == Ok(Phase::Draft)) {
+        warn_of_proxy_risks(&meeting, None, &context.out).await;
     }
     if args.consent.needs_prompt(&context.out) {
         let shown = shown?;

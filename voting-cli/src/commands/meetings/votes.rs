@@ -9,6 +9,7 @@ use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
 use voting_core::election::{Phase, RevoteRule};
 
 use super::MeetingArg;
+use super::groups::warn_of_proxy_risks;
 use super::shown_vote::{print, print_verdict};
 use crate::client::Client;
 use crate::consent::Consent;
@@ -166,7 +167,7 @@ struct VoteArg {
 pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
-    let file = args.question.read_file(&context.out)?;
+    let (file, is_early) = (args.question.read_file(&context.out)?, args.early);
     let election = match &file {
         Some(file) => file.request(&client).await?,
         None => args.question.into_request(&client).await?,
@@ -210,12 +211,33 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
             let replaced = watched.vote(find_vote_or_warn(&meeting.show_full().await?, typed, &context.out)?);
             replaced.replace_full(new).await.map_err(explain)?
         }
-        None => watched.ask(new).await.map_err(explain)?.show_full().await?,
+        None => match watched.ask(new).await {
+            Ok(asked) => asked.show_full().await?,
+            Err(error) if is_early => return Err(explain_draft(explain(error), &meeting).await),
+            Err(error) => return Err(explain(error)),
+        },
     };
+    if let Some(group) = vote.audience.as_deref().filter(|_| vote.secret) {
+        warn_of_proxy_risks(&meeting, Some(group), &context.out).await;
+    }
     if let Some(name) = sole_candidate {
         context.out.warn(describe_sole_candidate(&name, &meeting, &vote));
     }
     print(&client, &meeting, &vote, context).await
+}
+
+/// Names the step that must come first, if a vote was refused because its meeting is still a draft.
+async fn explain_draft(error: CliError, meeting: &Meeting) -> CliError {
+    if !error.has_code("no_meeting") {
+        return error;
+    }
+    match meeting.show_full().await {
+        Ok(shown) if shown.phase().is_ok_and(|phase| phase < Phase::Scheduled) => {
+            let next = format!("announce it first: voting meetings announce {}", shown.id);
+            CliError { what: format!("`{}` has not been announced yet", shown.title), next, ..error }
+        }
+        _ => error,
+    }
 }
 
 /// Says that nobody can vote against a candidate, and what the chair can do about it.
@@ -248,7 +270,12 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
     let vote = meeting.vote(find_vote_or_warn(&meeting.show_full().await?, &args.vote, &context.out)?);
-    print(&client, &meeting, &if args.early { vote.open_ahead_full().await? } else { vote.open_full().await? }, context).await
+    let opened = if args.early { vote.open_ahead_full().await } else { vote.open_full().await };
+    match opened {
+        Ok(opened) => print(&client, &meeting, &opened, context).await,
+        Err(error) if args.early => Err(explain_draft(error.into(), &meeting).await),
+        Err(error) => Err(error.into()),
+    }
 }
 
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {

@@ -9,7 +9,7 @@ use super::show::is_pending;
 use crate::consent::Consent;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
-use crate::partner::describe_alarm;
+use crate::partner::{Titles, describe_alarm};
 
 /// Let an election that this server guards go on despite an alarm
 ///
@@ -50,10 +50,11 @@ impl Named for Raised<'_> {
 
 pub(super) async fn run(partners: &Partners, args: &Args, out: &Output) -> Result<()> {
     let list = partners.list().await?;
-    let Raised { id, election, alarm } = pick(&list, args.election.as_deref(), args.alarm.as_deref())?;
+    let titles = partners.alarmed_votes(&list.pairings).await;
+    let Raised { id, election, alarm } = pick(&list, args.election.as_deref(), args.alarm.as_deref(), &titles)?;
     let title = &election.title;
     // A script gets no prompt, but its log should still show what was accepted.
-    out.instruct(format!("{title} ({id})\n{}", describe_alarm(alarm)));
+    out.instruct(format!("{title} ({id})\n{}", describe_alarm(alarm, &titles)));
     if alarm.can_accept {
         let question = "Everybody who can see the election's page will see that you accepted this.\nLet the election go on?";
         args.consent.confirm(out, question, "the alarm was not accepted")?;
@@ -69,7 +70,7 @@ pub(super) async fn run(partners: &Partners, args: &Args, out: &Output) -> Resul
     Ok(())
 }
 
-fn pick<'a>(list: &'a PairingList, election: Option<&str>, alarm: Option<&str>) -> Result<Raised<'a>> {
+fn pick<'a>(list: &'a PairingList, election: Option<&str>, alarm: Option<&str>, titles: &Titles) -> Result<Raised<'a>> {
     let mut found: Vec<Raised<'a>> = Vec::new();
     for guarded in list.pairings.iter().filter(|one| one.role == PairingRole::Home).flat_map(|one| &one.elections) {
         let Ok(id) = guarded.id.parse::<ElectionId>() else { continue };
@@ -84,9 +85,12 @@ fn pick<'a>(list: &'a PairingList, election: Option<&str>, alarm: Option<&str>) 
         found.retain(|one| is_pending(one.alarm));
     }
     if found.len() > 1 {
-        let line = |one: &Raised<'_>| format!("\n  {} in {}: {}", one.alarm.id, one.title(), describe_alarm(one.alarm));
+        let line = |one: &Raised<'_>| format!("\n  {} in {}: {}", one.alarm.id, one.title(), describe_alarm(one.alarm, titles));
         let lines: String = found.iter().map(line).collect();
-        return Err(CliError::usage(format!("this can mean {} alarms:{lines}", found.len()), "name one with --alarm ID"));
+        return Err(CliError::usage(
+            format!("there are {} alarms to choose from:{lines}", found.len()),
+            "name one with --alarm ID",
+        ));
     }
     found.pop().ok_or_else(|| {
         let next = "`voting partner list` shows the alarms; one in this server's own elections is accepted on the partner's server";
@@ -111,7 +115,7 @@ mod tests {
             {"role": "home", "elections": [election(2, "Board"), election(3, "Fee")]},
         ]);
         let list: PairingList = serde_json::from_value(json!({ "pairings": pairings })).unwrap();
-        let picked = |election, alarm| pick(&list, election, alarm).map(|one| one.alarm.id.clone());
+        let picked = |election, alarm| pick(&list, election, alarm, &Titles::new()).map(|one| one.alarm.id.clone());
         assert_eq!(
             (picked(Some("boa"), None).unwrap(), picked(None, Some("Fee")).unwrap()),
             ("Board".to_owned(), "Fee".to_owned())

@@ -131,8 +131,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Invite => invite(&partners, out).await,
         Command::Accept { link } => accept(&partners, &link, out).await,
         Command::Confirm(args) => confirm(&partners, &args, out).await,
-        Command::List => show::list(&partners.list().await?, out),
-        Command::Show(which) => print(&which.find(&partners, "", |_| true).await?, out),
+        Command::List => show::list(&partners, out).await,
+        Command::Show(which) => print(&partners, &which.find(&partners, "", |_| true).await?, out).await,
         Command::TellMembers(args) => tell_members(&partners, args, out).await,
         Command::AcceptAlarm(args) => alarm::run(&partners, &args, out).await,
         Command::Move { which, to } => {
@@ -140,7 +140,11 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             let pairing = which.find(&partners, " with a server that this one guards", is_guarded).await?;
             let mut change = PairingChange::default();
             change.url = Some(to);
-            print(&partners.change(&pairing.id, &change).await?, out)
+            // It has had no time to connect, so its presence would say nothing.
+            let moved = partners.change(&pairing.id, &change).await?;
+            out.result(&moved, || format!("this server now looks for {} at {}", moved.name, moved.url))?;
+            out.next(&[format!("it connects by itself; to check in a moment: voting partner show {}", moved.id)]);
+            Ok(())
         }
         Command::End(args) => end(&partners, &args, out).await,
         Command::Remove(args) => remove(&partners, &args, out).await,
@@ -164,7 +168,7 @@ async fn accept(partners: &Partners, link: &str, out: &Output) -> Result<()> {
     if pairing.state == PairingState::Unconfirmed && out.can_ask() && out.confirm(&question(&pairing)) {
         pairing = partners.confirm(&pairing.id).await?;
     }
-    print(&pairing, out)?;
+    print(partners, &pairing, out).await?;
     // Only a hint: the pairing stands without it.
     if partners.list().await.is_ok_and(|list| !list.has_copy) {
         out.warn(show::NO_COPY);
@@ -179,7 +183,7 @@ async fn confirm(partners: &Partners, args: &StepArgs, out: &Output) -> Result<(
         let next = format!("confirm it once you have compared the words; if they differ: voting partner end {}", pairing.id);
         return Err(CliError::usage("the pairing is not confirmed", next));
     }
-    print(&partners.confirm(&pairing.id).await?, out)
+    print(partners, &partners.confirm(&pairing.id).await?, out).await
 }
 
 fn question(pairing: &Pairing) -> String {
@@ -223,7 +227,7 @@ async fn tell_members(partners: &Partners, args: TellArgs, out: &Output) -> Resu
         }
     }
     let changed = partners.change(&pairing.id, &change).await?;
-    print(&changed, out)?;
+    print(partners, &changed, out).await?;
     if !off {
         out.next(show::step_to_tell(&changed).as_slice());
     }
@@ -238,7 +242,7 @@ async fn end(partners: &Partners, args: &StepArgs, out: &Output) -> Result<()> {
         show::relation(&pairing)
     );
     args.consent.confirm(out, &question, "the pairing stays as it is")?;
-    print(&partners.end(&pairing.id).await?, out)
+    print(partners, &partners.end(&pairing.id).await?, out).await
 }
 
 async fn remove(partners: &Partners, args: &StepArgs, out: &Output) -> Result<()> {

@@ -1,24 +1,29 @@
 //! Prints pairings, each with what to do next, and on which server.
 
 use voting_client::api::{GuardAlarm, PairedElection, Pairing, PairingList, PairingRole, PairingState};
+use voting_client::partner::Partners;
+use voting_gateway::{Remedy, Stop};
 
 use crate::exit::Result;
 use crate::output::{Output, fields};
-use crate::partner::{describe_standing, presence, time};
+use crate::partner::{Titles, describe_standing, presence, time};
 
 pub(super) const NO_COPY: &str = "this server's continuous copy is not working, and until it does, the server makes no key and decrypts \
 nothing for others. `voting doctor` checks it, and `voting backup --help` says how to set one up";
 
 /// Prints a pairing with all its elections.
-pub(super) fn print(pairing: &Pairing, out: &Output) -> Result<()> {
-    out.result(pairing, || describe(pairing, |_| true))?;
+pub(super) async fn print(partners: &Partners, pairing: &Pairing, out: &Output) -> Result<()> {
+    let titles = partners.alarmed_votes(std::slice::from_ref(pairing)).await;
+    out.result(pairing, || describe(pairing, &titles, |_| true))?;
     out.next(&next_steps(pairing));
     Ok(())
 }
 
 /// Prints all pairings, with the elections that need attention.
-pub(super) fn list(list: &PairingList, out: &Output) -> Result<()> {
-    out.result(list, || describe_list(list))?;
+pub(super) async fn list(partners: &Partners, out: &Output) -> Result<()> {
+    let list = partners.list().await?;
+    let titles = partners.alarmed_votes(&list.pairings).await;
+    out.result(&list, || describe_list(&list, &titles))?;
     if !list.has_copy && list.pairings.iter().any(|one| one.role == PairingRole::Home && one.state != PairingState::Ended) {
         out.warn(NO_COPY);
     }
@@ -60,12 +65,12 @@ pub(super) const fn is_pending(alarm: &GuardAlarm) -> bool {
     alarm.can_accept && alarm.accepted_at.is_none()
 }
 
-fn describe_list(list: &PairingList) -> String {
+fn describe_list(list: &PairingList, titles: &Titles) -> String {
     let needs_attention = |election: &PairedElection| {
         !matches!(election.phase.as_str(), "published" | "cancelled")
             || election.standing.alarms.iter().any(|alarm| alarm.accepted_at.is_none())
     };
-    let mut parts: Vec<String> = list.pairings.iter().map(|one| describe(one, needs_attention)).collect();
+    let mut parts: Vec<String> = list.pairings.iter().map(|one| describe(one, titles, needs_attention)).collect();
     if parts.is_empty() {
         let text = if list.can_pair {
             "no pairings\n"
@@ -78,7 +83,7 @@ fn describe_list(list: &PairingList) -> String {
     parts.join("\n")
 }
 
-fn describe(pairing: &Pairing, is_listed: impl Fn(&PairedElection) -> bool) -> String {
+fn describe(pairing: &Pairing, titles: &Titles, is_listed: impl Fn(&PairedElection) -> bool) -> String {
     let label = if pairing.role == PairingRole::Home { "partner of" } else { "partner" };
     let mut rows = vec![
         (label, format!("{} ({})", pairing.name, pairing.url)),
@@ -92,7 +97,9 @@ fn describe(pairing: &Pairing, is_listed: impl Fn(&PairedElection) -> bool) -> S
     }
     rows.extend(pairing.problem.clone().map(|problem| ("problem", problem)));
     let mut text = fields(&rows);
-    text.extend(pairing.elections.iter().filter(|election| is_listed(election)).map(describe_election));
+    text.extend(
+        pairing.elections.iter().filter(|election| is_listed(election)).map(|election| describe_election(election, titles)),
+    );
     text
 }
 
@@ -118,10 +125,10 @@ fn describe_telling(pairing: &Pairing) -> String {
     }
 }
 
-fn describe_election(election: &PairedElection) -> String {
+fn describe_election(election: &PairedElection, titles: &Titles) -> String {
     let PairedElection { id, title, phase, page, standing, .. } = election;
     let mut lines = vec![format!("\n  {title} ({id}) is {phase}"), page.clone()];
-    lines.extend(describe_standing(standing));
+    lines.extend(describe_standing(standing, titles));
     lines.extend(
         standing.key_destroyed_at.as_deref().map(|at| format!("The partner destroyed its half of the key at {}.", time(at))),
     );
@@ -163,7 +170,10 @@ fn alarm_steps(pairing: &Pairing) -> Vec<String> {
     } else {
         format!("the administrator of {} can accept the alarm, on their server", pairing.name)
     };
-    let stopped = pairing.elections.iter().filter(|election| election.standing.alarms.iter().any(is_pending));
+    // Accepting one alarm is no help beside another that nobody can accept.
+    let can_go_on =
+        |election: &&PairedElection| Stop::of(&election.standing, &election.id).is_some_and(|stop| stop.remedy == Remedy::Accept);
+    let stopped = pairing.elections.iter().filter(can_go_on);
     stopped
         .map(|election| format!("to let `{}` go on, {who}: voting partner accept-alarm {}", election.title, election.id))
         .collect()
@@ -188,7 +198,7 @@ mod tests {
     fn the_list_has_what_needs_attention() {
         let mut list = PairingList::default();
         list.pairings.push(pairing("partner"));
-        let text = describe_list(&list);
+        let text = describe_list(&list, &Titles::new());
         for words in ["not connected", "Board (e1) is closed", "It was restored.", "waiting for the roll"] {
             assert!(text.contains(words), "{text}");
         }

@@ -45,7 +45,10 @@ fn pick(mut found: Vec<Pairing>, typed: Option<&str>, kind: &str, fits: impl Fn(
         }
         several => {
             let lines: Vec<String> = several.iter().map(|one| format!("\n  {}  {}", one.id, relation(one))).collect();
-            Err(CliError::usage(format!("this can mean {} pairings:{}", several.len(), lines.concat()), "name one by its id"))
+            Err(CliError::usage(
+                format!("there are {} pairings to choose from:{}", several.len(), lines.concat()),
+                "name one by its id",
+            ))
         }
     }
 }

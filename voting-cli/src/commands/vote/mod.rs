@@ -14,7 +14,7 @@ use voting_client::error::VoteError;
 use voting_client::voter::{Booth, Marked, NewBallot, Plan, SealTest};
 use voting_client::{Error, Link, Vote, Voter, files, json_body};
 use voting_cluster::deploy::read_key;
-use voting_core::election::{Precedence, Secrecy, Terms};
+use voting_core::election::{Phase, Precedence, Secrecy, Terms};
 use voting_core::{BallotHash, Digest, ElectionId, Height, Timestamp};
 
 use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice};
@@ -28,7 +28,7 @@ use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
 use crate::question::{self, conditions, has_files, indented, wording};
 use crate::selection::read_back;
-use crate::{mistakes, standing, state};
+use crate::{mistakes, partner, standing, state};
 
 /// The message when the voter does not confirm.
 const NOTHING_CAST: &str = "no ballot was cast";
@@ -165,14 +165,28 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             return Err(detours::explain_early(error, &args.election, context).await);
         }
     };
+    let needs_partner = booth.election().partner().is_some() && booth.election().phase < Phase::Tallied;
+    cast_all(&voter, booth, &args, out).await?;
+    // Afterwards, so that nothing about the partner can hold up a ballot.
+    if needs_partner
+        && !args.sign_only
+        && let Some(stop) = partner::stop_for_voter(voter.client(), voter.election_id()).await
+    {
+        out.warn(stop);
+    }
+    Ok(())
+}
+
+/// Casts the ballots that the command asks for, and prints their outcomes. `booth` is for the voter's own.
+async fn cast_all(voter: &Voter, booth: Booth, args: &Args, out: &Output) -> Result<()> {
     let ballots = match &args.for_member {
-        Some(name) => vec![meeting::ballot_for(&voter, name).await?],
+        Some(name) => vec![meeting::ballot_for(voter, name).await?],
         None if args.for_all => voter.ballots_to_cast().await?,
         None => {
             let left = standing::proxies_left(&booth.election().standing());
             let is_in_meeting = booth.election().full.meeting.is_some();
-            let outcome = match cast(booth, &args, out).await {
-                Err(error) if is_in_meeting => return Err(meeting::advise_holder(error, &voter).await),
+            let outcome = match cast(booth, args, out).await {
+                Err(error) if is_in_meeting => return Err(meeting::advise_holder(error, voter).await),
                 outcome => outcome?,
             };
             let Some(summary) = outcome else { return Ok(()) };
@@ -188,7 +202,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     for ballot in ballots {
         let for_member = meeting::member_of(&ballot);
         out.note(for_member.as_ref().map_or_else(|| "your own ballot:".to_owned(), |name| format!("the ballot of {name}:")));
-        let summary = cast(ballot.voter.booth().await?, &args, out).await?;
+        let summary = cast(ballot.voter.booth().await?, args, out).await?;
         summaries.extend(summary.map(|summary| VoteSummary { for_member, ..summary }));
     }
     match summaries.as_slice() {

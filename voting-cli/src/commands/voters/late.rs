@@ -1,22 +1,27 @@
 //! `voting voters late`: adds voters after the election was announced.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use voting_client::office::Election;
 use voting_core::election::Phase;
-use voting_gateway::api::{LateRequest, VoterItem};
+use voting_gateway::api::{LateRequest, MemberGroup, VoterItem};
 
 use super::{print_notes, read_file};
 use crate::context::Context;
 use crate::exit::Result;
+use crate::journey::is_meeting;
 use crate::lists::{ListArgs, describe_ignored};
 use crate::naming::managed;
-use crate::output::{pluralize, sanitize, table};
+use crate::output::{join_with_and, pluralize, sanitize, table};
 use crate::requests::{describe_state, note_who_can_agree};
 
 /// Add forgotten voters after the election was announced.
 ///
 /// This takes two organisers: one makes the request with a list and a reason, and another agrees. The number of voters, the time
 /// and the reason are then public, so the reason should name nobody. Without a list, the command shows the requests.
+///
+/// A late voter is in a group only if the member list says so when the request is made. A column in the file does not count.
 ///
 /// Both must run the election: see `voting elections helpers`. A request lapses when voting closes.
 #[derive(Debug, clap::Args)]
@@ -79,8 +84,37 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
             describe_ignored(request.ignored.as_ref()),
         )
     })?;
+    if let Some(warning) = describe_groups(&groups_of(&election).await, &election.id().to_string(), request.number) {
+        context.out.warn(warning);
+    }
     note_who_can_agree(election.id(), &context.out);
     Ok(())
+}
+
+/// Returns the groups of the member list that questions are limited to. A hint is not worth an error.
+async fn groups_of(election: &Election) -> Vec<MemberGroup> {
+    if election.show().await.is_ok_and(|shown| is_meeting(&shown.election)) {
+        let audiences = election.client().office().meeting(election.id()).audiences().await;
+        audiences.unwrap_or_default().into_iter().flat_map(|audience| audience.groups).collect()
+    } else {
+        election.audiences().await.unwrap_or_default().into_iter().flat_map(|audience| audience.groups).collect()
+    }
+}
+
+/// Says that only the member list puts a late voter in a group, and how to ask again while there is still time.
+fn describe_groups(groups: &[MemberGroup], id: &str, request: u32) -> Option<String> {
+    let columns: BTreeSet<String> = groups.iter().map(|group| format!("`{}`", group.column)).collect();
+    let columns = Vec::from_iter(columns);
+    (!columns.is_empty()).then(|| {
+        format!(
+            "some questions are only for a group, which is taken from {} in the member list, never from this file. A late voter who \
+             is not in the group there cannot answer its questions, and that is final once the request is agreed. To put it right:\n  \
+             take the request back: voting voters late {id} --decline {request}\n  \
+             have an administrator add or edit the member: voting members add MEMBER --name NAME --group COLUMN=VALUE\n  \
+             ask again: voting members enrol MEMBER --election {id} --reason TEXT",
+            join_with_and(columns.as_slice())
+        )
+    })
 }
 
 fn names(voters: &[VoterItem]) -> String {
@@ -104,4 +138,17 @@ fn describe(requests: &[LateRequest], is_too_late: bool) -> String {
         ]
     });
     table(["number", "voters", "reason", "asked by", "state", "answered by"], rows) + "\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_election_with_groups_warns_that_the_file_cannot_set_them() {
+        let groups: [MemberGroup; 2] = ["House=A", "House=B"].map(|group| group.parse().unwrap());
+        let warning = describe_groups(&groups, "e1", 2).unwrap();
+        assert!(warning.contains("from `House` in the member list") && warning.contains("late e1 --decline 2"), "{warning}");
+        assert_eq!(describe_groups(&[], "e1", 2), None);
+    }
 }

@@ -1,8 +1,11 @@
 //! Pairing two servers, as the administrator of either.
 
-use voting_api::{GuardStanding, NewPairing, Pairing, PairingChange, PairingList, PartnerInvitation};
+use std::collections::BTreeMap;
+
+use voting_api::{GuardStanding, NewPairing, Pairing, PairingChange, PairingList, PairingRole, PartnerInvitation};
 use voting_core::ElectionId;
 
+use super::votes_in;
 use crate::client::Client;
 use crate::error::Result;
 
@@ -22,6 +25,24 @@ impl Partners {
     /// Fetches the pairings with their elections, and whether this server can pair and guard.
     pub async fn list(&self) -> Result<PairingList> {
         self.0.get_private("/partners").await
+    }
+
+    /// Like [`Client::alarmed_votes`], for all elections of these pairings, whichever server runs them.
+    pub async fn alarmed_votes(&self, pairings: &[Pairing]) -> BTreeMap<String, String> {
+        let mut titles = BTreeMap::new();
+        for pairing in pairings {
+            for election in &pairing.elections {
+                if pairing.role != PairingRole::Home {
+                    titles.extend(self.0.alarmed_votes(&election.standing).await);
+                } else if !votes_in(&election.standing).is_empty()
+                    && let Ok(id) = election.id.parse::<ElectionId>()
+                    && let Ok(page) = self.0.guarded(id).show().await
+                {
+                    titles.extend(page.counts.into_iter().map(|count| (count.id, count.title)));
+                }
+            }
+        }
+        titles
     }
 
     /// Creates the link that invites another server to guard this one's elections. It works once, and replaces any earlier link.
