@@ -22,6 +22,7 @@ use crate::wire::{self, KeyAnswer, Watch, Work};
 /// The first and the longest pause after a failure. A hall may be waiting for the next attempt.
 pub(super) const RETRY_MIN: Duration = Duration::from_millis(100);
 pub(super) const RETRY_MAX: Duration = Duration::from_secs(2);
+const COPY_LOOK_EVERY: Duration = Duration::from_millis(500);
 /// A home may restart without its partner's administrator getting a mail.
 const AWAY_GRACE: Duration = Duration::from_mins(2);
 /// The keys that one answer can ask for. Each waits for the continuous copy.
@@ -118,6 +119,13 @@ impl Guard {
         link.guard.contacts.lock().remove(&link.id);
     }
 
+    /// Returns once home's knowledge of the continuous copy is out of date, as it is just after a start.
+    async fn copy_differs_from(&self, reported: bool) {
+        while self.has_copy() == reported {
+            sleep(COPY_LOOK_EVERY).await;
+        }
+    }
+
     pub(super) fn contact_with(&self, home: &str) -> Contact {
         self.contacts.lock().get(home).cloned().unwrap_or_default()
     }
@@ -132,6 +140,7 @@ impl Link {
         let work: Work = tokio::select! {
             work = remote.ask(wire::WATCH, &request) => work?,
             _ = changed.changed() => return Ok(()),
+            () = self.guard.copy_differs_from(request.has_copy) => return Ok(()),
         };
         self.note_answer();
         let home = self.guard.storage.change_home(&self.id, |home| take_over(home, &work)).await?;
