@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::store::{Pager, delete_all, delete_where, from_json, to_json};
 
 pub const TAG: &str = guests::TAG;
-const HOME_PREFIX: &str = "home:";
+const HOME_PREFIX: &str = crate::partner::GUARDED_HOME_PREFIX;
 const ELECTION_PREFIX: &str = "election:";
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.
 const DATA_PREFIX: &str = "data:";
