@@ -112,7 +112,11 @@ pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Ve
             pluralize(number, "member has", "members have")
         ),
     });
-    standing.alarms.iter().map(|alarm| describe_alarm(alarm, titles)).chain(wait).chain(objections).collect()
+    let untold = standing.awaits_scrutineer.then(|| {
+        "The members have not been told what was recorded in their name, because the scrutineer has not approved their addresses."
+            .to_owned()
+    });
+    standing.alarms.iter().map(|alarm| describe_alarm(alarm, titles)).chain(wait).chain(objections).chain(untold).collect()
 }
 
 /// Describes an alarm with its losses.
@@ -235,6 +239,12 @@ mod tests {
             assert!(text.contains(words), "{text}");
         }
         assert!(!text.contains("connected"), "a finished election no longer needs its partner: {text}");
+    }
+
+    #[test]
+    fn a_result_says_if_the_members_were_not_told() {
+        let text = describe(&status(false, &json!({"awaits_scrutineer": true})), Phase::Published);
+        assert!(text.contains("The members have not been told"), "{text}");
     }
 
     #[test]

@@ -21,7 +21,8 @@ pub(crate) struct PartnerWords<'a> {
 }
 
 impl PartnerWords<'_> {
-    /// Returns what must be read before the result: a paragraph for each alarm, accepted or not, and one about any objections.
+    /// Returns what must be read before the result: a paragraph for each alarm, accepted or not, and one about any objections,
+    /// or about members who could not make any.
     pub(crate) fn reservations(&self, now: Timestamp) -> Vec<String> {
         let id = self.election.id().to_string();
         let applies = |alarm: &&GuardAlarm| self.election.is_meeting() || alarm.vote.as_ref().is_none_or(|vote| *vote == id);
@@ -32,6 +33,10 @@ impl PartnerWords<'_> {
             paragraphs.push(self.language.say("result-partner-alarm-earlier", &[("count", &self.language.number(earlier as u64))]));
         }
         paragraphs.extend(self.partner.standing.objections.filter(|count| *count > 0).map(|count| self.objections(count, now)));
+        if self.partner.standing.awaits_scrutineer {
+            let at = format_time(now, self.zone, self.language);
+            paragraphs.push(self.language.say("result-partner-not-told", &[("partner", self.name()), ("at", &at)]));
+        }
         paragraphs
     }
 
@@ -86,8 +91,8 @@ impl PartnerWords<'_> {
 
     fn objections(&self, count: u64, now: Timestamp) -> String {
         let (words, at) = (self.language, format_time(now, self.zone, self.language));
-        let number =
-            words.say("result-partner-objections", &[("partner", self.name()), ("at", &at), ("count", &words.number(count))]);
+        let id = if count == 1 { "result-partner-objections-one" } else { "result-partner-objections" };
+        let number = words.say(id, &[("partner", self.name()), ("at", &at), ("count", &words.number(count))]);
         let scope = self.election.meeting_id().map(|_| words.text("result-partner-objections-of-meeting"));
         let effect = words.text("result-partner-objections-stay");
         [Some(number), scope, Some(effect)].into_iter().flatten().collect::<Vec<_>>().join(" ")
@@ -152,7 +157,14 @@ mod tests {
         let [alarm, objections] = reservations.as_slice() else { panic!("{reservations:?}") };
         assert!(alarm.starts_with("The partner, Riverside, raised an alarm on Friday, 15 January 2027, 17:00 (UTC). "), "{alarm}");
         assert!(alarm.contains("Ballots lost: 2. The partner’s administrator accepted") && !alarm.contains("Buy"), "{alarm}");
-        assert!(objections.contains("17:00 (UTC): 3. An objection does not remove"), "{objections}");
+        assert!(objections.starts_with("3 members have objected") && objections.contains("(UTC). An objection"), "{objections}");
+        assert!(worded(json!({ "objections": 1 })).0.concat().starts_with("1 member has objected"));
+    }
+
+    #[test]
+    fn a_result_says_if_the_members_were_not_told() {
+        let (reservations, _) = worded(json!({ "awaits_scrutineer": true }));
+        assert!(reservations.concat().contains("Riverside had not told the members"), "{reservations:?}");
     }
 
     #[test]

@@ -46,6 +46,9 @@ async fn a_member_in_whose_name_the_office_has_voted_is_told_and_objects_and_an_
     pair.vote(id, 1..=3, "Ada").await;
     pair.page(id, |page| page.counts[0].voted == 3).await;
     assert!(pair.partner.mails_to(first).is_empty(), "nobody is told before the approval");
+    pair.heard(id, |standing| standing.awaits_scrutineer).await;
+    let telling = public.show().await.unwrap().telling.unwrap();
+    assert_eq!((telling.with_address, telling.unapproved, telling.without_address, telling.unlisted), (0, 5, 0, 0));
     public.approve(&scrutineers, &list.version).await.unwrap();
     code_in_mail(&pair, first, id, "notice", "A ballot was cast in your name").await;
 
@@ -56,14 +59,17 @@ async fn a_member_in_whose_name_the_office_has_voted_is_told_and_objects_and_an_
     let notice = public.notice(&code).await.unwrap();
     assert_eq!((notice.name.as_str(), notice.ballots, notice.has_objected), (absent, 1, false));
     assert_refused(public.scrutiny(&code).await, "unknown_notice", "");
-    assert!(public.set_objection(&code, true).await.unwrap().has_objected);
+    let objected = public.set_objection(&code, true).await.unwrap();
+    assert!(objected.has_objected);
+    assert_eq!((notice.scrutineer_email.as_deref(), objected.scrutineer_email.as_deref()), (None, Some(SCRUTINEER)));
     code_in_mail(&pair, SCRUTINEER, id, "list", "Objections so far: 1").await;
-    assert_eq!(names(&public.scrutiny(&scrutineers).await.unwrap().objections), [absent]);
+    let objections = public.scrutiny(&scrutineers).await.unwrap().objections;
+    assert_eq!((names(&objections), objections[0].recorded.as_ref().unwrap().ballots), (vec![absent], 1));
 
     assert!(pair.partner.mails_to(silents_address).is_empty());
     assert_eq!(pair.finish(id).await, votes(3, 1), "an objection removes no ballot");
     assert_eq!(public.show().await.unwrap().standing.objections, Some(1));
-    pair.heard(id, |standing| standing.objections == Some(1)).await;
+    pair.heard(id, |standing| standing.objections == Some(1) && !standing.awaits_scrutineer).await;
     code_in_mail(&pair, silents_address, id, "notice", "No ballot is recorded in your name").await;
 
     let next = pair.open(board(), [member(1), member(2).with_email(NEW_ADDRESS), member(3), member(4)]).await;

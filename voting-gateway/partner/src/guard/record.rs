@@ -87,6 +87,9 @@ pub(crate) struct Guarded {
     pub(crate) waits_for: Option<GuardWait>,
     /// Present once members are told. The number outlasts their names.
     pub(crate) objections: Option<u64>,
+    /// Whether they are to be told, but no list was ever approved. This outlasts their names too.
+    #[serde(default)]
+    pub(crate) awaits_scrutineer: bool,
     /// Whether nothing is left to decrypt.
     pub(crate) is_over: bool,
     /// Whether it is over, and home has heard all of this.
@@ -119,6 +122,7 @@ impl Guarded {
             alarms: Alarms::default(),
             waits_for: None,
             objections: None,
+            awaits_scrutineer: false,
             is_over: false,
             is_settled: false,
             erased_at: None,
@@ -131,6 +135,7 @@ impl Guarded {
         standing.waits_for = self.waits_for;
         standing.alarms = self.alarms.shown();
         standing.objections = self.objections;
+        standing.awaits_scrutineer = self.awaits_scrutineer;
         standing.key_destroyed_at = self.key_destroyed_at.map(|at| at.to_string());
         standing.erased_at = self.erased_at.map(|at| at.to_string());
         standing

@@ -2,10 +2,12 @@ result-partner-key = Der Wahlserver und sein Partner, { $partner }, hatten je ei
 result-partner-meeting-key = Für geheime Abstimmungen hatten der Wahlserver und sein Partner, { $partner }, je eine Hälfte des Schlüssels. Keiner von beiden konnte allein einen Stimmzettel entschlüsseln.
 result-partner-by-name = Namentliche Abstimmungen sind nicht geheim.
 result-partner-page = { $partner } wirkt als Partner mit einem eigenen Server mit. Unter dieser Adresse können Sie das Ergebnis mit der dortigen Nachzählung vergleichen:
-result-partner-objections = Mitglieder, die dem widersprechen, was in ihrem Namen festgehalten wurde, laut Meldungen von { $partner } bis { $at }: { $count }.
-result-partner-objections-none = Bis { $at } hat { $partner } keinen Widerspruch von Mitgliedern gegen das gemeldet, was in ihrem Namen festgehalten wurde.
+result-partner-objections = { $count } Mitglieder haben dem widersprochen, was in ihrem Namen erfasst wurde. Das hat { $partner } bis { $at } gemeldet.
+result-partner-objections-one = 1 Mitglied hat dem widersprochen, was in seinem Namen erfasst wurde. Das hat { $partner } bis { $at } gemeldet.
+result-partner-objections-none = Bis { $at } hat { $partner } keinen Widerspruch von Mitgliedern gegen das gemeldet, was in ihrem Namen erfasst wurde.
 result-partner-objections-of-meeting = Diese Zahl gilt für die ganze Versammlung.
 result-partner-objections-stay = Durch einen Widerspruch fällt kein Stimmzettel aus der Zählung.
+result-partner-not-told = Bis { $at } hat { $partner } den Mitgliedern nicht mitgeteilt, was in ihrem Namen erfasst wurde, weil die Wahlprüfung ihre Adressen nicht freigegeben hatte. Sie konnten dort deshalb auch nicht widersprechen.
 
 result-partner-alarm = Der Partner, { $partner }, hat am { $at } Alarm geschlagen.
 result-partner-alarm-in-vote = Dies betrifft nur „{ $title }“.

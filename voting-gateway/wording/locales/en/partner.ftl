@@ -6,10 +6,12 @@ result-partner-key = The voting server and its partner, { $partner }, each held 
 result-partner-meeting-key = For secret votes, the voting server and its partner, { $partner }, each held half the key, so neither could decrypt a ballot alone.
 result-partner-by-name = Votes by name are not secret.
 result-partner-page = { $partner } acts as a partner, with a server of its own. You can compare the result with its recount at this address:
-result-partner-objections = Members who dispute what was recorded in their name, as reported by { $partner } up to { $at }: { $count }.
+result-partner-objections = { $count } members have objected to what was recorded in their name, as reported by { $partner } up to { $at }.
+result-partner-objections-one = 1 member has objected to what was recorded in their name, as reported by { $partner } up to { $at }.
 result-partner-objections-none = Up to { $at }, { $partner } had reported no objections from members to what was recorded in their name.
 result-partner-objections-of-meeting = That number is for the whole meeting.
 result-partner-objections-stay = An objection does not remove a ballot from the count.
+result-partner-not-told = Up to { $at }, { $partner } had not told the members what was recorded in their name, because the scrutineer had not approved their addresses. They therefore had no notice to object to.
 
 ## Alarms. They may be read years later, so they say only what happened.
 

@@ -2,10 +2,12 @@ result-partner-key = El servidor de votación y su entidad asociada, { $partner 
 result-partner-meeting-key = Para las votaciones secretas, el servidor de votación y su entidad asociada, { $partner }, tenían cada uno la mitad de la clave, así que ninguno podía descifrar una papeleta por sí solo.
 result-partner-by-name = Las votaciones nominales no son secretas.
 result-partner-page = { $partner } participa como entidad asociada, con su propio servidor. Puede comparar el resultado con su recuento en esta dirección:
-result-partner-objections = Miembros que impugnan lo registrado en su nombre, según lo comunicado por { $partner } hasta el { $at }: { $count }.
-result-partner-objections-none = Hasta el { $at }, { $partner } no había comunicado ninguna impugnación de los miembros sobre lo registrado en su nombre.
+result-partner-objections = { $count } miembros han presentado una objeción a lo registrado en su nombre, según lo comunicado por { $partner } hasta el { $at }.
+result-partner-objections-one = 1 miembro ha presentado una objeción a lo registrado en su nombre, según lo comunicado por { $partner } hasta el { $at }.
+result-partner-objections-none = Hasta el { $at }, { $partner } no había comunicado ninguna objeción de los miembros sobre lo registrado en su nombre.
 result-partner-objections-of-meeting = Esa cifra corresponde a toda la asamblea.
-result-partner-objections-stay = Una impugnación no retira ninguna papeleta del recuento.
+result-partner-objections-stay = Una objeción no retira ninguna papeleta del recuento.
+result-partner-not-told = Hasta el { $at }, { $partner } no había comunicado a los miembros lo registrado en su nombre, porque quien supervisa la votación no había aprobado sus direcciones. Por eso no tenían ningún aviso al que objetar.
 
 result-partner-alarm = La entidad asociada, { $partner }, dio la alarma el { $at }.
 result-partner-alarm-in-vote = Solo afecta a «{ $title }».

@@ -2,10 +2,12 @@ result-partner-key = Le serveur de vote et son partenaire, { $partner }, détena
 result-partner-meeting-key = Pour les votes secrets, le serveur de vote et son partenaire, { $partner }, détenaient chacun la moitié de la clé : aucun des deux ne pouvait déchiffrer seul un bulletin.
 result-partner-by-name = Les votes nominatifs ne sont pas secrets.
 result-partner-page = { $partner } intervient comme partenaire, avec son propre serveur. Vous pouvez comparer le résultat à son recomptage à cette adresse :
-result-partner-objections = Membres contestant ce qui a été enregistré en leur nom, d’après les signalements de { $partner } reçus jusqu’au { $at } : { $count }.
+result-partner-objections = { $count } membres ont contesté ce qui a été enregistré à leur nom, d’après les signalements de { $partner } reçus jusqu’au { $at }.
+result-partner-objections-one = 1 membre a contesté ce qui a été enregistré à son nom, d’après les signalements de { $partner } reçus jusqu’au { $at }.
 result-partner-objections-none = Jusqu’au { $at }, { $partner } n’avait signalé aucune contestation des membres sur ce qui a été enregistré en leur nom.
 result-partner-objections-of-meeting = Ce nombre vaut pour toute l’assemblée.
 result-partner-objections-stay = Une contestation ne retire aucun bulletin du décompte.
+result-partner-not-told = Jusqu’au { $at }, { $partner } n’avait pas indiqué aux membres ce qui a été enregistré à leur nom, car le scrutateur n’avait pas approuvé leurs adresses. Ils n’avaient donc aucun avis à contester.
 
 result-partner-alarm = Le partenaire, { $partner }, a donné l’alerte le { $at }.
 result-partner-alarm-in-vote = Cela ne concerne que « { $title } ».

@@ -63,10 +63,14 @@ pub struct GuardedElection {
 #[serde(default)]
 #[non_exhaustive]
 pub struct GuardedTelling {
-    /// Voters with an address.
+    /// Voters with an approved address, who are told.
     pub with_address: u64,
-    /// Voters without one, who cannot be told.
+    /// Voters whose address the scrutineer has yet to approve.
+    pub unapproved: u64,
+    /// Voters who are listed without an address, and cannot be told.
     pub without_address: u64,
+    /// Voters on the roll whose names and addresses have not arrived.
+    pub unlisted: u64,
     /// When the scrutineer approved the addresses. Nobody is told before.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub approved_at: Option<String>,

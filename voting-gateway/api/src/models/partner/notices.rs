@@ -14,7 +14,7 @@ pub struct GuardCode {
 
 /// What is recorded in one member's name. It has no codes and no times, which would lead to their ballot.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
 #[non_exhaustive]
 pub struct MemberNotice {
@@ -36,16 +36,36 @@ pub struct MemberNotice {
     pub key_changes: u64,
     /// How often a proxy was granted in their name.
     pub proxies: u64,
+    /// The name of the member who got the last of those proxies, if they are on the approved list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxy_holder: Option<String>,
     /// Paper ballots that were marked in their name.
     pub paper_marks: u64,
-    /// The titles of a meeting's votes in which a ballot counts for them.
-    pub votes: Vec<String>,
+    /// The votes of a meeting that have a ballot in their name.
+    pub votes: Vec<NoticeVote>,
     /// Whether they have said "That was not me".
     pub has_objected: bool,
     /// The name of the person who gets their objection.
     pub scrutineer: String,
+    /// That person's address. Only a member who objects gets it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub scrutineer_email: Option<String>,
     /// The address of the partner's page about the election, with a pass if that needs one.
     pub page: String,
+}
+
+/// A vote of a meeting that has a ballot in a member's name.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct NoticeVote {
+    /// Its title.
+    pub title: String,
+    /// The ballots in their name, whether their own, by proxy or on paper. At most one counts.
+    pub ballots: u64,
+    /// Whether it was cancelled.
+    pub is_cancelled: bool,
 }
 
 /// A member's objection, or its withdrawal.
@@ -84,7 +104,7 @@ pub struct ScrutinyList {
     pub removed: Vec<ScrutinyMember>,
     /// The number of the others.
     pub unchanged: u64,
-    /// The number of voters who cannot be told.
+    /// The number of members on this list who have no address.
     pub without_address: u64,
     /// When this version was approved.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -110,6 +130,27 @@ pub struct ScrutinyMember {
     /// Their address before, if it has changed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub former_email: Option<String>,
+    /// What is recorded in their name. Present only among the objections.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recorded: Option<DisputedRecord>,
+}
+
+/// What is recorded in the name of a member who objects.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[serde(default)]
+#[non_exhaustive]
+pub struct DisputedRecord {
+    /// Ballots that were cast with their own key.
+    pub ballots: u64,
+    /// Ballots that the holder of their proxy has cast.
+    pub proxy_ballots: u64,
+    /// How often their key was replaced.
+    pub key_changes: u64,
+    /// How often a proxy was granted in their name.
+    pub proxies: u64,
+    /// Paper ballots that were marked in their name.
+    pub paper_marks: u64,
 }
 
 /// A scrutineer's approval of a list.

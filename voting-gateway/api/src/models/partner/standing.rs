@@ -34,6 +34,8 @@ pub struct GuardStanding {
     /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub objections: Option<u64>,
+    /// Whether members are to be told, but none has been, because the scrutineer has approved no list. An erasure leaves it as it is.
+    pub awaits_scrutineer: bool,
     /// When it destroyed its half of the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub key_destroyed_at: Option<String>,

@@ -4,7 +4,7 @@ use imbl::{OrdMap, Vector};
 use voting_core::crypto::{PublicKey, Signature};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, AttendanceChange, Entry, PaperStep};
-use voting_core::ids::{Digest, Pseudonym};
+use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
 /// Something that is done in a member's name.
@@ -31,6 +31,8 @@ pub(super) struct Done {
     pub(super) digest: Option<Digest>,
     /// The last one that is told at once, and the digest up to it.
     pub(super) news: Option<(Deed, Digest)>,
+    /// Who got their last proxy.
+    pub(super) holder: Option<Pseudonym>,
 }
 
 impl Done {
@@ -63,6 +65,8 @@ impl Done {
 #[derive(Clone, Default)]
 pub(crate) struct Deeds {
     by_member: OrdMap<Pseudonym, Done>,
+    /// The online ballots in each member's name, by the vote of a meeting.
+    by_vote: OrdMap<(ElectionId, Pseudonym), u32>,
     /// Whom each deed that is told at once concerns, in order.
     news: Vector<Pseudonym>,
     has_opened: bool,
@@ -76,6 +80,9 @@ impl Deeds {
                 let deed = if election.proxy_number(signed.ballot.sequence) == 0 { Deed::Ballot } else { Deed::ProxyBallot };
                 if let Some((member, _)) = election.voter_of_ballot(root, &signed.ballot) {
                     self.add(member, deed, &signed.signature, root);
+                    if root.is_meeting() {
+                        *self.by_vote.entry((election.id(), member)).or_insert(0) += 1;
+                    }
                 }
             }
             Entry::Replace(signed) => {
@@ -93,8 +100,12 @@ impl Deeds {
                 }
                 Act::Paper(PaperStep::Unmark { voter }) => self.add(*voter, Deed::PaperUnmark, &signed.signature, root),
                 Act::Attendance(steps) => {
-                    let grants = steps.iter().filter(|step| matches!(step.change, AttendanceChange::Grant { .. }));
-                    grants.for_each(|step| self.add(step.member, Deed::Proxy, &signed.signature, root));
+                    for step in steps {
+                        if let AttendanceChange::Grant { holder } = step.change {
+                            self.add(step.member, Deed::Proxy, &signed.signature, root);
+                            self.by_member.insert(step.member, Done { holder: Some(holder), ..self.of(&step.member) });
+                        }
+                    }
                 }
                 _ => {}
             },
@@ -115,6 +126,12 @@ impl Deeds {
 
     pub(super) fn of(&self, member: &Pseudonym) -> Done {
         self.by_member.get(member).copied().unwrap_or_default()
+    }
+
+    /// Counts the ballots in a member's name in one vote of a meeting, online and on paper.
+    pub(super) fn ballots_in(&self, vote: &ElectionState, member: Pseudonym) -> u64 {
+        let online = self.by_vote.get(&(vote.id(), member)).copied().unwrap_or_default();
+        u64::from(online) + u64::from(vote.paper().is_some_and(|paper| paper.is_marked(&member)))
     }
 
     /// Lists the members who have had news since an `earlier` state of the same history.

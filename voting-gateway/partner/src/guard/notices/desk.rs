@@ -5,7 +5,7 @@
 //! | `notices-desk` | the [`State`], which sorts first and so is erased first |
 //! | `notices-list-DIGEST` | the offered list, and the approved one |
 //! | `notices-mark:HASH` | a [`Mark`], by the hash of the code in its address's links |
-//! | `notices-objection:PSEUDONYM` | the name and address of a member who objects |
+//! | `notices-objection:PSEUDONYM` | a member who objects, with their name and address |
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -52,8 +52,8 @@ pub(super) struct State {
     pub(super) approved_at: Option<Timestamp>,
     /// Whether they are a whole list that was offered for this election, and so can be the basis of another's.
     pub(super) is_whole: bool,
-    /// The approved addresses, or the offered ones while there are none.
-    pub(super) with_address: u64,
+    /// How many of the members on those lists can be told.
+    pub(super) reach: GuardedTelling,
     pub(super) objections: u64,
     /// How many objections were ever made, including those that are withdrawn.
     pub(super) objections_made: u64,
@@ -142,7 +142,7 @@ impl<'a> Desk<'a> {
         let offered_version = self.store_list(offered).await?;
         self.state.approved = if has_approved { Some(self.store_list(approved).await?) } else { None };
         self.state.offered = Some(offered_version);
-        self.state.with_address = if has_approved { approved.with_address() } else { offered.with_address() };
+        self.state.reach = approved.reach(offered);
         // The teller has to wait for this desk, and so looks even if the caller is cancelled.
         self.guard.wake_notices(self.record.id);
         self.save(Vec::new()).await?;
@@ -181,9 +181,9 @@ impl Guard {
         if state.offered.is_none() || self.storage.home(&record.home).await?.scrutineer.is_none() {
             return Ok(None);
         }
-        let mut telling = GuardedTelling::default();
-        telling.with_address = state.with_address;
-        telling.without_address = self.replayed(record).await?.election.roll_size().saturating_sub(state.with_address);
+        let mut telling = state.reach;
+        let listed = telling.with_address + telling.unapproved + telling.without_address;
+        telling.unlisted = self.replayed(record).await?.election.roll_size().saturating_sub(listed);
         telling.approved_at = state.approved.and(state.approved_at).map(|at| at.to_string());
         Ok(Some(telling))
     }

@@ -1,21 +1,24 @@
 //! Words the mails to members and to the scrutineer. None has a ballot's code or a time, which would lead to that ballot.
 
-use voting_api::{OrganisationProfile, Scrutineer};
+use voting_api::{NoticeVote, OrganisationProfile, Scrutineer};
 
 use super::deeds::{Deed, Done};
 use super::due::Due;
 use crate::mail::Letter;
 use crate::mail::template::{Draft, Language, Values};
 
-/// The votes that the summary of a meeting names. The member's page has them all.
-pub(super) const MAX_VOTES: usize = 40;
+/// The votes that a mail about a meeting names. The member's page has them all.
+const MAX_VOTES: usize = 40;
 
 /// What is recorded in one member's name.
+#[derive(Default)]
 pub(super) struct Account {
     pub(super) title: String,
     pub(super) done: Done,
-    /// The titles of a meeting's votes in which a ballot counts for them.
-    pub(super) votes: Vec<String>,
+    /// The name of the member who got their last proxy.
+    pub(super) holder: Option<String>,
+    /// The votes of a meeting that have a ballot in their name.
+    pub(super) votes: Vec<NoticeVote>,
 }
 
 /// What all mails about one election have in common.
@@ -46,7 +49,7 @@ impl Writer {
         };
         let mut values = self.values(language, &account.title, format!("{}/notice#{code}", self.base));
         values.insert("page", self.page.clone());
-        let mut remarks = deeds_in(language, &account.done);
+        let mut remarks = deeds_in(language, account);
         if let Due::News { latest, is_last } = due {
             values.insert("event", language.text(wording(latest)));
             values.extend(is_last.then(|| ("last", language.text("mail-guarded-last"))));
@@ -54,7 +57,7 @@ impl Writer {
             remarks.insert(0, language.text("mail-guarded-only"));
         }
         remarks.extend((!account.votes.is_empty()).then(|| language.text("mail-guarded-votes")));
-        remarks.extend(account.votes.iter().take(MAX_VOTES).map(|title| format!("– {title}")));
+        remarks.extend(account.votes.iter().take(MAX_VOTES).map(|vote| format!("– {}", vote_in(language, vote))));
         remarks.extend((account.votes.len() > MAX_VOTES).then(|| language.text("mail-guarded-more-votes")));
         remarks.push(language.say(advice, &[("scrutineer", &self.scrutineer)]));
         self.letter(Draft { remarks, ..Draft::new(section, language, values) }, to)
@@ -92,16 +95,35 @@ impl Writer {
     }
 }
 
-fn deeds_in(language: Language, done: &Done) -> Vec<String> {
-    let line = |deed: Deed| {
-        let event = language.text(wording(deed));
-        match done.count(deed) {
-            0 => None,
-            1 => Some(event),
-            count => Some(language.say("mail-guarded-times", &[("event", &event), ("count", &language.number(count))])),
-        }
+fn deeds_in(language: Language, account: &Account) -> Vec<String> {
+    let recorded = Deed::ALL.into_iter().filter(|deed| account.done.count(*deed) > 0);
+    recorded.map(|deed| format!("– {}", deed_in(language, account, deed))).collect()
+}
+
+fn deed_in(language: Language, account: &Account, deed: Deed) -> String {
+    let (event, count) = (language.text(wording(deed)), account.done.count(deed));
+    // A sum over a meeting's votes would read like double voting, so each vote has its own number.
+    let has_votes = !account.votes.is_empty();
+    let event = match deed {
+        _ if count == 1 => event,
+        Deed::Ballot if has_votes => language.text("mail-guarded-deed-ballots"),
+        Deed::ProxyBallot if has_votes => language.text("mail-guarded-deed-proxy-ballots"),
+        Deed::PaperMark if has_votes => event,
+        _ => language.say("mail-guarded-times", &[("event", &event), ("count", &language.number(count))]),
     };
-    Deed::ALL.into_iter().filter_map(line).map(|line| format!("– {line}")).collect()
+    let Some(holder) = account.holder.as_deref().filter(|_| deed == Deed::Proxy) else { return event };
+    let id = if count == 1 { "mail-guarded-holder" } else { "mail-guarded-last-holder" };
+    language.say(id, &[("event", &event), ("holder", holder)])
+}
+
+fn vote_in(language: Language, vote: &NoticeVote) -> String {
+    let id = match (vote.is_cancelled, vote.ballots > 1) {
+        (false, false) => return vote.title.clone(),
+        (false, true) => "mail-guarded-vote-several",
+        (true, false) => "mail-guarded-vote-cancelled",
+        (true, true) => "mail-guarded-vote-cancelled-several",
+    };
+    language.say(id, &[("title", &vote.title), ("count", &language.number(vote.ballots))])
 }
 
 const fn wording(deed: Deed) -> &'static str {
@@ -130,6 +152,12 @@ mod tests {
         Writer { sender: Writer::sender("Riverside", profile), language, home, scrutineer, base, page }
     }
 
+    fn vote(title: &str, ballots: u64, is_cancelled: bool) -> NoticeVote {
+        let mut vote = NoticeVote::default();
+        (vote.title, vote.ballots, vote.is_cancelled) = (title.to_owned(), ballots, is_cancelled);
+        vote
+    }
+
     fn check(letter: &Letter, parts: &[&str]) {
         for part in ["Riverside", "Hillside", "Sue"].iter().chain(parts) {
             assert!(letter.text.contains(part), "{part} is missing in {}", letter.text);
@@ -140,8 +168,9 @@ mod tests {
 
     #[test]
     fn every_mail_in_every_language_says_who_writes_for_whom() {
-        let mut account =
-            Account { title: TITLE.to_owned(), done: Done::default(), votes: vec!["Budget".to_owned(); MAX_VOTES + 1] };
+        let mut votes = vec![vote("Budget", 2, false), vote("Budget", 1, true), vote("Budget", 2, true)];
+        votes.resize(MAX_VOTES + 1, vote("Budget", 1, false));
+        let mut account = Account { title: TITLE.to_owned(), holder: Some("Bob".to_owned()), votes, ..Account::default() };
         Deed::ALL.into_iter().chain([Deed::Ballot]).for_each(|deed| account.done.add(deed, &[], true));
         let mut sue = Scrutineer::default();
         sue.name = "Sue".to_owned();
@@ -149,7 +178,7 @@ mod tests {
             let writer = writer(language);
             for due in [Due::News { latest: Deed::Ballot, is_last: true }, Due::Summary, Due::NoBallot] {
                 let letter = writer.notice(language, ANN, "CODE", due, &account);
-                check(&letter, &[TITLE, "Ann", "/17/notice#CODE\n", "/17#pass=PASS"]);
+                check(&letter, &[TITLE, "Ann", "Bob", "/17/notice#CODE\n", "/17#pass=PASS"]);
                 assert_eq!(letter.text.matches("Budget").count(), MAX_VOTES);
             }
             check(&writer.request(&sue, TITLE, "CODE", true), &[TITLE, "/17/list#CODE\n"]);
@@ -162,8 +191,22 @@ mod tests {
     }
 
     #[test]
+    fn a_summary_accounts_for_every_ballot_and_names_the_proxy() {
+        let votes = vec![vote("Dues", 1, true), vote("Budget", 1, false), vote("Chair", 2, false)];
+        let mut account = Account { holder: Some("Bob".to_owned()), votes, ..Account::default() };
+        for deed in [Deed::Proxy, Deed::Ballot, Deed::Ballot, Deed::Ballot, Deed::Ballot] {
+            account.done.add(deed, &[], false);
+        }
+        let text = writer(Language::ENGLISH).notice(Language::ENGLISH, ANN, "CODE", Due::Summary, &account).text;
+        for part in ["in your name: Bob", "Ballots were cast", "Dues (cancelled)", "– Budget\n", "Chair (2 ballots"] {
+            assert!(text.contains(part), "{part} is missing in {text}");
+        }
+        assert!(!text.contains("4 times"), "{text}");
+    }
+
+    #[test]
     fn the_button_is_the_objection() {
-        let mut account = Account { title: "Board".to_owned(), done: Done::default(), votes: Vec::new() };
+        let mut account = Account { title: "Board".to_owned(), ..Account::default() };
         let writer = writer(Language::ENGLISH);
         assert!(writer.notice(Language::ENGLISH, ANN, "CODE", Due::NoBallot, &account).text.contains("\n\nI did vote:\nhttps://"));
         account.done.add(Deed::Ballot, &[], true);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use voting_api::ScrutinyMember;
+use voting_api::{GuardedTelling, ScrutinyMember};
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::text::{sanitize, tidied};
 use voting_gateway_base::address;
@@ -82,8 +82,26 @@ impl List {
         list
     }
 
-    pub(super) fn with_address(&self) -> u64 {
-        self.0.values().filter(|member| member.email.is_some()).count() as u64
+    pub(super) fn without_address(&self) -> u64 {
+        self.0.values().filter(|member| member.email.is_none()).count() as u64
+    }
+
+    /// Returns the name of a member, if the list has one.
+    pub(super) fn name_of(&self, member: Option<Pseudonym>) -> Option<String> {
+        self.0.get(&member?).map(|member| member.name.clone()).filter(|name| !name.is_empty())
+    }
+
+    /// Counts the members whom these approved entries reach, and the other `offered` ones by the reason why they do not.
+    pub(super) fn reach(&self, offered: &Self) -> GuardedTelling {
+        let mut reach = GuardedTelling::default();
+        reach.with_address = self.0.len() as u64 - self.without_address();
+        for (pseudonym, member) in &offered.0 {
+            if self.0.get(pseudonym).is_none_or(|approved| approved.email.is_none()) {
+                reach.unapproved += u64::from(member.email.is_some());
+                reach.without_address += u64::from(member.email.is_none());
+            }
+        }
+        reach
     }
 
     /// Adds to these approved entries what `basis`, the approved list of another election, says about the `offered` members.
@@ -150,7 +168,7 @@ mod tests {
             pseudonym: Pseudonym([pseudonym; 32]),
             member: Digest([member as u8; 32]),
             name: member.to_string(),
-            email: Some(format!("{local}@example.org")),
+            email: (!local.is_empty()).then(|| format!("{local}@example.org")),
             language: None,
         };
         List::of(voters.iter().map(contact).collect())
@@ -184,6 +202,12 @@ mod tests {
         assert_eq!(approved, list(&[(7, 'A', "ann"), (8, 'B', "bob")]));
         let former: Vec<_> = approved.replaced_by(&offered).0.into_values().flat_map(|member| member.former).collect();
         assert_eq!(former, ["ann@example.org"]);
+    }
+
+    #[test]
+    fn an_address_that_awaits_approval_is_not_a_missing_one() {
+        let reach = list(&[(1, 'A', "ann")]).reach(&list(&[(1, 'A', "new"), (2, 'B', "bob"), (3, 'C', "cyd"), (4, 'D', "")]));
+        assert_eq!((reach.with_address, reach.unapproved, reach.without_address), (1, 2, 1));
     }
 
     #[test]

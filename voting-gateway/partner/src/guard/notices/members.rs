@@ -8,8 +8,8 @@ use voting_core::seams::{Op, StoreError};
 use voting_core::state::ElectionState;
 
 use super::desk::{Desk, Mark, put};
-use super::due::{Due, Stage, Told};
-use super::letters::{Account, MAX_VOTES, Writer};
+use super::due::{Stage, Told};
+use super::letters::{Account, Writer};
 use super::list::{List, Member};
 use super::objections::votes_of;
 use super::post::{Post, Readers};
@@ -73,7 +73,7 @@ impl Progress {
             let Some(pseudonym) = self.backlog.pop_first() else { break };
             if let Some(member) = self.list.0.get(&pseudonym) {
                 turn.tell_former(&self.replayed.election, pseudonym, member).await?;
-                turn.tell_current(&self.replayed, self.stage, pseudonym, member).await?;
+                turn.tell_current(self, pseudonym, member).await?;
             }
             if turn.marks.len() >= room {
                 break;
@@ -104,22 +104,17 @@ impl Turn<'_> {
         Ok(())
     }
 
-    async fn tell_current(
-        &mut self,
-        replayed: &Replayed,
-        stage: Stage,
-        pseudonym: Pseudonym,
-        member: &Member,
-    ) -> Result<(), Problem> {
+    async fn tell_current(&mut self, progress: &Progress, pseudonym: Pseudonym, member: &Member) -> Result<(), Problem> {
+        let (replayed, stage) = (&progress.replayed, progress.stage);
         let done = replayed.deeds.of(&pseudonym);
         // Most members have nothing to be told, whatever their mark says.
         let Some(email) = member.email.as_ref().filter(|_| Told::default().due(&done, stage).is_some()) else { return Ok(()) };
         let (code, mark) = self.mark(pseudonym, email).await?;
         let Some(due) = mark.told.due(&done, stage) else { return Ok(()) };
         let language = self.language(&replayed.election, member);
-        let listed = if due == Due::Summary { MAX_VOTES + 1 } else { 0 };
-        let votes = votes_of(replayed, pseudonym).take(listed).map(|vote| title_in(vote, language)).collect();
-        let account = Account { title: title_in(&replayed.election, language), done, votes };
+        let votes = votes_of(replayed, pseudonym, |vote| title_in(vote, language));
+        let account =
+            Account { title: title_in(&replayed.election, language), done, holder: progress.list.name_of(done.holder), votes };
         let told = mark.told.after(&done, stage);
         let letter = self.writer.notice(language, (&member.name, email), &code, due, &account);
         self.post.add(self.desk, &format!("{code} {}", digest_of(&told)), letter)?;

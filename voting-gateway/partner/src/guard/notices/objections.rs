@@ -1,8 +1,7 @@
 //! A member's page: what is recorded in their name, and their objection to it.
 
-use std::sync::Arc;
-
-use voting_api::{MemberNotice, ScrutinyMember};
+use serde::{Deserialize, Serialize};
+use voting_api::{DisputedRecord, MemberNotice, NoticeVote, ScrutinyMember};
 use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
@@ -11,13 +10,35 @@ use voting_core::state::ElectionState;
 use super::deeds::Deed;
 use super::desk::{Desk, Mark, OBJECTION_PREFIX, put};
 use super::due::Stage;
-use super::list::{self, Member};
+use super::list::Member;
 use crate::codes::Code;
 use crate::guard::record::Guarded;
 use crate::guard::storage::{TAG, data_key, data_path};
 use crate::guard::{Guard, Replayed};
 use crate::problem::Problem;
 use crate::store::{Pager, from_json};
+
+/// A member who objects, with the name and address that were approved at the time.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Objector {
+    member: Pseudonym,
+    contact: ScrutinyMember,
+}
+
+impl Objector {
+    /// Adds what is recorded in their name, which shows whether they disown a ballot or miss one.
+    pub(super) fn shown(self, replayed: &Replayed) -> ScrutinyMember {
+        let (done, mut recorded) = (replayed.deeds.of(&self.member), DisputedRecord::default());
+        recorded.ballots = done.count(Deed::Ballot);
+        recorded.proxy_ballots = done.count(Deed::ProxyBallot);
+        recorded.key_changes = done.count(Deed::KeyChange);
+        recorded.proxies = done.count(Deed::Proxy);
+        recorded.paper_marks = done.paper_marks();
+        let mut shown = self.contact;
+        shown.recorded = Some(recorded);
+        shown
+    }
+}
 
 impl Guard {
     /// Shows a member what is recorded in their name. It changes nothing, because mail programs open links unasked.
@@ -29,7 +50,9 @@ impl Guard {
         notice.name = member.name;
         notice.has_objected = desk.has_objected(&pseudonym).await?;
         notice.scrutineer = desk.home.scrutineer.as_ref().map(|scrutineer| scrutineer.name.clone()).unwrap_or_default();
+        notice.scrutineer_email = desk.home.scrutineer.as_ref().filter(|_| notice.has_objected).map(|one| one.email.clone());
         notice.page = desk.record.page(&desk.home);
+        let approved = desk.approved().await?;
         let record = desk.record.clone();
         // A replay may take long.
         drop(desk);
@@ -42,7 +65,8 @@ impl Guard {
         notice.key_changes = done.count(Deed::KeyChange);
         notice.proxies = done.count(Deed::Proxy);
         notice.paper_marks = done.paper_marks();
-        notice.votes = votes_of(&replayed, pseudonym).map(|vote| vote.definition().title.clone()).collect();
+        notice.proxy_holder = approved.name_of(done.holder);
+        notice.votes = votes_of(&replayed, pseudonym, |vote| vote.definition().title.clone());
         Ok(notice)
     }
 
@@ -51,12 +75,13 @@ impl Guard {
         let (mut desk, pseudonym, member) = Desk::of_member(self, id, code).await?;
         if desk.has_objected(&pseudonym).await? != objects {
             let key = desk.objection_key(&pseudonym)?;
-            let op = if objects { put(key, &member.shown())? } else { Op::Delete { key, condition: Condition::Any } };
+            let objector = Objector { member: pseudonym, contact: member.shown() };
+            let op = if objects { put(key, &objector)? } else { Op::Delete { key, condition: Condition::Any } };
             desk.state.objections = desk.state.objections.saturating_add_signed(if objects { 1 } else { -1 });
             desk.state.objections_made += u64::from(objects);
             self.wake_notices(id);
             desk.save(vec![op]).await?;
-            desk.publish_objections().await?;
+            desk.publish_standing().await?;
         }
         drop(desk);
         self.notice(id, code).await
@@ -82,26 +107,29 @@ impl<'a> Desk<'a> {
         Ok(self.guard.storage.0.get(&self.objection_key(member)?).await?.is_some())
     }
 
-    pub(super) async fn objectors(&self) -> Result<Vec<ScrutinyMember>, StoreError> {
+    pub(super) async fn objectors(&self) -> Result<Vec<Objector>, StoreError> {
         let mut pager = Pager::new(self.guard.storage.0.as_ref(), TAG, data_path(self.record.id, OBJECTION_PREFIX));
-        let mut objectors: Vec<ScrutinyMember> = Vec::new();
+        let mut objectors: Vec<Objector> = Vec::new();
         while let Some(page) = pager.page().await? {
             for (_, found) in page {
                 objectors.push(from_json(&found.value)?);
             }
         }
-        list::sort(&mut objectors);
         Ok(objectors)
     }
 
-    /// Once members are told, puts the number of objections into the election's record, and has home told of it.
-    pub(super) async fn publish_objections(&self) -> Result<(), Problem> {
-        let objections = self.state.approved.map(|_| self.state.objections);
-        if objections.is_none() || objections == self.record.objections {
+    /// Puts into the election's record how many members object, or that they cannot be told yet, and has home told of it.
+    pub(super) async fn publish_standing(&self) -> Result<(), Problem> {
+        let objections = self.state.approved.map(|_| self.state.objections).or(self.record.objections);
+        let awaits_scrutineer = objections.is_none() && self.state.is_waiting && self.home.scrutineer.is_some();
+        // An erasure that is under way has taken the lists, and must leave the record as it was.
+        if self.state.offered.is_none()
+            || (objections, awaits_scrutineer) == (self.record.objections, self.record.awaits_scrutineer)
+        {
             return Ok(());
         }
         let note = |record: &mut Guarded| {
-            (record.objections, record.is_settled) = (objections, false);
+            (record.objections, record.awaits_scrutineer, record.is_settled) = (objections, awaits_scrutineer, false);
             Ok(())
         };
         self.guard.storage.change(self.record.id, note).await?;
@@ -109,10 +137,16 @@ impl<'a> Desk<'a> {
     }
 }
 
-/// Lists the votes of a meeting in which a ballot counts for a member.
-pub(super) fn votes_of(replayed: &Replayed, member: Pseudonym) -> impl Iterator<Item = &Arc<ElectionState>> {
-    replayed.votes.iter().filter(move |vote| {
-        let is_online = vote.voter(&member).is_some_and(|voter| voter.counted.is_some());
-        vote.phase() != Phase::Cancelled && (is_online || vote.paper().is_some_and(|paper| paper.is_marked(&member)))
-    })
+/// Lists the votes of a meeting that have a ballot in a member's name. Without the cancelled ones, a ballot would be unaccounted for.
+pub(super) fn votes_of(replayed: &Replayed, member: Pseudonym, title: impl Fn(&ElectionState) -> String) -> Vec<NoticeVote> {
+    let mut votes = Vec::new();
+    for vote in &replayed.votes {
+        let mut shown = NoticeVote::default();
+        shown.ballots = replayed.deeds.ballots_in(vote, member);
+        if shown.ballots > 0 {
+            (shown.title, shown.is_cancelled) = (title(vote), vote.phase() == Phase::Cancelled);
+            votes.push(shown);
+        }
+    }
+    votes
 }

@@ -8,7 +8,7 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 
 use super::desk::{Desk, State};
-use super::list::List;
+use super::list::{self, List};
 use crate::codes::Code;
 use crate::guard::Guard;
 use crate::guard::record::Guarded;
@@ -27,12 +27,15 @@ impl Guard {
     /// Shows the scrutineer what awaits their approval, and who objects.
     pub async fn scrutiny(&self, id: ElectionId, code: &str) -> Result<ScrutinyList, Problem> {
         let desk = Desk::of_scrutineer(self, id, code).await?;
-        let (mut shown, with_address) = desk.shown().await?;
+        let mut shown = desk.shown().await?;
+        let objectors = desk.objectors().await?;
         let record = desk.record.clone();
         // A replay may take long.
         drop(desk);
-        shown.roll_size = self.replayed(&record).await?.election.roll_size();
-        shown.without_address = shown.roll_size.saturating_sub(with_address);
+        let replayed = self.replayed(&record).await?;
+        shown.roll_size = replayed.election.roll_size();
+        shown.objections = objectors.into_iter().map(|objector| objector.shown(&replayed)).collect();
+        list::sort(&mut shown.objections);
         Ok(shown)
     }
 
@@ -108,11 +111,11 @@ impl<'a> Desk<'a> {
         (self.state.is_waiting, self.state.is_whole, self.state.asked) = (false, !approved.0.is_empty(), None);
         self.save_lists(&offered, &approved).await?;
         info!(election = %self.record.id, "the scrutineer has approved the list of members");
-        self.publish_objections().await
+        self.publish_standing().await
     }
 
-    /// Returns the scrutineer's page without the ledger's figures, and the number of offered addresses.
-    async fn shown(&self) -> Result<(ScrutinyList, u64), Problem> {
+    /// Returns the scrutineer's page without the parts that need the ledger.
+    async fn shown(&self) -> Result<ScrutinyList, Problem> {
         let offered = self.offered().await?;
         let approved = self.approved().await?;
         let basis = self.basis().await?.map(|(_, basis)| basis);
@@ -125,7 +128,7 @@ impl<'a> Desk<'a> {
         (shown.added, shown.changed, shown.removed) = (changes.added, changes.changed, changes.removed);
         shown.unchanged = changes.unchanged;
         shown.approved_at = self.state.approved_at.filter(|_| !self.state.is_waiting).map(|at| at.to_string());
-        shown.objections = self.objectors().await?;
-        Ok((shown, offered.with_address()))
+        shown.without_address = offered.without_address();
+        Ok(shown)
     }
 }

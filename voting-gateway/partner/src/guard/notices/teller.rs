@@ -135,7 +135,7 @@ impl Teller<'_> {
             return Ok(Next::Idle);
         }
         let Some(mut desk) = Desk::open(guard, id).await?.filter(|desk| desk.record.is_announced) else { return Ok(Next::Idle) };
-        desk.publish_objections().await?;
+        desk.publish_standing().await?;
         let next = desk.tell_scrutineer().await?;
         let (record, state) = (desk.record.clone(), desk.state.clone());
         // A replay may take long.

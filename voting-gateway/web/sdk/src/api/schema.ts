@@ -7823,6 +7823,8 @@ export interface components {
         GuardStanding: {
             /** @description The alarms, the oldest first. Accepted ones stay. */
             alarms: components["schemas"]["GuardAlarm"][];
+            /** @description Whether members are to be told, but none has been, because the scrutineer has approved no list. An erasure leaves it as it is. */
+            awaits_scrutineer: boolean;
             /**
              * Format: date-time
              * @description When it erased the roll, and any names and addresses.
@@ -7946,6 +7948,10 @@ export interface components {
          * @description How many members a partner can tell.
          */
         GuardedTelling: {
+            /** @description Voters whose address the scrutineer has yet to approve. */
+            unapproved: number;
+            /** @description Voters on the roll whose names and addresses have not arrived. */
+            unlisted: number;
             /**
              * Format: date-time
              * @description When the scrutineer approved the addresses. Nobody is told before.
@@ -9900,6 +9906,10 @@ export interface components {
          * @description What is recorded in one member's name. It has no codes and no times, which would lead to their ballot.
          */
         MemberNotice: {
+            /** @description The name of the member who got the last of those proxies, if they are on the approved list. */
+            proxy_holder?: string;
+            /** @description That person's address. Only a member who objects gets it. */
+            scrutineer_email?: string;
             /**
              * Format: uint64
              * @description Ballots that were cast with their own key.
@@ -9941,8 +9951,20 @@ export interface components {
             scrutineer: string;
             /** @description The title of the election or meeting. */
             title: string;
-            /** @description The titles of a meeting's votes in which a ballot counts for them. */
-            votes: string[];
+            /** @description The votes of a meeting that have a ballot in their name. */
+            votes: components["schemas"]["NoticeVote"][];
+        };
+        NoticeVote: {
+            ballots: number;
+            is_cancelled: boolean;
+            title: string;
+        };
+        DisputedRecord: {
+            ballots: number;
+            key_changes: number;
+            paper_marks: number;
+            proxies: number;
+            proxy_ballots: number;
         };
         /**
          * MemberObjection
@@ -13268,6 +13290,8 @@ export interface components {
          * @description A member on a scrutineer's list.
          */
         ScrutinyMember: {
+            /** @description What is recorded in their name. Present only among the objections. */
+            recorded?: components["schemas"]["DisputedRecord"];
             /** @description Their address. */
             email?: string;
             /** @description Their address before, if it has changed. */
