@@ -27,8 +27,8 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
     roll_size: 9,
     is_roll_late: true,
     roll_extensions: [{ at: AT, voters: 2, weight: 2, reason: 'Joined late' }],
-    standing: { is_stopped: false, alarms: [alarm], objections: 2 },
-    telling: { with_address: 8, without_address: 1, approved_at: AT },
+    standing: { is_stopped: false, alarms: [alarm], objections: 2, awaits_scrutineer: false },
+    telling: { with_address: 6, unapproved: 2, unlisted: 0, without_address: 1, approved_at: AT },
     counts: [
       { id: 'a', title: 'Dues', phase: 'tallied', voted: 7 },
       { id: 'b', title: 'Chair', phase: 'cancelled', voted: 0 },
@@ -48,7 +48,7 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
   const inOrder = [
     'Chess Club runs this meeting. As its partner, Rowing Club',
     'alarm about “Chair”',
-    '2 members have objected.*1 voter has no email address',
+    '2 members have objected.*2 voters are not told until the scrutineer approves.*1 voter has no email address',
     'Dues.*but Chess Club has not published the result',
     'Chair.*was cancelled',
     'The list of voters came late.*2 voters: “Joined late”',
@@ -67,6 +67,16 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
   );
   await press('Check');
   await sees('It does not count, because that vote was cancelled.');
+
+  guarded.counts = [{ id: 'b', title: 'Chair', phase: 'closed', voted: 2 }];
+  guarded.standing.erased_at = AT;
+  await visit(`/app/guarded/${ID}#pass=${pass}`);
+  await sees('has no result to show while its alarm stands');
+  expect(shownText()).toMatch(/They could object until .*2030.*contact Chess Club/);
+  intercept('POST', `/guarded/${ID}/notice`, () => refusal(404, 'unknown_notice'));
+  await visit(`/app/guarded/${ID}/notice#${CODE}`);
+  await heading('This link has expired');
+  expect(shownText()).toMatch(/2030.*Objections were possible until then.*contact Chess Club/);
 });
 
 it('takes a member’s objection and its withdrawal, also if nothing is recorded', async () => {
@@ -84,18 +94,28 @@ it('takes a member’s objection and its withdrawal, also if nothing is recorded
     (await request.json()).code === CODE ? Response.json(notice) : refusal(404, 'unknown_notice'),
   );
   intercept('PUT', `/guarded/${ID}/objection`, async (request) =>
-    Response.json({ ...notice, has_objected: (await request.json()).objects }),
+    Response.json({ ...notice, has_objected: (await request.json()).objects, scrutineer_email: 'sam@example.org' }),
   );
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
   await sees('No ballot was recorded in your name.');
   await press('But I did vote');
   await sees('does not remove or add a ballot');
+  await find('link', 'sam@example.org');
   await press('Withdraw my objection');
   await find('button', 'But I did vote');
 
   notice = { ...notice, ballots: 2, key_changes: 1 };
   await visit(`/app/guarded/${ID}/notice#${CODE}`);
   expect(shownText()).toMatch(/2 ballots were cast online.*replaced once.*The scrutineer, Sam.*That was not me/);
+
+  const votes = [
+    { title: 'Dues', ballots: 1, is_cancelled: true },
+    { title: 'Budget', ballots: 1, is_cancelled: false },
+    { title: 'Chair', ballots: 2, is_cancelled: false },
+  ];
+  notice = { ...notice, is_meeting: true, ballots: 4, proxies: 1, proxy_holder: 'Bob', votes };
+  await visit(`/app/guarded/${ID}/notice#${CODE}`);
+  expect(shownText()).toMatch(/Ballots were cast online.*so that Bob could.*Dues \(cancelled\) Budget Chair \(2 ballots, of/);
   await visit(`/app/guarded/${ID}/notice#${CODE.slice(1)}`);
   await heading('This link does not work');
 });
@@ -131,13 +151,19 @@ it('lets the scrutineer search a long list, and approve only the version that th
   expect(all('li', await find('region', 'All members (1)'))).toHaveLength(1);
 
   const changed = [{ name: 'Ann', email: 'new@example.org', former_email: 'old@example.org' }];
-  list = { ...list, version: '2', is_first: false, added: [], changed, unchanged: 61, objections: [{ name: 'Ben' }] };
+  const nothing = { ballots: 0, proxy_ballots: 0, key_changes: 0, proxies: 0, paper_marks: 0 };
+  const objections = [
+    { name: 'Ben', recorded: nothing },
+    { name: 'Cy', recorded: { ...nothing, ballots: 1 } },
+  ];
+  list = { ...list, version: '2', is_first: false, added: [], changed, unchanged: 61, objections };
   await press('Approve these addresses');
   await sees('The list changed while you were reading it');
   await press('Show the new list');
   expect(shownText(await find('region', 'Changed (1)'))).toContain('new@example.org Before: old@example.org');
-  await sees('Ben', await find('region', '1 member has objected'));
+  expect(shownText(await find('region', '2 members have objected'))).toMatch(/Ben.*I did vote.*Cy.*is wrong: 1 online ballot/);
   await press('Approve these addresses');
   await sees('may write to them');
+  expect(shownText()).not.toContain('Only changes');
   await gone(() => allByRole('button', 'Approve these addresses'));
 });

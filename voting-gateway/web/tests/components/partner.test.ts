@@ -31,7 +31,7 @@ const AT = '2030-01-02T03:04:05Z';
 const RIVERSIDE = { name: 'Riverside Club', url: 'https://vote.riverside.example' };
 const PAGE = `${RIVERSIDE.url}/app/guarded/1`;
 const LEVEL = /^Secret, guarded together with Riverside Club/;
-const CALM: Schemas['GuardStanding'] = { is_stopped: false, alarms: [] };
+const CALM: Schemas['GuardStanding'] = { is_stopped: false, awaits_scrutineer: false, alarms: [] };
 const RESTORED: Schemas['GuardAlarm'] = {
   id: 'a1',
   kind: 'restored',
@@ -171,7 +171,7 @@ it('names the partner to voters, waits for it, and puts its alarms and objection
   await finalResult(counted);
   const { sealing } = await stored(id);
   alter<Election>(`/elections/${counted}`, (election) => ({ ...election, sealing }));
-  guard(counted, {}, { is_stopped: false, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
+  guard(counted, {}, { ...CALM, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
   await visit(`/app/elections/${counted}/result`);
   await sees('2 members have objected');
   await sees('The voting server was restored from a backup');

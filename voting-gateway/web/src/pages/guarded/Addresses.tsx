@@ -29,8 +29,8 @@ export function Addresses({ list }: { list: ScrutinyList }): ReactNode {
         </Notice>
       )}
       <div className="stack-tight">
-        <p>{list.is_first ? t('first') : t('later', { count: unchanged })}</p>
-        {without > 0 && <p>{about('withoutAddress', { count: without })}</p>}
+        <p>{list.approved_at ? t('whole', { count: listed }) : list.is_first ? t('first') : t('later', { count: unchanged })}</p>
+        {without > 0 && <p>{about('gaps.without_address', { count: without })}</p>}
       </div>
       {added.length + changed.length + removed.length > PAGE_SIZE && (
         <div className="stack-tight">

@@ -8,6 +8,7 @@ import { PhaseChip } from '../elections/PhaseChip';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
 import { WithdrawnOptions } from '../elections/WithdrawnOptions';
+import { refuses } from '../partner/service';
 import { type Account, withTextsOf } from '../result/account';
 import { ContestView } from '../result/ContestView';
 import { Sentences } from '../result/Sentences';
@@ -93,9 +94,9 @@ function Vote({ count, guarded }: CountProps): ReactNode {
 const Figures = ({ accounts, result }: { accounts: Account[]; result: ElectionResult }): ReactNode =>
   accounts.map((account) => <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />);
 
-function NoResult({ count: { phase }, guarded: { standing, home_name: home, partner_name: partner } }: CountProps): ReactNode {
+function NoResult({ count: { id, phase }, guarded: { standing, home_name: home, partner_name: partner } }: CountProps): ReactNode {
   const t = useTranslations('guarded.count');
   if (isCancelled(phase)) return <p>{t('cancelled')}</p>;
-  if (standing.is_stopped) return <p>{t('stopped', { partner })}</p>;
+  if (refuses(standing, id)) return <p>{t('stopped', { partner })}</p>;
   return <p>{t(phase === 'tallied' ? 'held' : isOver(phase) ? 'closed' : 'open', { home })}</p>;
 }

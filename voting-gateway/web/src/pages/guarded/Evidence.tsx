@@ -20,7 +20,9 @@ import { type GuardedElection, getBundle } from './service';
 
 export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: UseQueryResult<Election> }): ReactNode {
   const t = useTranslations('guarded.bundle');
-  const { id, genesis, counts, home_name: home } = guarded;
+  const { id, genesis, counts, standing, home_name: home } = guarded;
+  const isRollChecked = !!guarded.roll_pinned_at && !standing.is_stopped && standing.waits_for !== 'roll';
+  const rollCheckedBy = isRollChecked ? guarded.partner_name : undefined;
   const bundle = (): Promise<Blob> =>
     getBundle(id).catch((error: unknown) => {
       // The usual text for this code promises the result to those who have voted.
@@ -40,7 +42,7 @@ export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: 
   return (
     <>
       <Loaded query={rules} blocks={1}>
-        {(election) => <VerifyEverything election={election} copy={{ home, genesis, fetchBytes }} />}
+        {(election) => <VerifyEverything election={election} copy={{ home, genesis, rollCheckedBy, fetchBytes }} />}
       </Loaded>
       <div className="stack-tight no-print">
         <div>

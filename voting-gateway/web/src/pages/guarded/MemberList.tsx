@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
-import type { ScrutinyMember } from './service';
+import { DEEDS, type ScrutinyMember } from './service';
 
 /** A few screens of a phone. */
 export const PAGE_SIZE = 25;
@@ -52,7 +52,7 @@ export function MemberList({ title, members, children }: MemberListProps): React
 }
 
 function Member({
-  member: { name, email, former_name: formerName, former_email: formerEmail },
+  member: { name, email, former_name: formerName, former_email: formerEmail, recorded },
 }: {
   member: ScrutinyMember;
 }): ReactNode {
@@ -65,6 +65,14 @@ function Member({
       </p>
       <p className={email ? 'mono small' : 'muted'}>{email ?? t('noAddress')}</p>
       {before && <p className="small muted">{t('before', { before })}</p>}
+      {recorded && <Recorded recorded={recorded} />}
     </li>
   );
+}
+
+/** With nothing in their name, a member's button reads "But I did vote". */
+function Recorded({ recorded }: { recorded: NonNullable<ScrutinyMember['recorded']> }): ReactNode {
+  const t = useTranslations('guarded.list.recorded');
+  const deeds = DEEDS.filter((deed) => recorded[deed] > 0).map((deed) => t(deed, { count: recorded[deed] }));
+  return <p>{deeds.length > 0 ? t('disputed', { deeds: deeds.join(', ') }) : t('nothing')}</p>;
 }

@@ -9,12 +9,11 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
-import { getNotice, type MemberNotice as Recorded, setObjection } from './service';
+import { DEEDS, getNotice, type MemberNotice as Recorded, setObjection } from './service';
 import { Found, useLinkedCode, usePartnerName } from './visit';
 
-const DEEDS = ['ballots', 'proxy_ballots', 'paper_marks', 'proxies', 'key_changes'] as const;
-
 const hasBallot = (notice: Recorded): boolean => notice.ballots + notice.proxy_ballots + notice.paper_marks > 0;
+const mailto = (email: string): string => `mailto:${email.split('@').map(encodeURIComponent).join('@')}`;
 const keyOf = (id: string, code: string): string[] => ['guarded', id, 'notice', code];
 
 export default function MemberNotice(): ReactNode {
@@ -40,20 +39,30 @@ export default function MemberNotice(): ReactNode {
 
 function Deeds({ notice }: { notice: Recorded }): ReactNode {
   const t = useTranslations('guarded.notice');
+  const describe = (deed: (typeof DEEDS)[number]): string => {
+    const count = notice[deed];
+    if (deed === 'key_changes') return t('deeds.key_changes', { count });
+    if (deed === 'proxies') {
+      const holder = notice.proxy_holder;
+      return holder ? t('proxyTo', { count, holder }) : t('deeds.proxies', { count });
+    }
+    // A sum over a meeting's votes would read like double voting, so each vote has its own number.
+    return t(`${notice.votes.length > 0 ? 'inVotes' : 'deeds'}.${deed}`, { count });
+  };
   return (
     <section className="card stack" aria-labelledby="member">
       <h2 id="member" className="h3">
         {notice.name || t('you')}
       </h2>
       {!hasBallot(notice) && <p>{t(notice.is_closed ? 'none' : 'noneYet')}</p>}
-      {DEEDS.map((deed) => notice[deed] > 0 && <p key={deed}>{t(`deeds.${deed}`, { count: notice[deed] })}</p>)}
+      {DEEDS.map((deed) => notice[deed] > 0 && <p key={deed}>{describe(deed)}</p>)}
       {notice.votes.length > 0 && (
         <div>
           <p>{t('votes')}</p>
           <ul className="bulleted">
-            {notice.votes.map((title, place) => (
+            {notice.votes.map(({ title, ballots: count, is_cancelled: isCancelled }, place) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a repeated vote has the same title, and the list has no state.
-              <li key={place}>{title}</li>
+              <li key={place}>{t(isCancelled ? 'cancelledVote' : 'vote', { title, count })}</li>
             ))}
           </ul>
         </div>
@@ -65,7 +74,7 @@ function Deeds({ notice }: { notice: Recorded }): ReactNode {
 function Objection({ id, code, notice }: { id: string; code: string; notice: Recorded }): ReactNode {
   const t = useTranslations('guarded.notice');
   const queries = useQueryClient();
-  const { has_objected: hasObjected, scrutineer, home_name: home } = notice;
+  const { has_objected: hasObjected, scrutineer, scrutineer_email: email, home_name: home } = notice;
   const change = useMutation({
     mutationFn: () => setObjection(id, code, !hasObjected),
     onSuccess: (changed) => {
@@ -81,6 +90,11 @@ function Objection({ id, code, notice }: { id: string; code: string; notice: Rec
         <Notice tone="success" title={t('objected')}>
           <p>{consequence}</p>
           <p>{t('limits', { home })}</p>
+          {email && (
+            <p>
+              {t('contact', { scrutineer })} <a href={mailto(email)}>{email}</a>
+            </p>
+          )}
         </Notice>
       ) : (
         <>

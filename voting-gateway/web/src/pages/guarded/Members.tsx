@@ -2,18 +2,24 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../ui/Notice';
+import { TimeText } from '../../ui/TimeText';
 import { RollExtensions } from '../elections/RollExtensions';
 import type { GuardedElection } from './service';
 
-export function Objections({ guarded: { standing, telling, partner_name: partner } }: { guarded: GuardedElection }): ReactNode {
+/** Why a voter is not told. */
+const GAPS = ['unapproved', 'unlisted', 'without_address'] as const;
+
+export function Objections({ guarded }: { guarded: GuardedElection }): ReactNode {
   const t = useTranslations('guarded.members');
-  const { objections } = standing;
-  if (objections === undefined) return <p>{t(telling ? 'notYetTold' : 'notTold', { partner })}</p>;
+  const { standing, telling, home_name: home, partner_name: partner } = guarded;
+  const { objections, erased_at: erasedAt } = standing;
+  if (objections === undefined) return <p>{t(standing.awaits_scrutineer ? 'notYetTold' : 'notTold', { partner })}</p>;
   return (
     <Notice tone={objections > 0 ? 'warning' : 'info'} title={t('objections', { count: objections })}>
-      <p>{t('told', { partner })}</p>
+      <p>{erasedAt ? t.rich('wereTold', { partner, time: () => <TimeText iso={erasedAt} /> }) : t('told', { partner })}</p>
       {objections > 0 && <p>{t('objectionsStay')}</p>}
-      {telling && telling.without_address > 0 && <p>{t('withoutAddress', { count: telling.without_address })}</p>}
+      {erasedAt && <p>{t('turnTo', { home })}</p>}
+      {telling && GAPS.map((gap) => telling[gap] > 0 && <p key={gap}>{t(`gaps.${gap}`, { count: telling[gap], partner })}</p>)}
     </Notice>
   );
 }

@@ -10,6 +10,9 @@ export type MemberNotice = Schemas['MemberNotice'];
 export type ScrutinyList = Schemas['ScrutinyList'];
 export type ScrutinyMember = Schemas['ScrutinyMember'];
 
+/** What can be recorded in a member's name. */
+export const DEEDS = ['ballots', 'proxy_ballots', 'paper_marks', 'proxies', 'key_changes'] as const;
+
 /** How often an open page asks for news. It stops at the end, because the server replays a finished election to answer. */
 const POLL_MS = 15_000;
 

@@ -1,7 +1,7 @@
 /** Lists the passed checks and, once certified, the sums. */
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
-import { isCancelled } from 'voting-sdk/api/phases';
+import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { Scale } from 'voting-sdk/api/scale';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
@@ -12,21 +12,23 @@ import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
 import { useRegion } from '../../ui/hooks';
 import { Operators } from '../check/Operators';
+import { answerIn } from '../elections/useTranslated';
 import { WeakThreshold } from '../sealed/WeakThreshold';
 import { Breaches, Incidents } from './History';
 import { PaperFindings } from './PaperFindings';
 import { ProceedingFindings } from './ProceedingFindings';
+import type { PartnerCopy } from './verification';
 import { MeetingFindings, VoteFacts } from './VoteFindings';
 
 interface FindingsProps {
   election: Election;
   verified: AuditSummary | CopySummary;
   seconds: number;
-  /** The organisation that holds the election, if this server is only its partner. */
-  home?: string;
+  /** Present if this server is only the election's partner. */
+  copy?: PartnerCopy;
 }
 
-export function Findings({ election, verified, seconds, home }: FindingsProps) {
+export function Findings({ election, verified, seconds, copy }: FindingsProps) {
   const t = useTranslations('verify');
   const locale = useRegion();
   const { ledger } = verified;
@@ -56,11 +58,11 @@ export function Findings({ election, verified, seconds, home }: FindingsProps) {
           </li>
         ))}
       </ul>
-      {home === undefined ? <Operators /> : <p>{t('copy.operator', { home })}</p>}
-      {ledger && <p>{ledger.isFrozen ? t('frozen') : home === undefined ? t('notFrozen') : t('copy.notFrozen', { home })}</p>}
+      {copy ? <p>{t('copy.operator', { home: copy.home })}</p> : <Operators />}
+      {ledger && <p>{rollOf(ledger, copy, t)}</p>}
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
-      {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} hasBoards={home === undefined} />}
+      {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} hasBoards={!copy} />}
       {ledger?.proceedings && <ProceedingFindings proceedings={ledger.proceedings} />}
       {ledger?.vote && <VoteFacts vote={ledger.vote} scale={scale} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
@@ -73,6 +75,15 @@ export function Findings({ election, verified, seconds, home }: FindingsProps) {
 }
 
 type Translator = ReturnType<typeof useTranslations<'verify'>>;
+
+/** Says who could get a key. A bundle does not show the roll that a partner has pinned, so that part is the partner's word. */
+function rollOf({ isFrozen, phase }: LedgerSummary, copy: PartnerCopy | undefined, t: Translator): string {
+  if (isFrozen) return t('frozen');
+  const over = String(isOver(phase) || isCancelled(phase));
+  if (!copy) return t('notFrozen', { over });
+  const { home, rollCheckedBy: partner } = copy;
+  return partner ? t('copy.pinned', { over, home, partner }) : t('copy.notFrozen', { over, home });
+}
 
 /** Says who could read ballots. The ledger has confirmed the election's trustees, and is withheld only if it is open. */
 function secrecyOf({ sealing }: Election, ledger: LedgerSummary | null, t: Translator): string {
@@ -123,6 +134,7 @@ function sentences({ contests, sealing }: Election, verified: FindingsProps['ver
 function Totals({ election, totals, audiences }: { election: Election; totals: NonNullable<LedgerSummary['totals']> } & Pick<LedgerSummary, 'audiences'>) {
   const t = useTranslations('verify');
   const locale = useRegion();
+  const answers = useTranslations('vote');
   const votes = (at: number, units = 0): string => formatDecimal(Scale.of(election, election.contests[at]).text(units), locale);
   const decrypted = [...election.contests.entries()].filter(([at]) => !audiences?.some(({ contest, isWithheld }) => contest === at && isWithheld));
   return (
@@ -143,7 +155,7 @@ function Totals({ election, totals, audiences }: { election: Election; totals: N
           <tbody>
             {contest.options.map(({ name }, option) => (
               <tr key={option}>
-                <th scope="row">{name}</th>
+                <th scope="row">{contest.motion ? answerIn(answers, name) : name}</th>
                 <td className="number">{votes(at, totals[at]?.options[option])}</td>
               </tr>
             ))}

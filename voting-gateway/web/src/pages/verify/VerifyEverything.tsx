@@ -67,7 +67,7 @@ export default function VerifyEverything({ election, copy }: { election: Electio
       )}
       {isOver && (
         <div ref={outcome} tabIndex={-1} className="outcome stack">
-          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} home={copy?.home} />}
+          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} copy={copy} />}
           {state.at === 'failed' && <Failure error={state.error} />}
         </div>
       )}

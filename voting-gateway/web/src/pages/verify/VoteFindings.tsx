@@ -4,6 +4,7 @@ import { Scale } from 'voting-sdk/api/scale';
 import type { ContestOutcome, Members, VoteSummary } from 'voting-sdk/audit/votes';
 import { Link } from 'wouter';
 import { useVotes } from '../../ui/votes';
+import { answerIn } from '../elections/useTranslated';
 import { Incidents } from './History';
 import { useRulingText } from './ProceedingFindings';
 
@@ -70,6 +71,7 @@ function Outcome({ outcome, scale, hasTitle }: { outcome: ContestOutcome; scale:
   const { votes: write } = useVotes(outcome.isByHead ? new Scale() : scale);
   const { title, isMotion, isWithheld, isDecided, options, blank, castingVote } = outcome;
   const rulingText = useRulingText();
+  const answers = useTranslations('vote');
   const elected = options.flatMap(({ name, seats }) => (seats > 0 ? name : []));
   const decision = (): string => {
     if (isWithheld) return t('votes.withheld');
@@ -77,7 +79,8 @@ function Outcome({ outcome, scale, hasTitle }: { outcome: ContestOutcome; scale:
     if (isMotion) return t(options[0]?.seats ? 'votes.carried' : 'votes.lost');
     return elected.length > 0 ? t('votes.elected', { names: elected.join(', ') }) : t('votes.nobody');
   };
-  const sums = [...options, ...(blank > 0 ? [{ name: t(isMotion ? 'abstentions' : 'blank'), votes: blank }] : [])];
+  const named = isMotion ? options.map((option) => ({ ...option, name: answerIn(answers, option.name) })) : options;
+  const sums = [...named, ...(blank > 0 ? [{ name: t(isMotion ? 'abstentions' : 'blank'), votes: blank }] : [])];
   return (
     <>
       <p>

@@ -20,6 +20,8 @@ export interface PartnerCopy {
   home: string;
   /** The digest of its genesis, which this server has pinned. */
   genesis: string;
+  /** This server's organisation, if it has pinned the roll and has found no key that conflicts with it. */
+  rollCheckedBy?: string;
   /** Answers the verifier's requests from the copy. */
   fetchBytes: typeof fetchBytes;
 }
