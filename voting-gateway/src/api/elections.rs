@@ -35,6 +35,7 @@ use crate::codes::Code;
 use crate::demo;
 use crate::elections::corrections::corrections;
 use crate::elections::disclosure::Disclosure;
+use crate::elections::partnered::lacks_voters;
 use crate::elections::phases::Publish;
 use crate::elections::translations;
 use crate::idempotency::{Key, is_resumed};
@@ -542,6 +543,7 @@ impl ElectionsApi {
         shown.reason = status.standing.reason(election.phase()).map(word);
         shown.standing = (!election.is_meeting()).then_some(status.standing);
         shown.weights_may_reveal = self.weights_may_reveal(election).await.then_some(true);
+        shown.lacks_voters = (managed && lacks_voters(election)).then_some(true);
         shown.units = self.0.rolls.units(election).await;
         shown.corrections = corrections(&state, id);
         Box::pin(self.add_lineage(&mut shown, election, caller)).await?;

@@ -158,13 +158,28 @@ pub(crate) fn awaits_partner(election: &ElectionState) -> bool {
 ///
 /// Neither of two partners does its part then, because the other could finish the count alone.
 pub fn too_few_voters(election: &ElectionState) -> bool {
-    let has_too_few = |contest: usize| {
-        let mut people = BTreeSet::new();
-        let mut voices = election.online_voices().filter(|voice| election.terms().may_answer(contest, voice.entitlement));
-        let has_enough = voices.any(|voice| people.insert(voice.person) && people.len() as u64 >= Trustees::DEFAULT_MIN_BALLOTS);
-        !has_enough && !people.is_empty() && !election.has_unopened_ballots(contest)
-    };
+    let has_too_few = |contest: usize| is_answered_by_too_few(election, contest) && !election.has_unopened_ballots(contest);
     election.phase() == Phase::Closed && !election.duties().is_empty() && (0..election.definition().contests.len()).any(has_too_few)
+}
+
+/// Whether an open election has a partner, and too few ballots or [too few voters](too_few_voters) to be counted if it closed now.
+pub fn lacks_voters(election: &ElectionState) -> bool {
+    let definition = election.definition();
+    let Some(trustees) = definition.secrecy.trustees().filter(|_| has_partner(definition)) else { return false };
+    // A group's question with too few ballots is left out at the close, and the others are counted.
+    let is_left_out = |contest: usize| {
+        election.terms().question(contest).audience.is_some() && election.turnout_of(contest).voters < trustees.min_ballots
+    };
+    let has_too_few = |contest: usize| !is_left_out(contest) && is_answered_by_too_few(election, contest);
+    election.phase() == Phase::Open && (election.voted() < trustees.min_ballots || (0..definition.contests.len()).any(has_too_few))
+}
+
+/// Whether one or two people have answered a question online.
+fn is_answered_by_too_few(election: &ElectionState, contest: usize) -> bool {
+    let mut people = BTreeSet::new();
+    let mut voices = election.online_voices().filter(|voice| election.terms().may_answer(contest, voice.entitlement));
+    let has_enough = voices.any(|voice| people.insert(voice.person) && people.len() as u64 >= Trustees::DEFAULT_MIN_BALLOTS);
+    !has_enough && !people.is_empty()
 }
 
 /// Refuses an election whose history might outgrow what a partner keeps. Half of that is left for replaced ballots and late voters.

@@ -139,6 +139,10 @@ pub struct Election {
     /// of those entitled to a meeting's vote. Tell voters before they cast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weights_may_reveal: Option<bool>,
+    /// Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
+    /// ballots to be counted. Each question needs three, and a holder of proxies is one person.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lacks_voters: Option<bool>,
     /// Present if the election allows paper ballots: which ballot counts if somebody votes both ways.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paper: Option<PaperRule>,

@@ -7076,6 +7076,11 @@ export interface components {
             hasVoted: boolean;
             /** @description Id. */
             id: string;
+            /**
+             * @description Present for organisers while an election or a vote with a partner is open, if too few people have voted for its online
+             *     ballots to be counted. Each question needs three, and a holder of proxies is one person.
+             */
+            lacks_voters?: boolean;
             /** @description Present if the election has its texts in further languages. */
             languages?: components["schemas"]["LanguagesModel"];
             /**
