@@ -10,6 +10,7 @@ export interface Sections {
   access: typeof import('../locales/en/access.json');
   admin: typeof import('../locales/en/admin.json');
   board: typeof import('../locales/en/board.json');
+  cancelled: typeof import('../locales/en/cancelled.json');
   chair: typeof import('../locales/en/chair.json');
   check: typeof import('../locales/en/check.json');
   count: typeof import('../locales/en/count.json');

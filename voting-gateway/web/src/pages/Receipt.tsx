@@ -18,6 +18,7 @@ import { Notice } from '../ui/Notice';
 import { Page } from '../ui/Page';
 import { Skeleton } from '../ui/Skeleton';
 import { TimeText } from '../ui/TimeText';
+import { CancelReason } from './cancelled';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
 import { Extra, Remarks } from './elections/Extras';
@@ -70,7 +71,7 @@ export default function Receipt() {
   if (standing?.status === 'cancelled') {
     return (
       <Page key="cancelled" title={about('reasons.cancelled.title')} lead={about('reasons.cancelled.body')} back={back} narrow>
-        {election?.cancel_reason && <p>{about('cancelReason', { reason: election.cancel_reason })}</p>}
+        <CancelReason of={election?.cancel_reason}>{(reason) => about('cancelReason', { reason })}</CancelReason>
         <Remarks of={{ id, replaced_by: election?.replaced_by }} />
         {receipt.data && <Stub receipt={receipt.data} election={election} />}
         <WayBack />
@@ -101,13 +102,19 @@ export default function Receipt() {
             {toResult}
             <WayBack isMain={!standing?.proxies_left} />
             <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
-            <Stub receipt={found} election={election} />
-            {election && partnerOf(election.sealing) && (
-              <Suspense>
-                <Confirmation election={election} receipt={found} />
-                <PartnerNote election={election} parts={['alarms', 'link']} />
-              </Suspense>
-            )}
+            <Stub
+              receipt={found}
+              election={election}
+              confirmation={
+                election &&
+                partnerOf(election.sealing) && (
+                  <Suspense>
+                    <Confirmation election={election} receipt={found} />
+                  </Suspense>
+                )
+              }
+            />
+            <Suspense>{election && <PartnerNote election={election} parts={['alarms', 'link']} />}</Suspense>
             {election && <Remarks of={election} isLater />}
             <MissingBallots election={election} showsReplaced />
             <p className="no-print">

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
 import {
+  allByLabel,
   allByRole,
   alter,
   answer,
@@ -25,6 +26,7 @@ import {
   tick,
   toStep,
   visit,
+  voting,
 } from './kit';
 
 const AT = '2030-01-02T03:04:05Z';
@@ -78,16 +80,24 @@ it('compares the words, and accepts losses only once they are read', async () =>
     shares_addresses: false,
     elections: [],
   };
-  const election = { id: 'e1', title: 'Board', phase: 'open', page: PAGE, standing: { is_stopped: true, alarms: [RESTORED] } };
+  const election = {
+    id: 'e1',
+    title: 'Board',
+    phase: 'open',
+    page: PAGE,
+    standing: { ...CALM, is_stopped: true, alarms: [RESTORED] },
+  };
   serve('/partners', () => ({ pairings: [pairing], can_pair: true, has_copy: false, can_mail: true }));
   intercept('POST', '/partners/p1/confirm', () =>
     Response.json(Object.assign(pairing, { state: 'active', elections: [election] })),
   );
   intercept('POST', '/guarded/e1/alarms/a1/accept', () => {
-    election.standing = { is_stopped: false, alarms: [{ ...RESTORED, accepted_at: AT }] };
+    election.standing = { ...CALM, alarms: [{ ...RESTORED, accepted_at: AT }] };
     return Response.json(election.standing);
   });
   await signIn('admin');
+  await visit('/app/admin');
+  await sees('The pairing with Riverside Club is not complete');
   await visit('/app/settings');
   await follow('Partners');
   expect(shownText(await find('list', 'The six words'))).toBe('apple river stone apple cloud tiger');
@@ -106,6 +116,14 @@ it('compares the words, and accepts losses only once they are read', async () =>
   await answer('Accept publicly');
   await dialogCloses();
   await sees('The partner’s administrator accepted this');
+
+  Object.assign(pairing, { shares_addresses: true, scrutineer: { name: 'Sam', email: 'sam@example.org' } });
+  refuse('POST', '/partners/p1/end', 'invalid_pairing', 'this pairing has already ended');
+  await visit('/app/admin/partners');
+  await press('End the pairing with Riverside Club');
+  await sees('including who has objected', 'dialog[open]');
+  await answer('End the pairing');
+  await sees('This pairing has already ended.');
 });
 
 it('explains an opened invitation, and forgets its secret', async () => {
@@ -174,7 +192,7 @@ it('names the partner to voters, waits for it, and puts its alarms and objection
   guard(counted, {}, { ...CALM, objections: 2, alarms: [{ ...RESTORED, accepted_at: AT }] });
   await visit(`/app/elections/${counted}/result`);
   await sees('2 members have objected');
-  await sees('The voting server was restored from a backup');
+  await sees('The voting server was restored to an earlier state');
   await sees('Secret vote, guarded together with Riverside Club');
   expect((await find('link', 'See what Riverside Club has recorded')).getAttribute('href')).toBe(PAGE);
   await switchLanguage('fr');
@@ -190,4 +208,66 @@ it('warns the chair that counting will wait', async () => {
   await visit(`/app/admin/meetings/${id}`);
   await sees('Your partner, Riverside Club, is not responding');
   await sees('Voting works as usual, but secret ballots cannot be counted');
+});
+
+it('mentions a partner that a secret draft does not use', async () => {
+  const id = await draft('Alone', { secrecy: 'secret' });
+  serve('/partner', () => ({ partner: contact(true) }));
+  await signIn('admin');
+  await visit(`/app/admin/${id}/edit`);
+  await toStep('Checklist');
+  await sees('Your partner, Riverside Club, will not guard this election.');
+});
+
+it('says what closing with too few ballots does, who was not told, and what erasing ends', async () => {
+  const id = await openElection('Quiet', { secrecy: 'secret' });
+  const standing = { ...CALM, awaits_scrutineer: true, objections: 0 };
+  guard(id, { paper: 'online-wins' }, standing);
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await sees('the scrutineer named by Riverside Club has not approved');
+  await sees('Only whoever operates the server of Riverside Club');
+  await press('Close voting');
+  await sees('only paper ballots can be counted');
+
+  guard(id, { paper: undefined }, standing);
+  await visit(`/app/admin/${id}`);
+  await press('Close voting');
+  await sees('Closing now cancels the election');
+  await sees('You can leave voting open instead.');
+  expect(allByLabel(/Publish the result/)).toEqual([]);
+  await answer('Close voting');
+  await sees('Reason: Nobody voted.');
+
+  await visit(`/app/admin/${id}/result`);
+  await sees('Members have not been told');
+  expect(shownText()).not.toMatch(/No member has objected/);
+  await press('Erase personal data');
+  await sees('Riverside Club erases its lists, including who has objected');
+
+  await visit(`/app/elections/${id}/result`);
+  await switchLanguage('de');
+  await sees('Niemand hat abgestimmt.');
+});
+
+it('warns the chair if too few people are behind the ballots, and offers to repeat a cancelled vote', async () => {
+  const { id } = await api<Schemas['Meeting']>('POST', '/meetings', { title: 'Small meeting' });
+  const post = (path: string, body: object = {}) => api<{ id: string }>('POST', `/meetings/${id}${path}`, body);
+  await api('POST', `/elections/${id}/voters`, { voters: [{ email: 'a@example.com' }] });
+  await post('/open');
+  await post('/check-in', { label: 'a@example.com' });
+  const vote = await post('/votes', { contests: [{ title: 'Roof', motion: true }] });
+  const { links } = await api<Schemas['VotingLinkPage']>('GET', `/elections/${id}/links`);
+  voting(['vote', links[0]?.url ?? '', '--choice', 'For']);
+  guard(vote.id, { lacks_voters: true });
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await press('Close the vote');
+  await sees('Everyone has voted now');
+  await sees('Someone who holds proxies counts once');
+
+  await post(`/votes/${vote.id}/cancel`, { reason: 'Too few' });
+  await visit(`/app/admin/meetings/${id}`);
+  await press('Repeat the vote');
+  await sees('0 of 1 have voted');
 });

@@ -1,4 +1,4 @@
-mail-guarded-about = { $partner } schützt „{ $title }“ für { $home }: Der Partner führt eine eigene Kopie der Aufzeichnungen, verwahrt die Hälfte des Schlüssels und teilt den Mitgliedern mit, was in ihrem Namen erfasst wird. Dafür hat er von { $home } deren Namen und E-Mail-Adressen erhalten.
+mail-guarded-about = { $partner } schützt „{ $title }“ für { $home }: Der dortige Server führt eine eigene Kopie der Aufzeichnungen, verwahrt die Hälfte des Schlüssels und teilt den Mitgliedern mit, was in ihrem Namen erfasst wird. Dafür hat { $partner } von { $home } deren Namen und E-Mail-Adressen erhalten.
 
 mail-guarded-deed-key = Ihr Wahlschlüssel wurde ersetzt, wie es auf einem neuen Gerät geschieht
 mail-guarded-deed-proxy = In Ihrem Namen wurde eine Vollmacht erteilt

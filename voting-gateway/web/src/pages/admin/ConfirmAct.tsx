@@ -1,6 +1,7 @@
 /** The confirmation dialog for each act of an organiser. */
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { hasFixedDates } from 'voting-sdk/api/dates';
 import type { Election } from 'voting-sdk/api/types';
 import { Field } from '../../ui/Field';
 import { formatNumber, localZone } from '../../ui/format';
@@ -8,13 +9,15 @@ import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
 import { ActionDialog } from './ActionDialog';
-import { exactly, utcOf } from './moment';
 import { MomentField } from './MomentField';
+import { exactly, utcOf } from './moment';
+import { ShortfallNotice, useShortfall } from './Shortfall';
 import { cancelElection, closeVoting, deleteDraft, openVoting, prolongVoting, publishResult } from './service';
 
 export type Act = 'open' | 'close' | 'certify' | 'publish' | 'prolong' | 'cancel' | 'delete';
 
-const isLater = (end: string | null, { closes_at: closes }: Election): boolean => end !== null && Date.parse(end) > Date.parse(closes);
+const isLater = (end: string | null, { closes_at: closes }: Election): boolean =>
+  end !== null && Date.parse(end) > Date.parse(closes);
 
 interface ConfirmActProps {
   act: Act;
@@ -27,8 +30,6 @@ interface ConfirmActProps {
 
 export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmActProps) {
   const t = useTranslations('admin.overview');
-  const region = useRegion();
-  const [publishes, setPublishes] = useState(true);
   const [reason, setReason] = useState('');
   const [isMissing, setIsMissing] = useState(false);
   const [until, setUntil] = useState(exactly(election.closes_at));
@@ -43,21 +44,7 @@ export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmAct
         </ActionDialog>
       );
     case 'close':
-      return (
-        <ActionDialog {...common} title={t('closeTitle')} run={() => closeVoting(id, publishes)}>
-          <p>{t('closeBody', { voted: formatNumber(voted, region), roll: formatNumber(roll, region) })}</p>
-          {election.sealing && voted > 0 && areFewBallots(voted) && <Notice tone="warning">{t('closeFew')}</Notice>}
-          {election.paper && <p>{t('closePaper')}</p>}
-          {hasTrustees(election) ? (
-            <p>{t('closeSealed')}</p>
-          ) : (
-            <label className="check">
-              <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
-              {t(election.paper ? 'closePublishLater' : 'closePublish')}
-            </label>
-          )}
-        </ActionDialog>
-      );
+      return <ConfirmClose {...common} election={election} voted={voted} />;
     case 'certify':
       // Closing again completes an interrupted count, and then publishes.
       return (
@@ -75,9 +62,20 @@ export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmAct
     case 'prolong': {
       const end = utcOf(until, localZone());
       return (
-        <ActionDialog {...common} title={t('prolongTitle')} run={() => prolongVoting(id, end ?? election.closes_at)} isReady={() => isLater(end, election)}>
+        <ActionDialog
+          {...common}
+          title={t('prolongTitle')}
+          run={() => prolongVoting(id, end ?? election.closes_at)}
+          isReady={() => isLater(end, election)}
+        >
           <p>{t('prolongBody')}</p>
-          <MomentField label={t('prolongUntil')} moment={until} zone={localZone()} error={isLater(end, election) ? undefined : t('prolongLater')} onChange={setUntil} />
+          <MomentField
+            label={t('prolongUntil')}
+            moment={until}
+            zone={localZone()}
+            error={isLater(end, election) ? undefined : t('prolongLater')}
+            onChange={setUntil}
+          />
         </ActionDialog>
       );
     }
@@ -115,8 +113,45 @@ export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmAct
   }
 }
 
+type ConfirmCloseProps = Omit<ConfirmActProps, 'act' | 'onDone'> & { action: string; onDone: (election: Election) => void };
+
+function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
+  const t = useTranslations('admin.overview');
+  const region = useRegion();
+  const [publishes, setPublishes] = useState(true);
+  const shortfall = useShortfall(election, voted);
+  const hasResult = shortfall === undefined || shortfall.outcome === 'paper';
+  const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
+  return (
+    <ActionDialog {...dialog} title={t('closeTitle')} run={() => closeVoting(election.id, publishes && hasResult)}>
+      <p>{t('closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>
+      {shortfall && <ShortfallNotice {...shortfall}>{instead}</ShortfallNotice>}
+      {!shortfall && election.sealing && areFewBallots(voted) && (
+        <Notice tone="warning">
+          <p>{t('closeFew')}</p>
+          {instead}
+        </Notice>
+      )}
+      {hasResult && election.paper && <p>{t('closePaper')}</p>}
+      {!shortfall && hasTrustees(election) && <p>{t('closeSealed')}</p>}
+      {hasResult && !hasTrustees(election) && (
+        <label className="check">
+          <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
+          {t(election.paper ? 'closePublishLater' : 'closePublish')}
+        </label>
+      )}
+    </ActionDialog>
+  );
+}
+
 /** Warns that the result would reveal the choices of individual voters. */
-function DisclosureWarning({ election: { contests }, discloses }: { election: Election; discloses: NonNullable<Election['discloses']> }) {
+function DisclosureWarning({
+  election: { contests },
+  discloses,
+}: {
+  election: Election;
+  discloses: NonNullable<Election['discloses']>;
+}) {
   const t = useTranslations('admin.overview');
   const { few, alike, weights = [], weights_undecided: undecided = [] } = discloses;
   const about = (places: number[], key: 'disclosedAlike' | 'disclosedWeights' | 'disclosedUndecided') =>

@@ -1,8 +1,9 @@
 /** The printable receipt, styled like the stub of a ballot paper. */
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Link } from 'wouter';
 import type { Election, Receipt } from 'voting-sdk/api/types';
+import { Link } from 'wouter';
 import { BASE, HOME } from '../../basePath';
 import { verifiedQuery } from '../../services/verifyReceipt';
 import { BallotCode } from '../../ui/BallotCode';
@@ -12,18 +13,26 @@ import { Details } from '../../ui/Details';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { BothZones, TimeText } from '../../ui/TimeText';
-import { Operators } from './Operators';
 import { Secrecy } from '../elections/Secrecy';
+import { Operators } from './Operators';
 import { QrCode } from './QrCode';
 import { saveReceipt } from './saveReceipt';
 
-export function Stub({ receipt, election }: { receipt: Receipt; election: Election | undefined }) {
+interface StubProps {
+  receipt: Receipt;
+  election: Election | undefined;
+  /** A partner's confirmation. It stands on the stub, and the page then does not explain the secrecy again. */
+  confirmation?: ReactNode;
+}
+
+export function Stub({ receipt, election, confirmation }: StubProps) {
   const t = useTranslations('receipt');
   const verified = useQuery(verifiedQuery(receipt));
   const check = verified.data?.check;
   const holds = check?.verdict === 'recorded';
   const address = `${HOME}/app/check?ballot=${receipt.code}`;
   const title = election?.title ?? '';
+  const keep = t(election?.sealing ? 'keepSealed' : 'keepOpen');
   return (
     <div className="stack">
       <article className="stub" aria-label={t('stub')}>
@@ -37,6 +46,7 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
             {t('recordedAt')} <TimeText iso={receipt.recorded_at} />
           </p>
           {holds && <p className="stub-verified small">{t('verified')}</p>}
+          {confirmation}
         </div>
         <QrCode text={address} label={t('qr')} />
       </article>
@@ -46,12 +56,16 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
           <p className="small">{check.reason}</p>
         </Notice>
       )}
-      {election && (election.sealing ? <Secrecy election={election} before={t('keepSealed')} /> : <p>{t('keepOpen')}</p>)}
+      {election && (election.sealing && !confirmation ? <Secrecy election={election} before={keep} /> : <p>{keep}</p>)}
       <div className="row no-print">
         <Button onClick={() => print()}>{t('print')}</Button>
         {'share' in navigator ? (
           // The promise rejects when the user cancels sharing, which is not an error.
-          <Button onClick={() => void navigator.share({ title, text: `${title}: ${receipt.code}`, url: address }).catch(() => undefined)}>{t('share')}</Button>
+          <Button
+            onClick={() => void navigator.share({ title, text: `${title}: ${receipt.code}`, url: address }).catch(() => undefined)}
+          >
+            {t('share')}
+          </Button>
         ) : (
           <CopyButton text={receipt.code} label={t('copy')} />
         )}
@@ -84,7 +98,10 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
             </button>
           </p>
           <p>
-            <a href={`${BASE}/board/${receipt.election_id}/proof/${receipt.ballot_hash}`} download={`ballot-${receipt.code.slice(0, 9)}.tlog-proof`}>
+            <a
+              href={`${BASE}/board/${receipt.election_id}/proof/${receipt.ballot_hash}`}
+              download={`ballot-${receipt.code.slice(0, 9)}.tlog-proof`}
+            >
               {t('logProof')}
             </a>{' '}
             {t('logProofHint')}

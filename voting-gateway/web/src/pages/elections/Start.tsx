@@ -12,6 +12,7 @@ import { announce } from '../../ui/announcer';
 import { ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
+import { CancelReason } from '../cancelled';
 import { isHidden } from '../sealed/sealing';
 import { Extra } from './Extras';
 import { OwnWeight } from './OwnWeight';
@@ -88,7 +89,7 @@ export function Start({ election, path }: StartProps) {
       {known && <p>{t(`reasons.${known}.body`)}</p>}
       {due}
       {known === 'not-on-roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
-      {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
+      <CancelReason of={election.cancel_reason}>{(reason) => t('cancelReason', { reason })}</CancelReason>
       {!isOver(election.phase) && <OwnWeight election={election} />}
       <div className="row">{links}</div>
     </Notice>

@@ -2,6 +2,8 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { partnerOf } from 'voting-sdk/api/partner';
+import type { Election } from 'voting-sdk/api/types';
 import { Link } from 'wouter';
 import { useAccount } from '../../session';
 import { Button } from '../../ui/Button';
@@ -11,6 +13,7 @@ import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ActionDialog } from '../admin/ActionDialog';
+import { partnerQuery, tellsMembers } from '../partner/service';
 import { Remains } from './Remains';
 import { type ErasureStatus, eraseElection, erasureQuery, liftHold, organisersErasureQuery, placeHold } from './service';
 
@@ -19,7 +22,9 @@ const MAX_REASON_LENGTH = 300;
 
 type Question = 'erase' | 'hold' | 'lift';
 
-export default function ErasureStep({ id }: { id: string }): ReactElement {
+type Subject = Pick<Election, 'id' | 'sealing'>;
+
+export default function ErasureStep({ id, sealing }: Subject): ReactElement {
   const t = useTranslations('erasure');
   const query = useQuery(organisersErasureQuery(id));
   return (
@@ -29,14 +34,24 @@ export default function ErasureStep({ id }: { id: string }): ReactElement {
       </h2>
       <Loaded query={query} blocks={1}>
         {(status) =>
-          status.erased_at === undefined ? <Choices id={id} status={status} /> : <Report {...status} at={status.erased_at} />
+          status.erased_at === undefined ? (
+            <Choices id={id} sealing={sealing} status={status} />
+          ) : (
+            <Report {...status} at={status.erased_at} />
+          )
         }
       </Loaded>
     </section>
   );
 }
 
-function Report({ at, report, former_copies: copies, buckets, awaited_partner: partner }: ErasureStatus & { at: string }): ReactElement {
+function Report({
+  at,
+  report,
+  former_copies: copies,
+  buckets,
+  awaited_partner: partner,
+}: ErasureStatus & { at: string }): ReactElement {
   const t = useTranslations('erasure.done');
   const region = useRegion();
   if (report === undefined) return <p role="status">{t('going')}</p>;
@@ -48,7 +63,7 @@ function Report({ at, report, former_copies: copies, buckets, awaited_partner: p
   );
 }
 
-function Choices({ id, status: { hold, due_at: due } }: { id: string; status: ErasureStatus }): ReactElement {
+function Choices({ id, sealing, status: { hold, due_at: due } }: Subject & { status: ErasureStatus }): ReactElement {
   const t = useTranslations('erasure');
   const region = useRegion();
   const isAdmin = useAccount()?.roles.includes('admin') === true;
@@ -74,16 +89,18 @@ function Choices({ id, status: { hold, due_at: due } }: { id: string; status: Er
         </>
       )}
       {isAdmin && <Link href="/app/retention">{t('retention.title')}</Link>}
-      {question && <Ask id={id} question={question} onLeave={() => setQuestion(null)} />}
+      {question && <Ask id={id} sealing={sealing} question={question} onLeave={() => setQuestion(null)} />}
     </div>
   );
 }
 
-function Ask({ id, question, onLeave }: { id: string; question: Question; onLeave: () => void }): ReactElement {
+function Ask({ id, sealing, question, onLeave }: Subject & { question: Question; onLeave: () => void }): ReactElement {
   const t = useTranslations('erasure');
   const queries = useQueryClient();
   const [reason, setReason] = useState('');
   const [wasTried, setWasTried] = useState(false);
+  const name = partnerOf(sealing)?.name;
+  const { data: guard } = useQuery({ ...partnerQuery(id), enabled: name !== undefined });
   const lacksReason = question === 'hold' && reason.trim() === '';
   const run = { erase: () => eraseElection(id), hold: () => placeHold(id, reason), lift: () => liftHold(id) }[question];
   const done = (status: ErasureStatus): void => {
@@ -107,6 +124,7 @@ function Ask({ id, question, onLeave }: { id: string; question: Question; onLeav
     >
       <p>{t(`${question}.body`)}</p>
       {question === 'erase' && <p>{t('erase.first')}</p>}
+      {question === 'erase' && name && guard && tellsMembers(guard.standing) && <p>{t('erase.objections', { name })}</p>}
       {question === 'hold' && (
         <Field
           label={t('hold.reason')}

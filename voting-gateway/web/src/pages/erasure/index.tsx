@@ -11,8 +11,8 @@ const Step = lazy(() => withTexts('erasure', () => import('./ErasureStep')));
 const Note = lazy(() => withTexts('erased', () => import('./ErasedNote')));
 
 /** The organiser's last step. */
-export function Erasure({ election }: Subject): ReactElement {
-  return <Suspense>{isOver(election.phase) && <Step id={election.id} />}</Suspense>;
+export function Erasure({ election }: { election: Pick<Election, 'id' | 'phase' | 'sealing'> }): ReactElement {
+  return <Suspense>{isOver(election.phase) && <Step id={election.id} sealing={election.sealing} />}</Suspense>;
 }
 
 /** Tells everybody when the personal data was erased. */

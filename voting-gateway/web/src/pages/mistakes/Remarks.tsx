@@ -7,6 +7,7 @@ import { useAccount } from '../../session';
 import { ButtonLink } from '../../ui/Button';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { CancelReason } from '../cancelled';
 import { inWords } from './words';
 
 export interface RemarksProps {
@@ -70,7 +71,7 @@ function Replaces({ earlier, isDue }: { earlier: NonNullable<Election['replaces'
   return (
     <Notice tone={wasOpen && isDue ? 'warning' : 'info'} title={t('title')}>
       {wasOpen && <p>{t(isDue ? 'again' : 'void')}</p>}
-      {reason && <p>{t('reason', { reason })}</p>}
+      <CancelReason of={reason}>{(words) => t('reason', { reason: words })}</CancelReason>
       {mayBeKnown && <p>{t('known')}</p>}
     </Notice>
   );

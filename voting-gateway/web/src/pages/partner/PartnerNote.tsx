@@ -10,12 +10,12 @@ import { ofVote, POLL_MS, partnerQuery, refuses, type Standing } from './service
 /** Objections and alarms can come long after the result. */
 const SLOW_POLL_MS = 30_000;
 
-type Part = 'sentence' | 'count' | 'alarms' | 'objections' | 'link';
+type Part = 'sentence' | 'count' | 'alarms' | 'scrutineer' | 'objections' | 'link';
 
 export interface PartnerNoteProps {
   election: Pick<Election, 'id' | 'meeting'>;
   name: string;
-  /** What to show, in this order. `count` says why a closed election has no result yet. */
+  /** What to show, in this order. `count` says why a closed election has no result yet. `scrutineer` is for organisers. */
   parts: readonly Part[];
   /** Present for a meeting. */
   votes?: readonly { id: string; title: string }[];
@@ -33,6 +33,13 @@ export default function PartnerNote({ election: { id, meeting }, name, parts, vo
     count: data && <Count name={name} isPresent={data.partner.is_present} isRefused={refuses(data.standing, id)} />,
     // Silence would pass for "no alarm".
     alarms: standing ? <Alarms standing={standing} votes={votes} /> : isError && <p className="muted">{t('unknown', { name })}</p>,
+    scrutineer: standing?.awaits_scrutineer && (
+      <Notice tone="warning">
+        <p>
+          {t('notTold', { name })} {t('remind', { name })}
+        </p>
+      </Notice>
+    ),
     objections: standing && <Objections name={name} standing={standing} />,
     link: data && (
       <p className="no-print">
@@ -55,8 +62,11 @@ function Count({ name, isPresent, isRefused }: { name: string; isPresent: boolea
   );
 }
 
-function Objections({ name, standing: { objections: count } }: { name: string; standing: Standing }): ReactNode {
+function Objections({ name, standing }: { name: string; standing: Standing }): ReactNode {
   const t = useTranslations('partner');
+  const count = standing.objections;
+  // That nobody has objected means nothing if nobody was told.
+  if (standing.awaits_scrutineer) return <Notice tone="warning">{t('notTold', { name })}</Notice>;
   if (count === undefined) return null;
   if (count === 0) return <p className="small muted">{t('objections', { count, name })}</p>;
   return (

@@ -24,6 +24,9 @@ export const offerQuery = queryOptions({
   gcTime: 0,
 });
 
+/** Whether the partner tells the members what was recorded in their name, or will once its scrutineer approves. */
+export const tellsMembers = (standing: Standing): boolean => standing.objections !== undefined || standing.awaits_scrutineer;
+
 /** Leaves out the alarms about a meeting's other votes. */
 export const ofVote = (standing: Standing, id: string): Standing => ({
   ...standing,

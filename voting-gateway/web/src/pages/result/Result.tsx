@@ -8,9 +8,9 @@ import '../../styles/result.css';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Election, ElectionResult } from 'voting-sdk/api/types';
+import { useRefetchOnChange } from '../../app/electionUpdates';
 import { LiveNote } from '../../app/LiveNote';
 import { useLive } from '../../app/live';
-import { useRefetchOnChange } from '../../app/electionUpdates';
 import { electionQuery } from '../../services/elections';
 import { reduceResult } from '../../services/live';
 import { isAccounted, isComplete, resultsQuery } from '../../services/results';
@@ -23,11 +23,12 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
+import { CancelReason } from '../cancelled';
 import { Remarks } from '../elections/Extras';
 import { Restores } from '../elections/Restores';
-import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
+import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { PaperWait } from '../paper';
 import { PartnerNote } from '../partner';
 import { ResultNote, SealingCard } from '../sealed';
@@ -71,7 +72,7 @@ function Cancelled({ election }: { election: Election }) {
     <Page title={t('result.title')} back={{ to: path, label: title }}>
       <Notice title={t('election.reasons.cancelled.title')}>
         <p>{t('election.reasons.cancelled.body')}</p>
-        {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
+        <CancelReason of={election.cancel_reason}>{(reason) => t('election.cancelReason', { reason })}</CancelReason>
       </Notice>
       <PartnerNote election={election} parts={['alarms', 'link']} />
       <Remarks of={{ id: election.id, replaced_by: election.replaced_by }} />
@@ -119,7 +120,8 @@ function Figures({ election }: { election: Election }) {
   const live = useLive<ElectionResult | undefined>(`election:${election.id}:results`, reduceResult);
   const query = useQuery({
     ...resultsQuery(election.id),
-    refetchInterval: (current) => ((live.lost || live.data === undefined) && !isComplete(current.state.data) && !current.state.error ? POLL_MS : false),
+    refetchInterval: (current) =>
+      (live.lost || live.data === undefined) && !isComplete(current.state.data) && !current.state.error ? POLL_MS : false,
   });
   const fetched = query.data && isAccounted(query.data) ? query.data : undefined;
   const result = live.lost ? (fetched ?? live.data) : (live.data ?? fetched);
@@ -131,7 +133,13 @@ function Figures({ election }: { election: Election }) {
     const hidden = query.error && problemFrom(query.error).code === 'results_hidden';
     return (
       <Page title={t('result.title')} back={back}>
-        {hidden ? <Hidden election={election} /> : query.error ? <ProblemNotice error={query.error} onRetry={() => void query.refetch()} /> : <Skeleton />}
+        {hidden ? (
+          <Hidden election={election} />
+        ) : query.error ? (
+          <ProblemNotice error={query.error} onRetry={() => void query.refetch()} />
+        ) : (
+          <Skeleton />
+        )}
       </Page>
     );
   }
@@ -141,7 +149,9 @@ function Figures({ election }: { election: Election }) {
       back={back}
       over={
         <div>
-          <span className={`chip chip-${result.final ? 'final' : 'open'}`}>{t(result.final ? 'result.final' : isOver(result.phase) ? 'result.counting' : 'result.live')}</span>
+          <span className={`chip chip-${result.final ? 'final' : 'open'}`}>
+            {t(result.final ? 'result.final' : isOver(result.phase) ? 'result.counting' : 'result.live')}
+          </span>
         </div>
       }
       lead={t(result.final ? 'result.finalLead' : isOver(result.phase) ? 'result.countingLead' : 'result.liveLead')}
@@ -192,7 +202,12 @@ function Body({ election: given, result }: { election: Election; result: Electio
         </dl>
       )}
       <div className="card">
-        <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} isOnlineOnly={!!election.paper && result.phase === 'open'} />
+        <Turnout
+          phase={result.phase}
+          voted={result.total_votes}
+          roll={election.roll_size}
+          isOnlineOnly={!!election.paper && result.phase === 'open'}
+        />
       </div>
       {accounts.map((account) => (
         <ContestView key={account.contest} account={account} working={result.contests[account.contest]} />

@@ -11,6 +11,7 @@ import { electionQuery } from '../../../services/elections';
 import { ButtonLink } from '../../../ui/Button';
 import { LoadedPage } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
+import { CancelReason } from '../../cancelled';
 import { PhaseChip } from '../../elections/PhaseChip';
 import { useErasedAt } from '../../erasure/service';
 import { Forbidden } from '../../Forbidden';
@@ -100,7 +101,7 @@ function Framed({ election, tab, hasOwnAction, children }: FramedProps): ReactNo
         {isCancelled(phase) && (
           <Notice tone="danger" title={t('election.reasons.cancelled.title')}>
             <p>{t('admin.overview.cancelled')}</p>
-            {election.cancel_reason && <p>{t('election.cancelReason', { reason: election.cancel_reason })}</p>}
+            <CancelReason of={election.cancel_reason}>{(reason) => t('election.cancelReason', { reason })}</CancelReason>
           </Notice>
         )}
         {(tab === 'overview' || tab === 'ballot') && <RemedyNotices election={election} />}

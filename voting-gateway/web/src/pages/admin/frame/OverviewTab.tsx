@@ -23,6 +23,7 @@ import { hasTrustees } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
 import { LateRequests } from '../LateVoters';
 import { ProxyLimits } from '../ProxyLimits';
+import { ResultReaders } from '../ResultReaders';
 import { RunOffs } from '../RunOffs';
 import { TaskList } from '../TaskList';
 import { WeightsWarning } from '../WeightsWarning';
@@ -104,8 +105,7 @@ function Facts({ election }: { election: Election }) {
           <>
             <dt>{t(election.sealing ? 'admin.rules.resultsSealed' : 'admin.rules.results')}</dt>
             <dd>
-              {t(`admin.rules.resultsOf.${visibilityOf(election.results)}.name`)}
-              {name && `. ${t('admin.partner.sees', { name })}`}
+              <ResultReaders results={visibilityOf(election.results)} partner={name} />
             </dd>
             <dt>{t('admin.rules.revote')}</dt>
             <dd>{t(`admin.rules.revoteOf.${revoteOf(election.revote)}.name`)}</dd>

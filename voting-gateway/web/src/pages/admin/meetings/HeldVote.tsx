@@ -3,11 +3,13 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
+import type { Election } from 'voting-sdk/api/types';
 import { getElectionDetails } from '../../../services/elections';
 import { Button, ButtonLink } from '../../../ui/Button';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Table } from '../../../ui/Table';
+import { CancelReason } from '../../cancelled';
 import { Turnout } from '../../elections/Turnout';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 import { itemOfVote } from '../../meeting/business';
@@ -19,6 +21,7 @@ import { pollInterval } from '../../sealed/sealing';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
 import { Fold } from '../fields';
+import { ShortfallNotice, useShortfall } from '../Shortfall';
 import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
@@ -44,7 +47,9 @@ function canRepeat(meeting: Meeting, vote: MeetingVote): boolean {
 export function HeldVote({ meeting, vote, besideCasting }: VoteProps & { besideCasting?: ReactNode }) {
   const t = useTranslations('chair.vote');
   if (!isFinished(vote) && !vote.held) return <Unfinished meeting={meeting} vote={vote} />;
-  if (vote.phase === 'cancelled') return <p>{t('cancelled', { reason: vote.cancel_reason ?? '' })}</p>;
+  if (vote.phase === 'cancelled') {
+    return <CancelReason of={vote.cancel_reason}>{(reason) => t('cancelled', { reason })}</CancelReason>;
+  }
   const casting = meeting.phase === 'open' && <Casting meeting={meeting} vote={vote} beside={besideCasting} />;
   // As the next step, it must not be pushed out of sight by the chart.
   const isAwaited = castingsOn(meeting, vote).awaited.length > 0;
@@ -85,7 +90,7 @@ function Unfinished({ meeting, vote }: VoteProps) {
       {needsKey && hasPeople && <SealingCard election={election} />}
       <Suspense>{needsKey && election && <PartnerNote election={election} parts={['count', 'alarms']} />}</Suspense>
       <div className="row">
-        {!vote.waiting_for && <Close id={id} vote={vote} />}
+        {!vote.waiting_for && <Close id={id} vote={vote} election={election} />}
         {election?.paper && !isCounted && (
           <ButtonLink to={`/app/admin/${vote.id}/paper`} variant={vote.waiting_for === 'paper' ? 'primary' : 'secondary'}>
             {t(isOpen ? 'markPaper' : 'countPaper')}
@@ -98,16 +103,18 @@ function Unfinished({ meeting, vote }: VoteProps) {
 }
 
 /** Closing again completes a count that was interrupted. */
-function Close({ id, vote }: { id: string; vote: MeetingVote }) {
+function Close({ id, vote, election }: { id: string; vote: MeetingVote; election: Election | undefined }) {
   const t = useTranslations('chair.vote');
   const refresh = useRefresh(id);
   const closing = useAct(id, () => closeVote(id, vote.id));
   const [isAsking, setIsAsking] = useState(false);
   const leave = (): void => setIsAsking(false);
   const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
+  const shortfall = useShortfall(election, vote.voted);
+  const mustAsk = missing > 0 || shortfall?.outcome === 'uncountable';
   return (
     <>
-      <Button variant="primary" large busy={closing.isPending} onClick={() => (missing > 0 ? setIsAsking(true) : closing.mutate())}>
+      <Button variant="primary" large busy={closing.isPending} onClick={() => (mustAsk ? setIsAsking(true) : closing.mutate())}>
         {t(closing.isPending ? 'counting' : vote.phase === 'open' ? 'close' : 'count')}
       </Button>
       {closing.error && <AdminProblem error={closing.error} />}
@@ -121,6 +128,7 @@ function Close({ id, vote }: { id: string; vote: MeetingVote }) {
           onLeave={leave}
         >
           <p>{t('closeBody', { count: missing })}</p>
+          {shortfall && <ShortfallNotice {...shortfall} />}
         </ActionDialog>
       )}
     </>

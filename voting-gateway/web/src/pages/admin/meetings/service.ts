@@ -108,6 +108,7 @@ export const setProxy = (id: string, member: string, holder: string | null) =>
 export function useRefresh(id: string): () => Promise<void> {
   const queries = useQueryClient();
   return async () => {
+    void queries.invalidateQueries({ queryKey: ['partner', id] });
     await Promise.all([meetingQuery(id).queryKey, ['election', id]].map((queryKey) => queries.invalidateQueries({ queryKey })));
   };
 }

@@ -10,6 +10,7 @@ import { Icon } from '../../../ui/Icon';
 import { Notice } from '../../../ui/Notice';
 import { BothZones } from '../../../ui/TimeText';
 import { toast } from '../../../ui/toasts';
+import { UnusedPartner } from '../../partner/Pending';
 import { OfferPresence } from '../../partner/Presence';
 import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AudienceWarnings } from '../AudienceWarnings';
@@ -22,6 +23,7 @@ import type { Draft } from '../model';
 import { utcOf } from '../moment';
 import { officePath, useNominations } from '../nominations/summary';
 import { ProxyLimits } from '../ProxyLimits';
+import { ResultReaders } from '../ResultReaders';
 import { stepOfField } from '../refusal';
 import { RemedyNotices } from '../remedies';
 import { votersQuery } from '../service';
@@ -237,6 +239,7 @@ function Summary({ step, draft, partner, onRoll }: SummaryProps) {
           <p>
             {t('admin.rules.secrecy')}: {t(`admin.rules.secrecyOf.${draft.secrecy}.name`, { name: partner })}
           </p>
+          {draft.secrecy === 'secret' && <UnusedPartner />}
           {draft.secrecy === 'guarded' && (
             <p>
               {t('admin.trustees.summary', { threshold: thresholdOf(draft), count: trusteesOf(draft).length })}:{' '}
@@ -248,8 +251,7 @@ function Summary({ step, draft, partner, onRoll }: SummaryProps) {
           {draft.secrecy === 'guarded' && <WeakThreshold threshold={thresholdOf(draft)} trustees={trusteesOf(draft)} />}
           <p>
             {t(draft.secrecy === 'open' ? 'admin.rules.results' : 'admin.rules.resultsSealed')}:{' '}
-            {t(`admin.rules.resultsOf.${draft.results}.name`)}
-            {draft.secrecy === 'partner' && `. ${t('admin.partner.sees', { name: partner })}`}
+            <ResultReaders results={draft.results} partner={draft.secrecy === 'partner' ? partner : undefined} />
           </p>
           <p>
             {t('admin.rules.revote')}: {t(`admin.rules.revoteOf.${draft.revote}.name`)}

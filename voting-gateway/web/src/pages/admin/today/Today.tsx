@@ -10,6 +10,7 @@ import { GuideLink } from '../../../ui/GuideLink';
 import { useRegion } from '../../../ui/hooks';
 import { Loaded } from '../../../ui/Loaded';
 import { Page } from '../../../ui/Page';
+import { PendingPairing, usePendingPairings } from '../../partner/Pending';
 import { IS_PRACTICE } from '../../practice/place';
 import { Reminder } from '../../start/Reminder';
 import { ClockNotice } from '../ClockNotice';
@@ -22,6 +23,7 @@ export default function Today(): ReactNode {
   const t = useTranslations();
   const isAdmin = useAccount()?.roles.includes('admin') === true;
   const query = useQuery(todayQuery);
+  const pairings = usePendingPairings();
   return (
     <Page
       title={t('nav.today')}
@@ -37,11 +39,14 @@ export default function Today(): ReactNode {
       {isAdmin && <ClockNotice />}
       {isAdmin && <CopyNotice />}
       {isAdmin && <TroubleNotices />}
+      {pairings.map((pairing) => (
+        <PendingPairing key={pairing.id} pairing={pairing} />
+      ))}
       {isAdmin && !IS_PRACTICE && <Reminder />}
       <Loaded query={query}>
         {({ needs, under_way: underWay }) => (
           <>
-            {needs.length === 0 && <p className="empty">{t('desk.today.calm')}</p>}
+            {needs.length + pairings.length === 0 && <p className="empty">{t('desk.today.calm')}</p>}
             <Items name="needs" items={needs} />
             <Items name="underWay" items={underWay} />
           </>

@@ -6,6 +6,7 @@ import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { Loaded } from '../../../ui/Loaded';
 import { Notice } from '../../../ui/Notice';
 import { Skeleton } from '../../../ui/Skeleton';
+import { CancelReason } from '../../cancelled';
 import { Remarks } from '../../elections/Extras';
 import type { Meeting, MeetingVote } from '../api';
 import { itemOfVote } from '../business';
@@ -107,7 +108,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
           }
         </Loaded>
       )}
-      {vote.cancel_reason && <p>{t('reason', { reason: vote.cancel_reason })}</p>}
+      <CancelReason of={vote.cancel_reason}>{(reason) => t('reason', { reason })}</CancelReason>
       {vote.phase === 'published' && <VoteResult vote={vote.id} meeting={meeting} />}
       {vote.held && <HeldResult vote={vote} meeting={meeting} />}
       {/* The ballot warns of weights, as in any election. */}

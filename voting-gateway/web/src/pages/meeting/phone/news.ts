@@ -3,11 +3,14 @@ import type { Standing } from 'voting-sdk/meeting/standing';
 import type { Meeting, MeetingVote } from '../api';
 import { isSitting, orderOf, wasPut } from './order';
 
-export type Stage = 'agenda' | 'ahead' | 'open' | 'counting' | 'held' | 'result' | 'cancelled';
+export type Stage = 'agenda' | 'ahead' | 'open' | 'counting' | 'uncountable' | 'held' | 'result' | 'cancelled';
 
-export function stageOf({ phase, ahead, held, verdicts }: Pick<MeetingVote, 'phase' | 'ahead' | 'held' | 'verdicts'>): Stage {
+type Progress = Pick<MeetingVote, 'phase' | 'ahead' | 'held' | 'verdicts' | 'waiting_for'>;
+
+export function stageOf({ phase, ahead, held, verdicts, waiting_for: obstacle }: Progress): Stage {
   if (held) return verdicts ? 'result' : 'held';
   if (phase === 'open') return ahead ? 'ahead' : 'open';
+  if (obstacle === 'ballots') return 'uncountable';
   if (phase === 'closed' || phase === 'tallied') return 'counting';
   return phase === 'published' ? 'result' : phase === 'cancelled' ? 'cancelled' : 'agenda';
 }

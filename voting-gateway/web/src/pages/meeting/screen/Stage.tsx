@@ -8,6 +8,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { electionQuery } from '../../../services/elections';
 import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
+import { CancelReason } from '../../cancelled';
 import { POLL_MS, partnerQuery, refuses } from '../../partner/service';
 import { useRuleName } from '../../result/useRuleName';
 import type { Meeting, MeetingVote } from '../api';
@@ -133,7 +134,7 @@ function Progress({ meeting, vote }: VoteProps) {
       return (
         <>
           <p className="screen-news">{t('cancelled')}</p>
-          {vote.cancel_reason && <p>{t('reason', { reason: vote.cancel_reason })}</p>}
+          <CancelReason of={vote.cancel_reason}>{(reason) => t('reason', { reason })}</CancelReason>
         </>
       );
     default:

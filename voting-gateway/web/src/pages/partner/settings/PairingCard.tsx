@@ -1,11 +1,13 @@
 /** One pairing, from the comparison of its words to its removal. */
 import { type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { Details } from '../../../ui/Details';
 import { Field } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
 import { TimeText } from '../../../ui/TimeText';
 import { Change } from '../../account/Change';
 import { Card } from '../../account/layout';
+import { tellsMembers } from '../service';
 import { GuardedList } from './GuardedList';
 import { changePairing, endPairing, isComparing, isGuarding, type Pairing, type PairingList, removePairing } from './service';
 import { Telling } from './Telling';
@@ -14,6 +16,9 @@ import { Words } from './Words';
 export function PairingCard({ pairing, list }: { pairing: Pairing; list: PairingList }): ReactNode {
   const t = useTranslations('partners');
   const { name, url, role, state, problem } = pairing;
+  const isWorking = state === 'active' || state === 'ending';
+  const canMove = isGuarding(pairing) && (isWorking || state === 'awaits-other');
+  const canEnd = state === 'active' || state === 'awaits-other';
   return (
     <Card title={name} lead={url}>
       {state !== 'unconfirmed' && state !== 'awaits-other' && <p>{t(`states.${role}.${state}`, { name })}</p>}
@@ -25,12 +30,15 @@ export function PairingCard({ pairing, list }: { pairing: Pairing; list: Pairing
         </Notice>
       )}
       <GuardedList pairing={pairing} />
-      {(state === 'active' || state === 'ending') && <Telling pairing={pairing} canMail={list.can_mail} />}
-      {state !== 'unconfirmed' && (
-        <div className="row">
-          {isGuarding(pairing) && state !== 'ended' && <Move pairing={pairing} />}
-          {(state === 'active' || state === 'awaits-other') && <End pairing={pairing} />}
-          {state === 'ended' && <Remove pairing={pairing} />}
+      {isWorking && <Telling pairing={pairing} canMail={list.can_mail} />}
+      {(canMove || canEnd || state === 'ended') && (
+        <div className="stack-tight">
+          {isWorking && <h3 className="choice-legend">{t('manage')}</h3>}
+          <div className="row">
+            {canMove && <Move pairing={pairing} />}
+            {canEnd && <End pairing={pairing} />}
+            {state === 'ended' && <Remove pairing={pairing} />}
+          </div>
         </div>
       )}
     </Card>
@@ -51,10 +59,11 @@ function Contact({
         <Notice tone="warning" title={t('away')}>
           {seen && <p>{t.rich('lastSeen', { time: () => <TimeText iso={seen} /> })}</p>}
           <p>{t(state === 'active' || state === 'ending' ? role : 'pairing')}</p>
-          {problem && (
-            <p className="small" lang="en">
-              {problem}
-            </p>
+          {/* Only the server that guards makes the calls, so only it knows why they fail. */}
+          {problem && role === 'home' && (
+            <Details>
+              <p lang="en">{problem}</p>
+            </Details>
           )}
         </Notice>
       )}
@@ -79,11 +88,15 @@ function Move({ pairing: { id, name, url: known } }: { pairing: Pairing }): Reac
   );
 }
 
-function End({ pairing: { id, name, role } }: { pairing: Pairing }): ReactNode {
+function End({ pairing }: { pairing: Pairing }): ReactNode {
   const t = useTranslations('partners.end');
+  const { id, name, role, scrutineer, shares_addresses: isShared, elections } = pairing;
+  const areTold =
+    (isShared && scrutineer !== undefined) || elections.some(({ standing }) => tellsMembers(standing) && !standing.erased_at);
   return (
     <Change title={t('title', { name })} label={t('action')} action={t('action')} run={() => endPairing(id)}>
       <p>{t(role, { name })}</p>
+      {areTold && <p>{t(`objections.${role}`, { name })}</p>}
       <p>{t('final')}</p>
     </Change>
   );

@@ -8,6 +8,7 @@ import { isOutstanding } from '../../../meeting/scene';
 import { AdminProblem } from '../../AdminProblem';
 import { isFinished } from '../agenda';
 import { HeldVote } from '../HeldVote';
+import { Repeat } from '../Repeat';
 import { useAct } from '../service';
 import { DecidedAmendment, PendingAmendment } from './Amendment';
 import { castingsOn } from './Casting';
@@ -97,6 +98,7 @@ function DealtWith(props: CardProps) {
       {vote && !isDecidable && !isTied && vote.phase !== 'open' && <div className="row">{next}</div>}
       {vote ? <HeldVote key={vote.id} meeting={meeting} vote={vote} besideCasting={next} /> : last && <Declared decision={last} />}
       <SetAside count={item.set_aside} />
+      {vote?.phase === 'cancelled' && meeting.phase === 'open' && <Repeat meeting={meeting} vote={vote} />}
       {isDecidable && (
         <div className="row">
           {next}
