@@ -2,13 +2,14 @@
 //!
 //! Both servers run in this process with their data on disk, and the partner keeps its continuous copy in a folder. Only the
 //! partner's requests are delayed. The two share this machine's cores and disk, so the difference also includes work that two
-//! machines would do side by side.
+//! machines would do side by side. A vote without the delay tells that work from the time on the way.
 
 use std::path::Path;
 use std::time::Duration;
 
 use futures_util::{StreamExt as _, stream};
 use tokio::net::TcpListener;
+use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 use voting_client::office::Meeting;
 use voting_client::{Choice, MeetingDraft, Question, Voter};
@@ -53,30 +54,35 @@ impl Kind {
 
 pub(crate) async fn measure() {
     let folder = tempfile::tempdir().unwrap();
-    let (home, partner) = start_pair(folder.path()).await;
+    let round_trip = watch::Sender::new(ROUND_TRIP);
+    let (home, partner) = start_pair(folder.path(), round_trip.subscribe()).await;
     let alone = assemble(&home.office(), &home.client(), MeetingDraft::new("Alone"), MEMBERS).await;
     let guarded = assemble(&home.office(), &home.client(), MeetingDraft::new("Guarded").partner(), MEMBERS).await;
     println!("close to result: a secret vote of {MEMBERS} members, the partner {} ms away", ROUND_TRIP.as_millis());
-    println!("vote        alone  with a partner  round trips more");
+    println!("vote        alone  partner next door  partner away  round trips more (aim: at most {AIM})  of them on the way");
     for (name, kind) in [("motion", Kind::Motion), ("ranking", Kind::Ranking)] {
         let mut runs = Vec::new();
         for _ in 0..RUNS {
-            runs.push([hold_vote(&home, &alone, kind).await, hold_vote(&home, &guarded, kind).await]);
+            let without = hold_vote(&home, &alone, kind).await;
+            round_trip.send_replace(Duration::ZERO);
+            let near = hold_vote(&home, &guarded, kind).await;
+            round_trip.send_replace(ROUND_TRIP);
+            runs.push([without, near, hold_vote(&home, &guarded, kind).await]);
         }
-        let [without, with] = [0, 1].map(|figure| median(runs.iter().map(|run| run[figure])).as_secs_f64());
-        let more = (with - without) / ROUND_TRIP.as_secs_f64();
-        println!("{name:<7}  {:>5.0} ms  {:>11.0} ms  {more:>16.1}  (aim: at most {AIM})", without * 1e3, with * 1e3);
+        let [without, near, away] = [0, 1, 2].map(|figure| median(runs.iter().map(|run| run[figure])).as_secs_f64() * 1e3);
+        let [more, on_the_way] = [without, near].map(|less| (away - less) / (ROUND_TRIP.as_secs_f64() * 1e3));
+        println!("{name:<7}  {without:>5.0} ms  {near:>14.0} ms  {away:>9.0} ms  {more:>33.1}  {on_the_way:>18.1}");
     }
     partner.shutdown().await.unwrap();
     home.shutdown().await.unwrap();
 }
 
 /// Starts a server that can be reached only with a delay, and its partner. Returns once that could guard a meeting.
-async fn start_pair(folder: &Path) -> (Server, Server) {
+async fn start_pair(folder: &Path, round_trip: watch::Receiver<Duration>) -> (Server, Server) {
     let on_loopback = |name: &str| Server::builder().organisation(name).data(folder.join(name)).listen(([127, 0, 0, 1], 0));
     let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let home = on_loopback("Home").public_url(&format!("http://{}", proxy.local_addr().unwrap())).start().await.unwrap();
-    tokio::spawn(delay::serve(proxy, home.address().unwrap(), ROUND_TRIP));
+    tokio::spawn(delay::serve(proxy, home.address().unwrap(), round_trip));
 
     let (copy, key) = (folder.join("copy"), RecoveryKey::generate().unwrap());
     std::fs::create_dir(&copy).unwrap();
