@@ -21,7 +21,7 @@ const SECRETARYS_TEXT: &str =
 /// This erases the roll, the mail records, the link from people to their ballots and the server's decryption key. From a
 /// meeting's minutes it also erases the secretary's text, with the names of the chair, the secretary, movers and seconders.
 ///
-/// It cannot be undone. The result stays, and anyone can still verify it. First save the minutes, and a meeting's attendance list
+/// It cannot be undone. The result stays, and can still be verified. First save the minutes, and a meeting's attendance list
 /// without its times: voting meetings attendance.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\

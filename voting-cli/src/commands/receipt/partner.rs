@@ -73,12 +73,13 @@ pub(super) async fn confirmations<'a>(
                 ballot.confirmation(None).await?
             }
         };
+        let election = ballot.stored.signed.ballot.election;
         if let Some(client) = client.as_ref().filter(|_| matches!(confirmation, Confirmation::Awaited(_)))
-            && let Entry::Vacant(unasked) = stopped.entry(ballot.id())
+            && let Entry::Vacant(unasked) = stopped.entry(election)
         {
-            unasked.insert(stop_for_voter(client, ballot.id()).await.is_some());
+            unasked.insert(stop_for_voter(client, election).await.is_some());
         }
-        let (is_lost, is_stopped) = (losses.missing.contains_key(&ballot.hash()), stopped.get(&ballot.id()) == Some(&true));
+        let (is_lost, is_stopped) = (losses.missing.contains_key(&ballot.hash()), stopped.get(&election) == Some(&true));
         found.extend(PartnerPart::of(confirmation, is_lost, is_stopped).map(|part| (ballot.hash(), part)));
     }
     Ok(found)
