@@ -73,7 +73,7 @@ pub(super) async fn confirmations<'a>(
                 ballot.confirmation(None).await?
             }
         };
-        let election = ballot.stored.signed.ballot.election;
+        let election = ballot.stored.ballot.ballot.election;
         if let Some(client) = client.as_ref().filter(|_| matches!(confirmation, Confirmation::Awaited(_)))
             && let Entry::Vacant(unasked) = stopped.entry(election)
         {
