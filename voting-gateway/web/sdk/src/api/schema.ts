@@ -6984,6 +6984,37 @@ export interface components {
             weights_undecided?: number[];
         };
         /**
+         * DisputedRecord
+         * @description What is recorded in the name of a member who objects.
+         */
+        DisputedRecord: {
+            /**
+             * Format: uint64
+             * @description Ballots that were cast with their own key.
+             */
+            ballots: number;
+            /**
+             * Format: uint64
+             * @description How often their key was replaced.
+             */
+            key_changes: number;
+            /**
+             * Format: uint64
+             * @description Paper ballots that were marked in their name.
+             */
+            paper_marks: number;
+            /**
+             * Format: uint64
+             * @description How often a proxy was granted in their name.
+             */
+            proxies: number;
+            /**
+             * Format: uint64
+             * @description Ballots that the holder of their proxy has cast.
+             */
+            proxy_ballots: number;
+        };
+        /**
          * DoorRequest
          * @description The member to check in or out. Give one of the two fields.
          */
@@ -7953,10 +7984,6 @@ export interface components {
          * @description How many members a partner can tell.
          */
         GuardedTelling: {
-            /** @description Voters whose address the scrutineer has yet to approve. */
-            unapproved: number;
-            /** @description Voters on the roll whose names and addresses have not arrived. */
-            unlisted: number;
             /**
              * Format: date-time
              * @description When the scrutineer approved the addresses. Nobody is told before.
@@ -7964,12 +7991,22 @@ export interface components {
             approved_at?: string;
             /**
              * Format: uint64
-             * @description Voters with an address.
+             * @description Voters whose address the scrutineer has yet to approve.
+             */
+            unapproved: number;
+            /**
+             * Format: uint64
+             * @description Voters on the roll whose names and addresses have not arrived.
+             */
+            unlisted: number;
+            /**
+             * Format: uint64
+             * @description Voters with an approved address, who are told.
              */
             with_address: number;
             /**
              * Format: uint64
-             * @description Voters without one, who cannot be told.
+             * @description Voters who are listed without an address, and cannot be told.
              */
             without_address: number;
         };
@@ -9911,10 +9948,6 @@ export interface components {
          * @description What is recorded in one member's name. It has no codes and no times, which would lead to their ballot.
          */
         MemberNotice: {
-            /** @description The name of the member who got the last of those proxies, if they are on the approved list. */
-            proxy_holder?: string;
-            /** @description That person's address. Only a member who objects gets it. */
-            scrutineer_email?: string;
             /**
              * Format: uint64
              * @description Ballots that were cast with their own key.
@@ -9952,24 +9985,16 @@ export interface components {
              * @description Ballots that the holder of their proxy has cast.
              */
             proxy_ballots: number;
+            /** @description The name of the member who got the last of those proxies, if they are on the approved list. */
+            proxy_holder?: string;
             /** @description The name of the person who gets their objection. */
             scrutineer: string;
+            /** @description That person's address. Only a member who objects gets it. */
+            scrutineer_email?: string;
             /** @description The title of the election or meeting. */
             title: string;
             /** @description The votes of a meeting that have a ballot in their name. */
             votes: components["schemas"]["NoticeVote"][];
-        };
-        NoticeVote: {
-            ballots: number;
-            is_cancelled: boolean;
-            title: string;
-        };
-        DisputedRecord: {
-            ballots: number;
-            key_changes: number;
-            paper_marks: number;
-            proxies: number;
-            proxy_ballots: number;
         };
         /**
          * MemberObjection
@@ -11488,6 +11513,21 @@ export interface components {
             /** @description Its full wording. It may be empty. */
             text: string;
             /** @description The question. */
+            title: string;
+        };
+        /**
+         * NoticeVote
+         * @description A vote of a meeting that has a ballot in a member's name.
+         */
+        NoticeVote: {
+            /**
+             * Format: uint64
+             * @description The ballots in their name, whether their own, by proxy or on paper. At most one counts.
+             */
+            ballots: number;
+            /** @description Whether it was cancelled. */
+            is_cancelled: boolean;
+            /** @description Its title. */
             title: string;
         };
         /**
@@ -13286,7 +13326,7 @@ export interface components {
             version: string;
             /**
              * Format: uint64
-             * @description The number of voters who cannot be told.
+             * @description The number of members on this list who have no address.
              */
             without_address: number;
         };
@@ -13295,8 +13335,6 @@ export interface components {
          * @description A member on a scrutineer's list.
          */
         ScrutinyMember: {
-            /** @description What is recorded in their name. Present only among the objections. */
-            recorded?: components["schemas"]["DisputedRecord"];
             /** @description Their address. */
             email?: string;
             /** @description Their address before, if it has changed. */
@@ -13305,6 +13343,8 @@ export interface components {
             former_name?: string;
             /** @description Their name. */
             name: string;
+            /** @description What is recorded in their name. Present only among the objections. */
+            recorded?: components["schemas"]["DisputedRecord"];
         };
         /**
          * SealingModel
