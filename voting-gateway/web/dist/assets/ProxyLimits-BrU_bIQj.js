@@ -1,1 +1,0 @@
-import{Xt as e}from"./application-CU-RMDba.js";function t({rules:{most_held:t,most_percent:n,either:r=!1}}){let i=e(`admin.meetings.rules`);return n===void 0?i(`summary`,{count:t}):i(`summaryPercent`,{count:t,percent:n,either:String(r)})}export{t};

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-1ddedfe4.js"

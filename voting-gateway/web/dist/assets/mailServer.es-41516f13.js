@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-41516f13.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-1ddedfe4.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-1ddedfe4.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-41516f13.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-1ddedfe4.js"

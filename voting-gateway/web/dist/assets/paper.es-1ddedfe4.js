@@ -1,1 +1,0 @@
-export{default}from"./paper.en-1ddedfe4.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-1ddedfe4.js"

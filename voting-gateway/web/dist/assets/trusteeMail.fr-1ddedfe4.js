@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-1ddedfe4.js"

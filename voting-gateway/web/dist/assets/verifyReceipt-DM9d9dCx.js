@@ -1,1 +1,0 @@
-import{Q as e}from"./index-CytdUaw7.js";import{t}from"./receipts-YkJCX7p-.js";import{g as n}from"./ballot-CxR1mjGq.js";import{Bt as r}from"./application-CU-RMDba.js";async function i(e){let i=await t(n,e);return{receipt:e,check:i,knownNetwork:r(i.genesis)}}var a=t=>e({queryKey:[`verified`,t.ballot_hash,t.proof.length],queryFn:()=>i(t),staleTime:1/0});export{i as n,a as t};

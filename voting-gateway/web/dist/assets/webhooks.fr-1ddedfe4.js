@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-1ddedfe4.js"

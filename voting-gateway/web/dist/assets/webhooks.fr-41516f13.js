@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-41516f13.js"
