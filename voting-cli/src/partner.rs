@@ -11,7 +11,6 @@ use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
 use voting_gateway::{Remedy, Stop, Stopped};
 
-use crate::journey::is_meeting;
 use crate::local_time::format_relative;
 use crate::output::{Output, join_with_and, pluralize};
 
@@ -158,7 +157,7 @@ pub(crate) fn obstacle(status: &Status, id: &str) -> Option<String> {
 pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<String> {
     let id = election.id.to_string();
     let stopped = match election.full.meeting.as_deref() {
-        _ if is_meeting(election) => Stopped::Meeting(&id),
+        _ if election.full.quorum_rule.is_some() => Stopped::Meeting(&id),
         // A vote by name is counted without the partner.
         Some(_) if election.partner().is_none() => return None,
         Some(meeting) => Stopped::Vote { meeting, vote: &id },
@@ -170,7 +169,7 @@ pub(crate) fn way_out(status: &Status, election: &ParsedElection) -> Option<Stri
 /// Returns a warning if proxies make it likely that fewer than three people answer for a group of this size.
 pub(crate) fn proxy_risk(election: &ParsedElection, group: &str, voters: u64, size: AudienceSize) -> Option<String> {
     let rules = election.full.proxies.filter(|_| election.partner().is_some())?;
-    let (lost, safer) = if is_meeting(election) {
+    let (lost, safer) = if election.full.quorum_rule.is_some() {
         ("that vote", "take it by name")
     } else {
         ("the whole election, with all its questions,", "put this question in an election of its own")

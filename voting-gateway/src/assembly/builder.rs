@@ -10,7 +10,6 @@ use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, LockManager, NodeName, Store, Transport};
 use voting_gateway_settings::defaults;
 
-use super::demo_partner::Part;
 use crate::backup::AUDIT_NAME;
 use crate::backup::copy::CopyPlan;
 use crate::backup::copy::setup::SettingsFile;
@@ -256,4 +255,13 @@ impl ServerBuilder {
     pub fn demo_partner(self) -> Self {
         Self { demo_part: Part::Home, ..self.demo() }
     }
+}
+
+/// A server's part in a demonstration of two.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    Alone,
+    Home,
+    /// It has the accounts, but no elections of its own.
+    Partner,
 }

@@ -8,7 +8,6 @@
 mod authorities;
 mod builder;
 mod clock;
-mod demo_partner;
 mod duties;
 mod error;
 mod in_process;

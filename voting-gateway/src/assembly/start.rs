@@ -1,5 +1,7 @@
 //! The order in which a server starts.
 
+mod demo_partner;
+
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -17,9 +19,8 @@ use voting_cluster::{Embedded, EmbeddedSeams, shutdown};
 use voting_core::seams::LockManager;
 
 use super::authorities::Authorities;
-use super::builder::ServerBuilder;
+use super::builder::{Part, ServerBuilder};
 use super::clock::{GatewayClock, keep_watch};
-use super::demo_partner::{self, Part};
 use super::duties::Duties;
 use super::error::{Notice, StartError};
 use super::running::Server;

@@ -5,7 +5,7 @@ use voting_api::{MailQuota, MailTrouble};
 use voting_core::seams::StoreError;
 
 use super::service::Mail;
-use super::{CalendarEntry, Enclosures, InlineLogo, Letter, Pause, PostError, Retry, guests, quota};
+use super::{CalendarEntry, Enclosures, InlineLogo, Letter, Pause, PostError, Retry, guest_mail, quota};
 
 /// Why a mail was not sent.
 pub enum Unsent {
@@ -67,7 +67,7 @@ impl Mail {
         {
             return Err(Unsent::Held(Pause::new(MailTrouble::DailyLimit, &format!("at most {limit} in 24 hours"), until)));
         }
-        let logo = logo.filter(|_| !guests::is_guest(letter)).map(InlineLogo::new);
+        let logo = logo.filter(|_| !guest_mail::is_guest(letter)).map(InlineLogo::new);
         let sent = postman.send_with(letter, &Enclosures::new(logo.as_ref(), calendar)).await;
         let (outcome, noted) = match &sent {
             Ok(Some(relay_id)) => ("sent", self.note_relay_id(&letter.id, relay_id).await),

@@ -3,26 +3,22 @@
 //! The guard words each mail, and queues it in the same write that notes it as told. It goes out only while this server's own
 //! organisation has none to send, and has no logo, which would suggest that the election is this organisation's.
 
-use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{KeyClass, Op, StoreError};
 
+use super::guest_mail::{GuestMail, ID_PREFIX, PURPOSE};
 use super::notices::{NOTICE_PREFIX, queued_guest_mail};
 use super::queue::sortable_time;
 use super::sender::Sender;
 use super::service::Mail;
 use super::{Letter, outbox};
+use crate::partner::GUARD_TAG as TAG;
 use crate::problem::Problem;
-use crate::secrets::{decrypt, encrypt, sha256_hex};
-use crate::store::{delete_where, from_json, to_json};
+use crate::secrets::{encrypt, sha256_hex};
+use crate::store::{delete_where, to_json};
 
-/// The tag of this queue, and of the guard's own records, so that one write can change both.
-pub const TAG: &str = "guard";
 pub const QUEUE_PREFIX: &str = NOTICE_PREFIX;
-/// The ids of these mails begin with this.
-const ID_PREFIX: &str = "g.";
-const PURPOSE: &str = "mail for a guarded election";
 /// The mails of one election that may be due at a time. So elections take turns, and each mail is worded shortly before it is sent.
 const MAX_DUE: usize = 25;
 /// The same for all elections together.
@@ -30,21 +26,8 @@ const MAX_ALL_DUE: usize = 250;
 /// The mails that go out before the sender looks for its own organisation's again.
 const BATCH_LEN: usize = 2;
 
-/// A queued mail. It is encrypted, because its link is a secret.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct GuestMail {
-    sealed: String,
-}
 
-impl GuestMail {
-    pub(super) fn open(&self, mail: &Mail) -> Result<Option<Letter>, StoreError> {
-        decrypt(&mail.secret, PURPOSE, &self.sealed).map(|json| from_json(&json)).transpose()
-    }
-}
 
-pub(super) fn is_guest(letter: &Letter) -> bool {
-    letter.id.starts_with(ID_PREFIX)
-}
 
 fn short_hash(text: &str) -> String {
     sha256_hex(text).chars().take(20).collect()

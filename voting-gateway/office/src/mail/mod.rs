@@ -9,6 +9,7 @@ mod changes;
 mod compose;
 mod dispatch;
 mod erase;
+mod guest_mail;
 pub mod guests;
 mod history;
 mod link_mail;

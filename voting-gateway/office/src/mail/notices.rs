@@ -20,7 +20,7 @@ use voting_gateway_accounts::auth::mail::{AccountMail, PersonMail, SecurityEvent
 
 use super::alerts::Alert;
 use super::doubts::Refusal;
-use super::guests::{self, GuestMail};
+use super::guest_mail::{GuestMail, is_guest};
 use super::link_mail::LinkMail;
 use super::nominations::{self, NominationMail};
 use super::person;
@@ -31,6 +31,7 @@ use super::service::Mail;
 use super::template::{Kind, Language};
 use super::trustees::{self, KeyDeletion, TurnMail};
 use super::{Letter, PostError, Retry, compose};
+use crate::partner::GUARD_TAG;
 use crate::accounts::is_placeholder;
 use crate::ledger::members::own_ballot;
 use crate::panics::caught;
@@ -127,7 +128,7 @@ pub(super) fn queued_turn(at: Timestamp, mail: TurnMail) -> Result<Op, StoreErro
 
 /// Returns the write that puts a mail about a guarded election on the queue.
 pub(super) fn queued_guest_mail(at: Timestamp, id: &str, mail: GuestMail) -> Result<Op, StoreError> {
-    single(guests::TAG, at, id, &QueuedNotice { notice: Notice::Guest(mail), tries: 0, claim: None })
+    single(GUARD_TAG, at, id, &QueuedNotice { notice: Notice::Guest(mail), tries: 0, claim: None })
 }
 
 impl Mail {
@@ -158,7 +159,7 @@ impl Mail {
             Notice::Turn(_) => trustees::record::TAG,
             Notice::Proxy(_) => proxy_mail::TAG,
             Notice::Nomination(_) => nominations::TAG,
-            Notice::Guest(_) => guests::TAG,
+            Notice::Guest(_) => GUARD_TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
         };
         let waiting = QueuedNotice { notice, tries: 0, claim: None };
@@ -308,7 +309,7 @@ impl Sender {
             // Only single servers guard elections, so there such a claim is that of a sender which has ended.
             let is_others =
                 waiting.claim.as_ref().is_some_and(|(sender, at)| *sender != self.name && now.since(*at) < CLAIM_TIMEOUT);
-            if is_others && !self.is_new && tag != guests::TAG {
+            if is_others && !self.is_new && tag != GUARD_TAG {
                 continue;
             }
             sleep(self.pace_wait()).await;
@@ -354,7 +355,7 @@ impl Sender {
             has_sent = true;
             let tries = waiting.tries + 1;
             // It holds an address, so a retry must not bring it back after an erasure.
-            let condition = if guests::is_guest(&letter) { Condition::Version(found.version + 1) } else { Condition::Any };
+            let condition = if is_guest(&letter) { Condition::Version(found.version + 1) } else { Condition::Any };
             let mut ops = vec![Op::Delete { key, condition }];
             let refusal = sent.as_ref().err().and_then(Refusal::of).filter(Refusal::names_the_sender);
             if let Some(limit) = refusal.as_ref().filter(|refusal| refusal.is_limit()) {

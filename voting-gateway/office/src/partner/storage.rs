@@ -8,7 +8,6 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use crate::codes::Code;
-use crate::mail::guests;
 use crate::problem::Problem;
 use crate::store::{Pager, from_json, to_json};
 
@@ -18,7 +17,9 @@ pub const TAG: &str = "partner";
 pub const INVITATION_PATH: &str = "invitation";
 pub(super) const PAIRING_PREFIX: &str = "pairing:";
 pub(super) const GUARDING_PREFIX: &str = "guarding:";
-/// Begins the records of the pairings in which this server is the partner. They have the tag [`guests::TAG`].
+/// The tag of what this server keeps as a partner, and of the mails that it queues as one, so that one write can change both.
+pub const GUARD_TAG: &str = "guard";
+/// Begins the records of the pairings in which this server is the partner. They have the tag [`GUARD_TAG`].
 pub const GUARDED_HOME_PREFIX: &str = "home:";
 /// Records that are read at a time. That of a meeting has a statement for each vote.
 const PAGE_LEN: usize = 100;
@@ -34,7 +35,7 @@ pub fn is_record(path: &str) -> bool {
 
 /// Whether the server with this store is, or has been, the partner of another.
 pub async fn guards_others(store: &dyn Store) -> Result<bool, StoreError> {
-    Ok(!store.list(guests::TAG, KeyClass::Account, GUARDED_HOME_PREFIX, None, 1).await?.is_empty())
+    Ok(!store.list(GUARD_TAG, KeyClass::Account, GUARDED_HOME_PREFIX, None, 1).await?.is_empty())
 }
 
 /// The id may come from a request, and so be anything.

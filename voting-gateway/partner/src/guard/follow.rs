@@ -13,13 +13,13 @@ use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId};
 
 use super::alarms::Alarm;
+use super::failure::{Failure, RETRY_MAX, RETRY_MIN};
 use super::fork::Mark;
-use super::history::{self, History};
-use super::link::{Failure, RETRY_MAX, RETRY_MIN};
-use super::record::{Guarded, HomeRecord};
+use super::history::History;
+use super::record::{Guarded, HISTORY_PREFIX, HomeRecord, history_name};
 use super::remote::Remote;
 use super::roll::Voters;
-use super::service::{Followed, Guard};
+use super::{Followed, Guard};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::wire::{self, Blocks, Bytes, Follow, MAX_REQUEST_BYTES, MAX_VOTERS, Roll, Update};
@@ -223,7 +223,7 @@ impl Following {
             Some(history) if !is_from_start && history.opening.to_canonical() == opening.0 => Ok(history),
             // The authorities have changed, and a replay must know of that from its start.
             Some(history) if !is_from_start => {
-                let stored = Arc::new(storage.parts(self.id, &history::name_of(history.number), Some(history.parts)).await?);
+                let stored = Arc::new(storage.parts(self.id, &history_name(history.number), Some(history.parts)).await?);
                 match History::begin(self.id, genesis, &opening, history.number) {
                     Ok(begun) => begun.extend(stored, None).await.map(|again| again.with_parts(history.parts)),
                     refused => refused,
@@ -236,7 +236,7 @@ impl Following {
                     self.own_marks = former.seen.marks.into_iter().filter(|mark| mark.height <= own.head.height).collect();
                 }
                 let number = record.branch.as_ref().map_or(0, |own| own.number + 1);
-                storage.delete_data(self.id, &format!("{}:", history::name_of(number))).await?;
+                storage.delete_data(self.id, &format!("{}:", history_name(number))).await?;
                 History::begin(self.id, genesis, &opening, number)
             }
         };
@@ -253,7 +253,7 @@ impl Following {
         if !self.guard.has_room_for(home, self.id, after.bytes).await? {
             return Ok(Err("the partner has no room for more of this server's elections".to_owned()));
         }
-        let parts = storage.put_parts(self.id, &history::name_of(after.number), after.parts, &frames).await?;
+        let parts = storage.put_parts(self.id, &history_name(after.number), after.parts, &frames).await?;
         self.history = Some(after.with_parts(parts));
         Ok(Ok(()))
     }
@@ -289,7 +289,7 @@ impl Following {
         // A rival history is of no more use.
         if record.is_settled && self.history.as_ref().map(|history| history.number) != record.branch.as_ref().map(|own| own.number)
         {
-            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &record.history_names()).await?;
+            self.guard.storage.delete_data_except(self.id, HISTORY_PREFIX, &record.history_names()).await?;
         }
         Ok(record.is_settled)
     }

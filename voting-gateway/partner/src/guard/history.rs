@@ -8,6 +8,7 @@ use voting_core::block::{BlockHeader, EntryBytes};
 use voting_core::board::BoardTree;
 use voting_core::bundle::{BundleBlock, BundleItem, Closing, Opening, StatePath};
 use voting_core::codec::Canonical as _;
+use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
 use voting_core::state::ElectionState;
@@ -16,22 +17,15 @@ use voting_core::verify::{Follower, Options};
 
 use super::fork::Mark;
 use super::notices::Deeds;
-use super::record::Branch;
-use super::replayed::Replayed;
+use super::record::{Branch, history_name};
 use super::storage::Storage;
 use crate::partner::MAX_HISTORY_BYTES;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
 use crate::wire::{Bytes, Head, PAGE_BYTES};
 
-/// The names of all stored histories begin with this.
-pub(super) const NAME_PREFIX: &str = "history-";
 /// An opening is kept in the election's record. That of a single server takes about a kilobyte.
 const MAX_OPENING_BYTES: usize = 128 * 1024;
-
-pub(super) fn name_of(number: u32) -> String {
-    format!("{NAME_PREFIX}{number}")
-}
 
 pub(super) struct History {
     follower: Follower,
@@ -75,7 +69,7 @@ impl History {
 
     /// Replays a stored history.
     pub(super) async fn load(storage: &Storage, id: ElectionId, genesis: Digest, branch: &Branch) -> Result<Self, Problem> {
-        let frames = storage.parts(id, &name_of(branch.number), Some(branch.parts)).await?;
+        let frames = storage.parts(id, &history_name(branch.number), Some(branch.parts)).await?;
         let begun = Self::begin(id, genesis, &branch.opening, branch.number).map_err(Problem::internal)?;
         let loaded = begun.extend(Arc::new(frames), Some(branch.path.clone())).await.map_err(Problem::internal)?;
         Ok(loaded.with_parts(branch.parts))
@@ -189,4 +183,32 @@ pub(super) fn read_page(frames: &mut &[u8]) -> Result<Vec<BundleBlock>, String> 
 
 pub(super) fn own_entries(block: &BundleBlock) -> impl Iterator<Item = &EntryBytes> {
     block.items.iter().filter_map(|item| if let BundleItem::Own(bytes) = item { Some(bytes) } else { None })
+}
+
+/// An election or a meeting after a complete history.
+pub struct Replayed {
+    pub election: Arc<ElectionState>,
+    /// A meeting's votes.
+    pub votes: Vec<Arc<ElectionState>>,
+    pub last: BlockHeader,
+    pub opening: Opening,
+    pub(super) closing: Closing,
+    pub(super) branch: Branch,
+    pub(super) deeds: Deeds,
+    /// The times of the blocks that have its entries.
+    pub(super) times: imbl::OrdMap<Height, Timestamp>,
+}
+
+impl Replayed {
+    /// The election or meeting, and then its votes.
+    pub fn all(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
+        std::iter::once(&self.election).chain(&self.votes)
+    }
+
+    /// Whether nothing is left to decrypt. A meeting stays closed for as long as the figures of one vote are held.
+    pub(super) fn is_over(&self) -> bool {
+        let is_counted = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
+        let phase = self.election.phase();
+        phase.is_finished() || (self.election.is_meeting() && phase == Phase::Closed && self.votes.iter().all(is_counted))
+    }
 }

@@ -7,9 +7,9 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;
 
+use super::Guard;
 use super::record::HomeRecord;
 use super::remote::{Remote, RemoteError};
-use super::service::Guard;
 use crate::codes::Code;
 use crate::invitation::Link;
 use crate::problem::Problem;

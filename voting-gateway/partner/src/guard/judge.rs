@@ -14,9 +14,9 @@ use voting_core::time::Timestamp;
 use super::alarms::Alarm;
 use super::follow::Following;
 use super::fork::{self, Mark, Rival};
+use super::history::Replayed;
 use super::history::{self, Seen};
-use super::record::{Guarded, HomeRecord, RollRecord, Statement};
-use super::replayed::Replayed;
+use super::record::{Guarded, HISTORY_PREFIX, HomeRecord, RollRecord, Statement};
 use super::roll::{self, Declared, Verdict, Voters};
 use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
@@ -98,7 +98,7 @@ impl Following {
         }
         if was_rival {
             self.own_marks = Vec::new();
-            self.guard.storage.delete_data_except(self.id, history::NAME_PREFIX, &record.history_names()).await?;
+            self.guard.storage.delete_data_except(self.id, HISTORY_PREFIX, &record.history_names()).await?;
         }
         Ok(record)
     }

@@ -5,8 +5,8 @@ use voting_core::crypto::SigningKey;
 use voting_core::ids::ElectionId;
 use zeroize::Zeroizing;
 
+use super::Guard;
 use super::record::{Guarded, HomeRecord};
-use super::service::Guard;
 use crate::problem::Problem;
 use crate::secrets::{decrypt, encrypt, random_bytes};
 use crate::wire::{KeyAnswer, MAX_VOTERS};

@@ -10,18 +10,16 @@ use tracing::{info, warn};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 
+use super::Guard;
+use super::failure::{Failure, RETRY_MAX, RETRY_MIN};
 use super::follow::Following;
 use super::keys::MAX_RUNNING;
 use super::record::{Guarded, HomeRecord};
-use super::remote::{Remote, RemoteError};
-use super::service::Guard;
+use super::remote::Remote;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::wire::{self, KeyAnswer, Watch, Work};
 
-/// The first and the longest pause after a failure. A hall may be waiting for the next attempt.
-pub(super) const RETRY_MIN: Duration = Duration::from_millis(100);
-pub(super) const RETRY_MAX: Duration = Duration::from_secs(2);
 const COPY_LOOK_EVERY: Duration = Duration::from_millis(500);
 /// A home may restart without its partner's administrator getting a mail.
 const AWAY_GRACE: Duration = Duration::from_mins(2);
@@ -45,30 +43,6 @@ impl Contact {
 
     pub(super) fn trouble(&self) -> Option<String> {
         self.problem.clone().filter(|_| self.missed_since.is_some_and(|since| since.elapsed() >= AWAY_GRACE))
-    }
-}
-
-/// Why a round with home failed.
-pub(super) enum Failure {
-    Home(RemoteError),
-    Here(Problem),
-}
-
-impl From<RemoteError> for Failure {
-    fn from(error: RemoteError) -> Self {
-        Self::Home(error)
-    }
-}
-
-impl From<Problem> for Failure {
-    fn from(problem: Problem) -> Self {
-        Self::Here(problem)
-    }
-}
-
-impl From<voting_core::seams::StoreError> for Failure {
-    fn from(error: voting_core::seams::StoreError) -> Self {
-        Self::Here(error.into())
     }
 }
 

@@ -7,9 +7,9 @@ use tokio::time::timeout;
 use voting_api::{PairedElection, Pairing, PairingChange, PairingRole, PairingState, PartnerName, Scrutineer};
 use voting_gateway_base::address;
 
+use super::Guard;
 use super::record::{Guarded, HomeRecord};
 use super::remote::Remote;
-use super::service::Guard;
 use crate::codes::Code;
 use crate::invitation::server_url;
 use crate::problem::Problem;

@@ -12,9 +12,9 @@ use voting_core::state::ElectionState;
 use voting_gateway_base::buckets::{Buckets, per_minute};
 use voting_gateway_office::meetings::check_bundle_is_public;
 
+use super::Guard;
+use super::history::Replayed;
 use super::record::Guarded;
-use super::replayed::Replayed;
-use super::service::Guard;
 use crate::codes::Code;
 use crate::ledger::BallotName;
 use crate::ledger::visibility::{Turnout, is_visible, unknown_election};

@@ -13,7 +13,6 @@ use voting_core::ids::{Digest, ElectionId, Height};
 use voting_core::time::Timestamp;
 
 use super::alarms::Alarms;
-use super::history;
 use crate::wire::{Bytes, Head};
 
 /// How long roll, addresses and key outlast an election's last entry, if home never erases it. Next year's list of members can
@@ -153,7 +152,7 @@ impl Guarded {
 
     /// The names of the stored histories that are to be kept.
     pub(super) fn history_names(&self) -> Vec<String> {
-        self.branch.iter().chain(&self.lost).map(|branch| history::name_of(branch.number)).collect()
+        self.branch.iter().chain(&self.lost).map(|branch| history_name(branch.number)).collect()
     }
 
     pub(super) fn stored_bytes(&self) -> u64 {
@@ -205,4 +204,11 @@ pub(crate) struct RollRecord {
     pub(crate) is_late: bool,
     /// The late voters whose addition a restore has lost. They stay pinned, but take nobody's place.
     pub(crate) spare: u64,
+}
+
+/// The names of all stored histories begin with this.
+pub(super) const HISTORY_PREFIX: &str = "history-";
+
+pub(super) fn history_name(number: u32) -> String {
+    format!("{HISTORY_PREFIX}{number}")
 }

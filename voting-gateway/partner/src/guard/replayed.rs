@@ -13,51 +13,18 @@ use futures_util::stream::{self, BoxStream};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
-use voting_core::block::BlockHeader;
-use voting_core::bundle::{Closing, Opening};
 use voting_core::codec::Canonical as _;
-use voting_core::election::Phase;
 use voting_core::ids::{ElectionId, Height};
-use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
-use super::history::{History, name_of};
-use super::notices::Deeds;
-use super::record::{Branch, Guarded};
-use super::service::Guard;
+use super::Guard;
+use super::history::{History, Replayed};
+use super::record::{Branch, Guarded, history_name};
 use crate::problem::Problem;
 
 /// Finished elections that stay in memory, and for how long.
 const MAX_RECENT: usize = 2;
 const KEEP_RECENT: Duration = Duration::from_mins(5);
-
-/// An election or a meeting after a complete history.
-pub struct Replayed {
-    pub election: Arc<ElectionState>,
-    /// A meeting's votes.
-    pub votes: Vec<Arc<ElectionState>>,
-    pub last: BlockHeader,
-    pub opening: Opening,
-    pub(super) closing: Closing,
-    pub(super) branch: Branch,
-    pub(super) deeds: Deeds,
-    /// The times of the blocks that have its entries.
-    pub(super) times: imbl::OrdMap<Height, Timestamp>,
-}
-
-impl Replayed {
-    /// The election or meeting, and then its votes.
-    pub fn all(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
-        std::iter::once(&self.election).chain(&self.votes)
-    }
-
-    /// Whether nothing is left to decrypt. A meeting stays closed for as long as the figures of one vote are held.
-    pub(super) fn is_over(&self) -> bool {
-        let is_counted = |vote: &Arc<ElectionState>| vote.phase() == Phase::Tallied || vote.phase().is_finished();
-        let phase = self.election.phase();
-        phase.is_finished() || (self.election.is_meeting() && phase == Phase::Closed && self.votes.iter().all(is_counted))
-    }
-}
 
 pub(super) struct Recent {
     kept: Mutex<VecDeque<(Arc<Replayed>, Instant)>>,
@@ -121,7 +88,7 @@ impl Guard {
 
     /// Streams the bundle that ends at this state.
     pub(super) fn bundle_of(&self, replayed: &Replayed) -> BoxStream<'static, io::Result<Vec<u8>>> {
-        let (storage, id, name) = (self.storage.clone(), replayed.election.id(), name_of(replayed.branch.number));
+        let (storage, id, name) = (self.storage.clone(), replayed.election.id(), history_name(replayed.branch.number));
         let parts = stream::iter(0..replayed.branch.parts).then(move |number| {
             let (storage, name) = (storage.clone(), name.clone());
             async move { storage.part(id, &name, number).await.map_err(io::Error::other) }

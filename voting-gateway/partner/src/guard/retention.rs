@@ -5,9 +5,9 @@ use std::time::Duration;
 use tracing::info;
 use voting_core::ids::ElectionId;
 
+use super::Guard;
 use super::record::{Guarded, RollRecord};
 use super::roll;
-use super::service::Guard;
 use crate::problem::Problem;
 
 /// How long a key waits for its election's ceremony. A later announcement gets a new one.

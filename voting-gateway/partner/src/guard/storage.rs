@@ -14,7 +14,7 @@ use crate::mail::guests;
 use crate::problem::Problem;
 use crate::store::{Pager, delete_all, delete_where, from_json, to_json};
 
-pub const TAG: &str = guests::TAG;
+pub const TAG: &str = crate::partner::GUARD_TAG;
 const HOME_PREFIX: &str = crate::partner::GUARDED_HOME_PREFIX;
 const ELECTION_PREFIX: &str = "election:";
 /// Whatever else belongs to an election: `data:ELECTION:NAME`.

@@ -14,9 +14,9 @@ use voting_core::state::{Duty, ElectionState};
 
 use super::alarms::Alarm;
 use super::follow::Following;
-use super::history::{name_of, own_entries, read_page};
-use super::record::{Decrypted, Guarded};
-use super::replayed::Replayed;
+use super::history::Replayed;
+use super::history::{own_entries, read_page};
+use super::record::{Decrypted, Guarded, history_name};
 use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
@@ -109,7 +109,7 @@ impl Following {
     /// already, and fit no other ballots.
     async fn lost_steps(&self, record: &Guarded, election: &ElectionState, duty: Duty) -> Result<Vec<Bytes>, Problem> {
         let Some(lost) = record.lost.as_ref().filter(|_| duty != Duty::Ceremony) else { return Ok(Vec::new()) };
-        let stored = self.guard.storage.parts(self.id, &name_of(lost.number), Some(lost.parts)).await?;
+        let stored = self.guard.storage.parts(self.id, &history_name(lost.number), Some(lost.parts)).await?;
         let (mut frames, mut steps) = (stored.as_slice(), Vec::new());
         while !frames.is_empty() {
             for bytes in read_page(&mut frames).map_err(Problem::internal)?.iter().flat_map(own_entries) {

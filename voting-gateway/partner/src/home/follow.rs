@@ -6,7 +6,7 @@ use voting_core::ids::Height;
 use voting_core::state::{ElectionState, Record};
 use voting_gateway_office::teams;
 
-use super::service::Home;
+use super::Home;
 use crate::ledger::feed::Page;
 use crate::partner::PairingRecord;
 use crate::problem::Problem;

@@ -14,7 +14,7 @@ use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
-use super::service::Home;
+use super::Home;
 use crate::partner::{Guarding, PairingRecord};
 use crate::problem::Problem;
 

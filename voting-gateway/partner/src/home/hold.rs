@@ -16,8 +16,8 @@ use voting_core::entry::{Act, Entry};
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{ElectionState, LedgerState};
 
+use super::Home;
 use super::report::covers;
-use super::service::Home;
 use crate::problem::Problem;
 use crate::wire::{Follow, HOLD};
 

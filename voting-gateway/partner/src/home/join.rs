@@ -10,7 +10,7 @@ use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 use voting_gateway_base::address;
 
-use super::service::Home;
+use super::Home;
 use crate::codes::Code;
 use crate::invitation::Link;
 use crate::partner::{INVITATION_PATH, PairingRecord, TAG};

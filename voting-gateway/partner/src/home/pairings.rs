@@ -6,7 +6,7 @@ use tracing::info;
 use voting_api::{PASS_FRAGMENT, PairedElection, Pairing, PairingChange, PairingRole, PartnerName, Scrutineer};
 use voting_core::election::Phase;
 
-use super::service::Home;
+use super::Home;
 use crate::codes::Code;
 use crate::partner::PairingRecord;
 use crate::problem::Problem;

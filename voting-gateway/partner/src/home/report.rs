@@ -10,7 +10,7 @@ use voting_core::ids::{ChainId, ElectionId};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
-use super::service::Home;
+use super::Home;
 use crate::codes::Code;
 use crate::partner::Guarding;
 use crate::problem::Problem;

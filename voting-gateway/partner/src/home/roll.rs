@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
-use super::service::Home;
+use super::Home;
 use crate::codes::Code;
 use crate::partner::PairingRecord;
 use crate::problem::Problem;

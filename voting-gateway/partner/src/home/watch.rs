@@ -8,7 +8,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 use voting_api::PartnerName;
 use voting_core::ids::Height;
 
-use super::service::Home;
+use super::Home;
 use crate::partner::{Guarding, PairingRecord};
 use crate::problem::Problem;
 use crate::text::line;

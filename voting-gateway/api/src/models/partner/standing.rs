@@ -2,21 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::PartnerContact;
 
-/// An election's partner, as home shows it. This is home's word: the partner's own is on its page.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
-#[serde(default)]
-#[non_exhaustive]
-pub struct ElectionPartner {
-    /// The partner.
-    pub partner: PartnerContact,
-    /// The address of its page about the election, with a pass if that needs one.
-    pub page: String,
-    /// What it last reported.
-    pub standing: GuardStanding,
-}
 
 /// How a guarded election or meeting stands with its partner.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

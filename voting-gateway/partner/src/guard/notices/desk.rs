@@ -19,7 +19,6 @@ use voting_core::time::Timestamp;
 
 use super::due::Told;
 use super::list::List;
-use super::scrutineer::Mailed;
 use crate::guard::Guard;
 use crate::guard::record::{Guarded, HomeRecord};
 use crate::guard::storage::data_key;
@@ -212,4 +211,14 @@ pub(super) fn put(key: StoreKey, value: &impl Serialize) -> Result<Op, StoreErro
 
 fn list_name(version: Digest) -> String {
     format!("{LIST_PREFIX}{version}")
+}
+
+/// A mail to the scrutineer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Mailed {
+    /// The hash of its link's code, which changes with the scrutineer.
+    pub(super) to: String,
+    /// Names the state that it was about.
+    pub(super) about: String,
+    pub(super) at: Timestamp,
 }

@@ -7,13 +7,13 @@ use voting_core::ids::{Digest, Pseudonym};
 use voting_core::seams::{Op, StoreError};
 use voting_core::state::ElectionState;
 
+use super::Next;
 use super::desk::{Desk, Mark, put};
 use super::due::{Stage, Told};
 use super::letters::{Account, Writer};
 use super::list::{List, Member};
 use super::objections::votes_of;
 use super::post::{Post, Readers};
-use super::teller::Next;
 use crate::guard::Replayed;
 use crate::mail::template::Language;
 use crate::problem::Problem;

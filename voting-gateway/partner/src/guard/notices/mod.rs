@@ -22,3 +22,12 @@ mod teller;
 
 pub(crate) use deeds::Deeds;
 pub(crate) use teller::Notices;
+
+/// When an election needs another look, unless something happens before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Next {
+    Now,
+    Soon,
+    Later,
+    Idle,
+}

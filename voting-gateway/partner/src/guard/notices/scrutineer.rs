@@ -4,13 +4,12 @@
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
 use voting_core::election::Phase;
 use voting_core::time::Timestamp;
 
-use super::desk::Desk;
+use super::Next;
+use super::desk::{Desk, Mailed};
 use super::post::{Post, Readers};
-use super::teller::Next;
 use crate::problem::Problem;
 use crate::secrets::sha256_hex;
 
@@ -18,16 +17,6 @@ use crate::secrets::sha256_hex;
 const LIST_GAP: Duration = Duration::from_hours(1);
 /// The least time between two mails about objections.
 const OBJECTION_GAP: Duration = Duration::from_mins(30);
-
-/// A mail to the scrutineer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Mailed {
-    /// The hash of its link's code, which changes with the scrutineer.
-    to: String,
-    /// Names the state that it was about.
-    pub(super) about: String,
-    at: Timestamp,
-}
 
 impl Mailed {
     /// Says when this mail is due, after the `last` one of its kind.

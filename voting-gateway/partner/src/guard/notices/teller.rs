@@ -11,6 +11,7 @@ use tracing::warn;
 use voting_api::Scrutineer;
 use voting_core::ids::{Digest, ElectionId};
 
+use super::Next;
 use super::desk::{Desk, State};
 use super::list::List;
 use super::members::Progress;
@@ -36,15 +37,6 @@ pub(crate) struct Notices {
     pub(super) desk: tokio::sync::Mutex<()>,
     /// The last one read comes first.
     pub(super) lists: Mutex<VecDeque<RecentList>>,
-}
-
-/// When an election needs another look, unless something happens before.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Next {
-    Now,
-    Soon,
-    Later,
-    Idle,
 }
 
 impl Notices {

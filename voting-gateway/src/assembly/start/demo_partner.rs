@@ -4,23 +4,15 @@ use std::net::{Ipv4Addr, SocketAddr};
 
 use url::Url;
 
-use super::builder::ServerBuilder;
-use super::error::StartError;
-use super::running::Server;
-use super::start::local_url;
+use crate::assembly::builder::{Part, ServerBuilder};
+use crate::assembly::error::StartError;
+use crate::assembly::running::Server;
+use super::local_url;
 use crate::demo;
 
 /// The partner's data, within the first server's folder. Deleting that folder thus resets both.
 const FOLDER: &str = "partner";
 
-/// A server's part in a demonstration of two.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Part {
-    Alone,
-    Home,
-    /// It has the accounts, but no elections of its own.
-    Partner,
-}
 
 impl Part {
     /// Returns the URL of a server that listens here. The ports of one host share their cookies, so the partner needs another name
