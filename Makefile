@@ -81,16 +81,15 @@ test-all: ## Everything that CI runs: test, then test-rest
 	$(MAKE) test-rest
 
 .PHONY: test-rest
-test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, packages, the other Rust tests, and more browser tests
+test-rest: ## What test-all adds, cheapest first: lints, documentation, the API, packages, and the other Rust tests
 	$(MAKE) --jobs=2 --output-sync one-build format structure lint-scripts web-checks test-docs
 	$(MAKE) --jobs=2 background-lints installations
-	$(MAKE) --jobs=1 test-faults web-tools
-	$(PLAYWRIGHT) --project=details
+	$(MAKE) --jobs=1 test-faults
 
 .PHONY: test-long
 test-long: web-tools webkit crowd ## What CI has no time for: the gateway without features, containers, ten machines, and the remaining tests of faults and pages
 	$(MAKE) --jobs=1 test-slow-faults lint-lean packages-test machines
-	$(PLAYWRIGHT) --project=long
+	$(PLAYWRIGHT) --project=details --project=long
 
 # The tests of installations leave a processor idle. The lints hold cargo's lock, so those tests must not ask cargo for the program again.
 .PHONY: background-lints installations
@@ -108,7 +107,7 @@ one-build: test-programs
 	@shown=$$(CARGO_TERM_COLOR=never $(MAKE) program 2>&1); ! grep Compiling <<<"$$shown" || { echo "the demo no longer shares the tests' build" >&2; exit 1; }
 
 # These run networks of several processes, the simulator or the verifier in Python for a minute or more. CI has quicker tests of the same features.
-SLOW_COMMANDS := backup|bench|board|chains|change|lost_server|methods|moving|one_owner|partner|standstill
+SLOW_COMMANDS := backup|bench|board|chains|change|cluster|lost_ballots|lost_server|meetings|methods|moving|one_owner|partner|sealed|standstill
 SLOW_FAULTS := (binary_id(voting-cli::it) & test(/^($(SLOW_COMMANDS))::|^cli::the_simulator/)) | (binary_id(voting-core::it) & test(/^peer_(sealed|statutes)::/))
 
 .PHONY: test-faults

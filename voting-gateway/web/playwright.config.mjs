@@ -5,7 +5,7 @@ import { defineConfig } from '@playwright/test';
 
 const MINUTE = 60_000;
 const JOURNEY = /@journey/;
-/** The files that CI has no time for, apart from their journeys. `make test-long` runs them. */
+/** The less central files. `--project=details` leaves them out; `make test-long` runs both kinds. */
 const LONG_FILES = `
   account admin appearance chains copy count credentials drafts editor explained files gateways invitations languages large late
   lists live loading mail mailSetup meeting-chair meeting-counting meeting-evening meeting-groups meeting-phone meeting-restored
