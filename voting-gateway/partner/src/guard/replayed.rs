@@ -14,8 +14,7 @@ use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use voting_core::codec::Canonical as _;
-use voting_core::ids::{ElectionId, Height};
-use voting_core::time::Timestamp;
+use voting_core::ids::ElectionId;
 
 use super::Guard;
 use super::history::{History, Replayed};

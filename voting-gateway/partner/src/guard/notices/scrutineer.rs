@@ -5,7 +5,6 @@
 use std::time::Duration;
 
 use voting_core::election::Phase;
-use voting_core::time::Timestamp;
 
 use super::Next;
 use super::desk::{Desk, Mailed};
@@ -64,6 +63,8 @@ impl Desk<'_> {
 
 #[cfg(test)]
 mod tests {
+    use voting_core::time::Timestamp;
+
     use super::*;
 
     #[test]
