@@ -26,9 +26,6 @@ const MAX_ALL_DUE: usize = 250;
 /// The mails that go out before the sender looks for its own organisation's again.
 const BATCH_LEN: usize = 2;
 
-
-
-
 fn short_hash(text: &str) -> String {
     sha256_hex(text).chars().take(20).collect()
 }

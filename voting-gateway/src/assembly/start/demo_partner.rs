@@ -4,15 +4,14 @@ use std::net::{Ipv4Addr, SocketAddr};
 
 use url::Url;
 
+use super::local_url;
 use crate::assembly::builder::{Part, ServerBuilder};
 use crate::assembly::error::StartError;
 use crate::assembly::running::Server;
-use super::local_url;
 use crate::demo;
 
 /// The partner's data, within the first server's folder. Deleting that folder thus resets both.
 const FOLDER: &str = "partner";
-
 
 impl Part {
     /// Returns the URL of a server that listens here. The ports of one host share their cookies, so the partner needs another name
