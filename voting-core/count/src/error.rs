@@ -2,6 +2,7 @@
 
 use thiserror::Error;
 
+use crate::bylaws::Flaw;
 use crate::text::pluralize;
 use crate::{BallotForm, CountMethodId, Setting, SettingsError};
 
@@ -134,6 +135,9 @@ pub enum RulesError {
         /// Whether the ballots ask for it, not the rules.
         is_from_file: bool,
     },
+    /// The bylaws do not fit the ballots, or contradict each other.
+    #[error(transparent)]
+    Bylaws(#[from] Flaw),
 }
 
 impl RulesError {
@@ -166,6 +170,7 @@ impl RulesError {
             Self::Seats { most, .. } => format!("choose from 1 to {most} seats"),
             Self::NoThresholds(_) => format!("demand neither, or choose one of {methods}"),
             Self::Reopen(_) => "name one of the candidates, and choose a method that elects people".to_owned(),
+            Self::Bylaws(flaw) => format!("correct `{}` in the rules", flaw.field),
             Self::Motion => "count it as an ordinary question".to_owned(),
             Self::RollUnknown => "give the number of voters on the roll".to_owned(),
             Self::RollTooSmall { .. } => "correct the number of voters, or the ballots".to_owned(),

@@ -17,6 +17,9 @@
 //! [`count`] uses a method's defaults; [`BallotBox::count`] takes [`Rules`] with settings, statutes, majorities and quorums. The
 //! [`Count`] has every round and every tie. The crate `voting-ballot-files` reads ballots from files and writes reports.
 //!
+//! [`BallotBox::count_under`] adds an organisation's own [`bylaws`]: conditions, limits on who wins together, people on lists, and a
+//! chain for ties.
+//!
 //! Each method is a pure function:
 //!
 //! ```text
@@ -32,6 +35,8 @@ mod amount;
 mod answer;
 mod ballot_box;
 mod ballots;
+pub mod bylaws;
+mod chain;
 mod compatibility;
 mod contest;
 mod deciding_lot;
@@ -39,6 +44,7 @@ mod decision;
 mod deprecated;
 mod digest;
 mod error;
+pub mod findings;
 mod hex_id;
 mod ledger;
 mod limits;
@@ -51,6 +57,7 @@ mod order;
 mod outcome;
 mod pairwise;
 mod piles;
+mod pipeline;
 mod precedence;
 mod profile;
 mod question;
@@ -63,6 +70,7 @@ mod settings;
 mod share;
 mod statutes;
 mod tabulate;
+mod tabulate_bylaws;
 pub mod text;
 mod thresholds;
 mod ties;
@@ -105,6 +113,7 @@ pub mod internal {
     pub use crate::hex_id::{from_hex, to_hex};
     pub use crate::ledger::{CountsTally, FirstPreference};
     pub use crate::majority::Turnout;
+    pub use crate::pipeline::{Crowd, Figures, OfficeHolder, Pipeline};
     pub use crate::reopen::Procedure;
 }
 

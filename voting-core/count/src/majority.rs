@@ -149,26 +149,34 @@ impl Ties {
     /// their seats. The order and the totals no longer depend on the lot either.
     pub fn settle(self, outcome: &mut Outcome) {
         let decides = |tie: &Tie| tie.by == TieBreak::Lot && tie.purpose != TiePurpose::Order;
-        let Some(first) = outcome.ties.iter().position(decides).filter(|_| self == Self::Fail) else { return };
-        outcome.ties.truncate(first + 1);
-        let Some(mut tie) = outcome.ties.pop() else { return };
-        outcome.rounds.truncate(tie.round as usize + 1);
-        if let Some(last) = outcome.rounds.last() {
-            outcome.totals.clone_from(&last.votes);
+        if let Some(first) = outcome.ties.iter().position(decides).filter(|_| self == Self::Fail) {
+            outcome.cut_at(first);
         }
-        let mut order = elected_before(outcome, &tie);
-        for (option, seats) in (0..).zip(&mut outcome.seats) {
+    }
+}
+
+impl Outcome {
+    /// Ends the count at the tie with this index, which nothing breaks.
+    pub(crate) fn cut_at(&mut self, first: usize) {
+        self.ties.truncate(first + 1);
+        let Some(mut tie) = self.ties.pop() else { return };
+        self.rounds.truncate(tie.round as usize + 1);
+        if let Some(last) = self.rounds.last() {
+            self.totals.clone_from(&last.votes);
+        }
+        let mut order = elected_before(self, &tie);
+        for (option, seats) in (0..).zip(&mut self.seats) {
             if !order.contains(&option) {
                 *seats = 0;
             }
         }
-        let mut others: Vec<u16> = outcome.order.iter().copied().filter(|option| !order.contains(option)).collect();
-        let total = |option: u16| outcome.totals.get(usize::from(option)).map(|total| total.units);
+        let mut others: Vec<u16> = self.order.iter().copied().filter(|option| !order.contains(option)).collect();
+        let total = |option: u16| self.totals.get(usize::from(option)).map(|total| total.units);
         others.sort_by_key(|option| (Reverse(total(*option)), *option));
         order.append(&mut others);
         (tie.picked, tie.by) = (Vec::new(), TieBreak::Fails);
-        outcome.ties.push(tie);
-        outcome.order = order;
+        self.ties.push(tie);
+        self.order = order;
     }
 }
 

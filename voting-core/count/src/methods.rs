@@ -4,6 +4,7 @@
 //! list must not change. CONTRIBUTING.md says how to add a method all the same.
 
 mod borda;
+mod ers97;
 mod gregory;
 mod highest_averages;
 mod irv;
@@ -28,7 +29,9 @@ pub use self::meek::MeekStv;
 pub use self::most_votes::MostVotes;
 pub use self::ranked_pairs::RankedPairs;
 pub use self::schulze::Schulze;
-use super::{Method, Setting, Ties, asks_a_question};
+pub(crate) use self::schulze::debian;
+use super::{Method, Outcome, Profile, Setting, Ties, asks_a_question};
+use crate::ties::Draw;
 
 /// The way in which a voter fills in a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -272,7 +275,19 @@ impl CountMethodId {
         self.spec().decides_by
     }
 
-    /// Whether a contest can require a majority or a turnout quorum.
+    /// Whether it transfers votes in stages.
+    #[must_use]
+    pub const fn transfers_votes(self) -> bool {
+        matches!(self.form(), BallotForm::Ranking) && !self.takes_equal_ranks()
+    }
+
+    /// Whether it compares the options in pairs.
+    #[must_use]
+    pub const fn compares_pairs(self) -> bool {
+        matches!(self, Self::Schulze | Self::RankedPairs)
+    }
+
+    /// Whether a contest can require a majority or a turnout quorum without [bylaws](crate::bylaws).
     #[must_use]
     pub const fn takes_thresholds(self) -> bool {
         !matches!(self.form(), BallotForm::Ranking) && !self.is_list_method()
@@ -293,6 +308,17 @@ impl CountMethodId {
     /// Returns the default rule for ties: a tied motion fails, and a lot decides between people or lists.
     pub fn default_ties(self, options: impl IntoIterator<Item = impl AsRef<str>>) -> Ties {
         if !self.is_list_method() && asks_a_question(options) { Ties::Fail } else { Ties::Lot }
+    }
+}
+
+/// Counts by a method that transfers votes, or by ERS97 in its place, with a draw of the caller's.
+pub(crate) fn transfer(method: CountMethodId, is_ers97: bool, profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+    match method {
+        _ if is_ers97 => ers97::count(profile, seats, draw),
+        CountMethodId::ScottishStv => gregory::scottish(profile, seats, draw),
+        CountMethodId::WigmStv => gregory::wigm(profile, seats, draw),
+        CountMethodId::MeekStv => meek::count(profile, seats, draw),
+        _ => irv::count(profile, seats, draw),
     }
 }
 

@@ -35,6 +35,12 @@ impl Matrix {
         Self { size, cells }
     }
 
+    /// Returns how many others each option beats head to head.
+    pub(super) fn victories(&self) -> Vec<u64> {
+        let options = || 0..self.size as u16;
+        options().map(|a| options().filter(|b| self.get(a, *b) > self.get(*b, a)).count() as u64).collect()
+    }
+
     pub(super) fn get(&self, a: u16, b: u16) -> u64 {
         self.cells[usize::from(a) * self.size + usize::from(b)]
     }

@@ -140,6 +140,18 @@ impl Profile {
         Self { entries, ends, ..self }
     }
 
+    /// Returns the profile as if these options had withdrawn: a ballot that names only them is blank.
+    pub(super) fn without(&self, options: &[u16]) -> Self {
+        let mut left = self.clone().excluding(options);
+        let mut start = 0;
+        left.ends.retain(|(end, weight)| {
+            let is_empty = std::mem::replace(&mut start, *end) == *end;
+            left.blank += if is_empty { *weight } else { 0 };
+            !is_empty
+        });
+        left
+    }
+
     /// Adds copies of an option, so that it can win all `seats`. They follow it on every ballot. Ranks must not be shared.
     pub(super) fn with_copies(&self, original: u16, seats: u16) -> Self {
         let added = self.options..self.options + seats.saturating_sub(1);

@@ -30,8 +30,8 @@ impl Procedure<'_> {
     /// Counts rankings.
     #[must_use]
     pub fn count_rankings(&self, counting: &dyn RankedMethod, profile: &Profile) -> Outcome {
-        let transfers = matches!(self.method, CountMethodId::ScottishStv | CountMethodId::WigmStv | CountMethodId::MeekStv);
-        let Some(reopen) = self.thresholds.reopen().filter(|reopen| transfers && profile.standing.contains(reopen)) else {
+        let Some(reopen) = self.thresholds.reopen().filter(|reopen| has_copies(self.method) && profile.standing.contains(reopen))
+        else {
             return self.conclude(counting.count_with(self.settings, profile, self.seats, self.lot));
         };
         let mut outcome = counting.count_with(self.settings, &profile.with_copies(reopen, self.seats), self.seats, self.lot);
@@ -49,6 +49,11 @@ impl Procedure<'_> {
     }
 }
 
+/// Whether the option that re-opens nominations needs copies to win several seats.
+pub(crate) const fn has_copies(method: CountMethodId) -> bool {
+    method.transfers_votes() && !method.fills_one_seat()
+}
+
 /// If `reopen` has a seat, gives it every seat that no option before it has.
 fn vacate(outcome: &mut Outcome, reopen: u16, seats: u16) {
     let elected: Vec<u16> = outcome.elected().collect();
@@ -58,7 +63,7 @@ fn vacate(outcome: &mut Outcome, reopen: u16, seats: u16) {
 }
 
 /// Turns the outcome of a count with copies, which are numbered from `options`, into one in which `reopen` stands for them all.
-fn fold_copies(outcome: &mut Outcome, reopen: u16, options: u16) {
+pub(crate) fn fold_copies(outcome: &mut Outcome, reopen: u16, options: u16) {
     let (at, count) = (usize::from(reopen), usize::from(options));
     let original = |option: &mut u16| *option = if *option < options { *option } else { reopen };
     let rename = |list: &mut Vec<u16>| {

@@ -174,19 +174,24 @@ impl FromStr for RequiredMajority {
     type Err = MajorityError;
 
     fn from_str(text: &str) -> Result<Self, MajorityError> {
-        use Comparison::{AtLeast, MoreThan};
-        let plain: String = text.to_lowercase().split_whitespace().collect();
-        let prefixes = [(">=", AtLeast), ("≥", AtLeast), ("at-least-", AtLeast), ("atleast", AtLeast)];
-        let mut prefixes = prefixes.into_iter().chain([(">", MoreThan), ("more-than-", MoreThan), ("morethan", MoreThan)]);
-        let prefixed = prefixes.find_map(|(prefix, comparison)| Some((plain.strip_prefix(prefix)?, comparison)));
-        let (share, comparison) = prefixed.unwrap_or((&plain, AtLeast));
-        let (numerator, denominator) = fraction(share).ok_or_else(|| MajorityError::Syntax(text.to_owned()))?;
+        let (comparison, share) = comparison(text);
+        let (numerator, denominator) = fraction(&share).ok_or_else(|| MajorityError::Syntax(text.to_owned()))?;
         let narrow = |number| u16::try_from(number).map_err(|_| MajorityError::Range);
         Self::new(narrow(numerator)?, narrow(denominator)?, comparison, MajorityBase::Cast)
     }
 }
 
-fn fraction(text: &str) -> Option<(u64, u64)> {
+/// Splits a text into its comparison, which is *at least* unless stated, and the rest without white space.
+pub(crate) fn comparison(text: &str) -> (Comparison, String) {
+    use Comparison::{AtLeast, MoreThan};
+    let plain: String = text.to_lowercase().split_whitespace().collect();
+    let prefixes = [(">=", AtLeast), ("≥", AtLeast), ("at-least-", AtLeast), ("atleast", AtLeast)];
+    let mut prefixes = prefixes.into_iter().chain([(">", MoreThan), ("more-than-", MoreThan), ("morethan", MoreThan)]);
+    let prefixed = prefixes.find_map(|(prefix, comparison)| Some((comparison, plain.strip_prefix(prefix)?.to_owned())));
+    prefixed.unwrap_or((AtLeast, plain))
+}
+
+pub(crate) fn fraction(text: &str) -> Option<(u64, u64)> {
     let number = |digits: &str| digits.bytes().all(|digit| digit.is_ascii_digit()).then(|| digits.parse::<u64>().ok())?;
     let Some(percent) = text.strip_suffix('%') else {
         let (numerator, denominator) = text.split_once('/')?;

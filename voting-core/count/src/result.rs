@@ -1,5 +1,7 @@
 //! The result of counting a ballot box.
 
+use crate::bylaws::Bylaws;
+use crate::findings::Findings;
 use crate::{CountMethodId, Decision, Digest, Method, Outcome, Seed, Settings, Statute, Thresholds, Verdict, share};
 
 /// A finished count, with everything needed to repeat it. Its fields refer to candidates by index.
@@ -42,6 +44,10 @@ pub struct Count {
     pub outcome: Outcome,
     /// The check of the thresholds, if there are any.
     pub verdict: Option<Verdict>,
+    /// The bylaws that were applied. Their method, if any, has counted in place of `method`.
+    pub bylaws: Bylaws,
+    /// What they led to, unless they are empty.
+    pub findings: Option<Findings>,
 }
 
 /// The ballot totals of a count: numbers of ballots, or weights if the ballots are weighted.
@@ -66,10 +72,13 @@ impl Totals {
 }
 
 impl Count {
-    /// Returns the winners' names in order of election.
+    /// Returns the winners' names in order of election. If people stand on lists, these are the people.
     #[must_use]
     pub fn elected(&self) -> Vec<&str> {
-        self.outcome.elected().map(|option| self.name(option)).collect()
+        match self.findings.as_ref().filter(|_| self.bylaws.lists.is_some()) {
+            Some(findings) => findings.seated.iter().map(|seated| seated.who.name.as_str()).collect(),
+            None => self.outcome.elected().map(|option| self.name(option)).collect(),
+        }
     }
 
     /// Returns whether there is a winner, or why there is none.

@@ -1,5 +1,6 @@
 //! Counts a ballot box. The outcome depends only on the ballots, the rules and the seed.
 
+use crate::bylaws::Bylaws;
 use crate::majority::Turnout;
 use crate::methods::DrawnAverages;
 use crate::names::{Ineligible, ineligible};
@@ -7,7 +8,8 @@ use crate::precedence::effective_settings;
 use crate::reopen::Procedure;
 use crate::{
     BallotBox, BallotForm, Ballots, Count, CountMethodId, Digest, Equals, Gaps, Lot, MAX_OPTIONS, MAX_RANKED_OPTIONS, MajorityBase,
-    Method, Participation, Profile, RankedBallot, Rules, RulesError, ScoreBallot, Seed, Sums, Thresholds, Ties, Totals,
+    Method, Outcome, Participation, Profile, RankedBallot, Rules, RulesError, ScoreBallot, Seed, Settings, Sums, Thresholds, Ties,
+    Totals, Verdict,
 };
 
 type Result<T> = std::result::Result<T, RulesError>;
@@ -31,18 +33,9 @@ impl BallotBox {
     /// [`RulesError`] if the rules do not fit them.
     pub fn count(&self, rules: &Rules) -> Result<Count> {
         let Rules { method, roll, roll_weight, .. } = *rules;
-        let (options, seats) = (options(self, method)?, seats(self, rules)?);
-        let ineligible = ineligible(self, &rules.withdrawn)?;
-        let lot_seed = match &rules.seed {
-            Seed::File => self.digest,
-            Seed::Given(digest) => *digest,
-            Seed::Words(words) => Digest::of_parts("voting/count-seed/v1", &[words.as_bytes()]),
-        };
-        let lot = Lot { seed: lot_seed, contest: 0 };
-        let (settings, ties) = effective_settings(self, rules, &ineligible.all, lot)?;
-        let thresholds = rules.thresholds.with_ties(ties);
-        check_clauses(thresholds, method, (options, seats))?;
-        let procedure = Procedure { method, settings: &settings, thresholds, seats, lot };
+        let prepared = Prepared::new(self, rules, false)?;
+        let Prepared { options, seats, ref ineligible, lot, ref settings, thresholds } = prepared;
+        let procedure = Procedure { method, settings, thresholds, seats, lot };
         let draws_list_ties = method.is_list_method() && rules.ties == Some(Ties::Lot);
         let heads = rules.is_weighted.then_some(self.lines);
         let (mut max_score, mut share_base) = (None, None);
@@ -51,7 +44,7 @@ impl BallotBox {
             _ if thresholds.demands() && !method.takes_thresholds() => return Err(RulesError::NoThresholds(method)),
             (Method::Ranked(counting), Ballots::Rankings(ballots)) => {
                 let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
-                let profile = Profile::read(&settings, counting, options, &ineligible.withdrawn, rankings)
+                let profile = Profile::read(settings, counting, options, &ineligible.withdrawn, rankings)
                     .ok_or(RulesError::TooManyBallots)?;
                 let profile = profile.excluding(&ineligible.excluded);
                 (Totals { heads, ..numbers(&profile) }, procedure.count_rankings(counting, &profile), None)
@@ -59,11 +52,11 @@ impl BallotBox {
             (Method::Sums(counting), ballots) => {
                 let (numbers, sums) = match ballots {
                     Ballots::Rankings(_) if method.form() == BallotForm::Scores => return Err(RulesError::NeedsScores(method)),
-                    Ballots::Rankings(ballots) => marks(method, options, &ineligible, ballots)?,
+                    Ballots::Rankings(ballots) => marks(method, options, ineligible, ballots)?,
                     Ballots::Scores(ballots) => {
                         let highest = rules.max_score.unwrap_or_else(|| highest(ballots));
                         max_score = Some(highest);
-                        scores(options, &ineligible, highest, ballots)?
+                        scores(options, ineligible, highest, ballots)?
                     }
                 };
                 let numbers = Totals { heads, ..numbers };
@@ -80,26 +73,66 @@ impl BallotBox {
                 (numbers, outcome, verdict)
             }
         };
-        Ok(Count {
-            method,
+        Ok(Count { max_score, share_base, ..prepared.into_count(self, rules, numbers, outcome, verdict) })
+    }
+}
+
+/// The rules, checked against the ballots and completed from them.
+pub(crate) struct Prepared {
+    pub(crate) options: u16,
+    pub(crate) seats: u16,
+    pub(crate) ineligible: Ineligible,
+    pub(crate) lot: Lot,
+    pub(crate) settings: Settings,
+    pub(crate) thresholds: Thresholds,
+}
+
+impl Prepared {
+    pub(crate) fn new(ballots: &BallotBox, rules: &Rules, allows_vacancies: bool) -> Result<Self> {
+        let (options, seats) = (options(ballots, rules.method)?, seats(ballots, rules, allows_vacancies)?);
+        let ineligible = ineligible(ballots, &rules.withdrawn)?;
+        let seed = match &rules.seed {
+            Seed::File => ballots.digest,
+            Seed::Given(digest) => *digest,
+            Seed::Words(words) => Digest::of_parts("voting/count-seed/v1", &[words.as_bytes()]),
+        };
+        let lot = Lot { seed, contest: 0 };
+        let (settings, ties) = effective_settings(ballots, rules, &ineligible.all, lot)?;
+        let thresholds = rules.thresholds.with_ties(ties);
+        check_clauses(thresholds, rules.method, (options, seats))?;
+        Ok(Self { options, seats, ineligible, lot, settings, thresholds })
+    }
+
+    pub(crate) fn into_count(
+        self,
+        of: &BallotBox,
+        rules: &Rules,
+        ballots: Totals,
+        outcome: Outcome,
+        verdict: Option<Verdict>,
+    ) -> Count {
+        Count {
+            method: rules.method,
             statute: rules.statute,
-            settings,
-            seats,
-            candidates: self.candidates.clone(),
-            withdrawn: ineligible.all,
-            excluded: ineligible.excluded,
-            ballots: numbers,
-            max_score,
-            thresholds,
-            draws_list_ties,
-            roll,
-            roll_weight,
-            share_base,
+            settings: self.settings,
+            seats: self.seats,
+            candidates: of.candidates.clone(),
+            withdrawn: self.ineligible.all,
+            excluded: self.ineligible.excluded,
+            ballots,
+            max_score: None,
+            thresholds: self.thresholds,
+            draws_list_ties: rules.method.is_list_method() && rules.ties == Some(Ties::Lot),
+            roll: rules.roll,
+            roll_weight: rules.roll_weight,
+            share_base: None,
             seed: rules.seed.clone(),
-            lot_seed,
+            lot_seed: self.lot.seed,
             outcome,
             verdict,
-        })
+            bylaws: Bylaws::default(),
+            findings: None,
+        }
     }
 }
 
@@ -111,14 +144,14 @@ fn options(ballots: &BallotBox, method: CountMethodId) -> Result<u16> {
     options.ok_or_else(|| RulesError::TooManyCandidates { of: ballots.name.clone(), method, candidates, most })
 }
 
-fn seats(ballots: &BallotBox, rules: &Rules) -> Result<u16> {
+fn seats(ballots: &BallotBox, rules: &Rules, allows_vacancies: bool) -> Result<u16> {
     let method = rules.method;
     let one = method.fills_one_seat();
     let seats = rules.seats.unwrap_or(if one { 1 } else { ballots.seats.unwrap_or(1) });
     if one && seats != 1 {
         return Err(RulesError::OneSeatOnly { method, seats });
     }
-    let candidates = (!method.is_list_method()).then_some(ballots.candidates.len());
+    let candidates = (!method.is_list_method() && !allows_vacancies).then_some(ballots.candidates.len());
     let most = candidates.unwrap_or(MAX_OPTIONS);
     if seats == 0 || usize::from(seats) > most {
         return Err(RulesError::Seats { seats, candidates, most });
@@ -159,12 +192,17 @@ fn check_roll_weight(is_needed: bool, stated: Option<u64>, cast: u64) -> Result<
     }
 }
 
-const fn numbers(profile: &Profile) -> Totals {
+pub(crate) const fn numbers(profile: &Profile) -> Totals {
     Totals { heads: None, ballots: profile.weight, blank: profile.blank, invalid: profile.overvotes }
 }
 
 /// Sums rankings as marks: the first preference, or every named option for approval.
-fn marks(method: CountMethodId, options: u16, ineligible: &Ineligible, ballots: &[RankedBallot]) -> Result<(Totals, Sums)> {
+pub(crate) fn marks(
+    method: CountMethodId,
+    options: u16,
+    ineligible: &Ineligible,
+    ballots: &[RankedBallot],
+) -> Result<(Totals, Sums)> {
     let approval = method.counts_approvals();
     let equals = if approval { Equals::Keep } else { Equals::End };
     let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
@@ -180,11 +218,11 @@ fn marks(method: CountMethodId, options: u16, ineligible: &Ineligible, ballots: 
     Ok((numbers, Sums { options: sums, standing: profile.standing, attainable: u128::from(numbers.valid()) }))
 }
 
-fn highest(ballots: &[ScoreBallot]) -> u16 {
+pub(crate) fn highest(ballots: &[ScoreBallot]) -> u16 {
     ballots.iter().flat_map(|ballot| &ballot.scores).map(|(_, score)| *score).max().unwrap_or(0).max(1)
 }
 
-fn scores(options: u16, ineligible: &Ineligible, highest: u16, ballots: &[ScoreBallot]) -> Result<(Totals, Sums)> {
+pub(crate) fn scores(options: u16, ineligible: &Ineligible, highest: u16, ballots: &[ScoreBallot]) -> Result<(Totals, Sums)> {
     let Ineligible { withdrawn, excluded, all } = ineligible;
     let standing: Vec<u16> = (0..options).filter(|option| !all.contains(option)).collect();
     let (mut numbers, mut sums) = (Totals::default(), vec![0u64; usize::from(options)]);

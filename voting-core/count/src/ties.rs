@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use super::{CountMethodId, EarlierStages, Lot, RankedMethod, Round, Settings, Tie, TieBreak, TiePurpose};
+use crate::chain::Chain;
 
 /// Whether a tie is for the highest or the lowest position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,12 +18,19 @@ pub(super) struct Draw<'a> {
     lot: Lot,
     order: &'a [u16],
     earlier: EarlierStages,
+    /// The chain of the bylaws. It replaces all the above, except where only the order of a table is at stake.
+    chain: Option<Chain<'a>>,
 }
 
 impl<'a> Draw<'a> {
     /// Creates the draw for a method that never looks at earlier stages.
     pub(super) fn new(settings: &'a Settings, lot: Lot) -> Self {
-        Self { lot, order: &settings.tie_order, earlier: EarlierStages::Ignore }
+        Self { lot, order: &settings.tie_order, earlier: EarlierStages::Ignore, chain: None }
+    }
+
+    /// Creates the draw for a count under bylaws.
+    pub(super) fn of_chain(settings: &'a Settings, chain: Chain<'a>) -> Self {
+        Self { chain: Some(chain), ..Self::new(settings, chain.lot) }
     }
 
     /// Creates the draw for a method that supports [`Settings::earlier_stages`].
@@ -42,7 +50,7 @@ impl<'a> Draw<'a> {
 
     /// Picks one tied option. The winner of a lot is elected first and excluded last. The first in a tie order is picked for
     /// election and for exclusion alike.
-    pub(super) fn pick(&self, options: &[u16], extreme: Extreme) -> Option<u16> {
+    fn pick(&self, options: &[u16], extreme: Extreme) -> Option<u16> {
         let drawn = self.order(options.iter().copied());
         if extreme == Extreme::Highest || !self.order.is_empty() { drawn.first().copied() } else { drawn.last().copied() }
     }
@@ -70,6 +78,13 @@ pub(super) fn break_tie(
     let mut tied = options.to_vec();
     tied.sort_unstable();
     let now = rounds.len().saturating_sub(1);
+    if let Some(chain) = draw.chain.filter(|_| purpose != TiePurpose::Order) {
+        let tie = chain.pick(&tied, 1, purpose, now as u32, &rounds[..now]);
+        // After a tie that nothing breaks, the method runs on to its end, and the rest is cut off.
+        let picked = tie.picked.first().copied().unwrap_or(*first);
+        ties.push(tie);
+        return Some(picked);
+    }
     let earlier = if draw.earlier == EarlierStages::Decide { now } else { 0 };
     let (left, decided_in) = narrow(&tied, extreme, &rounds[..earlier]);
     let picked = draw.pick(&left, extreme)?;

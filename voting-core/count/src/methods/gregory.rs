@@ -33,9 +33,7 @@ impl RankedMethod for ScottishStv {
     }
 
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
-        let votes = u128::from(profile.valid());
-        let quota = (votes / (u128::from(seats) + 1) + 1) * 100_000;
-        Count::new(profile, seats, Draw::with_earlier_stages(self, settings, lot), 5, quota).run()
+        scottish(profile, seats, Draw::with_earlier_stages(self, settings, lot))
     }
 }
 
@@ -49,10 +47,18 @@ impl RankedMethod for WigmStv {
     }
 
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
-        let votes = u128::from(profile.valid()) * 10_000;
-        let quota = votes / (u128::from(seats) + 1) + 1;
-        Count::new(profile, seats, Draw::with_earlier_stages(self, settings, lot), 4, quota).run()
+        wigm(profile, seats, Draw::with_earlier_stages(self, settings, lot))
     }
+}
+
+pub(super) fn scottish(profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+    let quota = (u128::from(profile.valid()) / (u128::from(seats) + 1) + 1) * 100_000;
+    Count::new(profile, seats, draw, 5, quota).run()
+}
+
+pub(super) fn wigm(profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+    let quota = u128::from(profile.valid()) * 10_000 / (u128::from(seats) + 1) + 1;
+    Count::new(profile, seats, draw, 4, quota).run()
 }
 
 struct Count<'a> {

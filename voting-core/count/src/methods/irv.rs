@@ -19,41 +19,44 @@ impl RankedMethod for InstantRunoff {
 
     /// With several seats, excludes options until that many remain and elects them. A valid contest has one seat.
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
-        let draw = Draw::with_earlier_stages(self, settings, lot);
-        let mut piles = Piles::new(profile, 1);
-        let (mut rounds, mut ties, mut excluded) = (Vec::<Round>::new(), Vec::new(), Vec::new());
-        let mut step = Step::First;
-        let mut elected = loop {
-            let left = piles.continuing();
-            let continuing: u128 = left.iter().map(|option| piles.votes(*option)).sum();
-            rounds.push(Round {
-                step,
-                votes: piles.all_votes().map(|votes| Amount::new(votes, 0)).collect(),
-                exhausted: Amount::new(piles.exhausted, 0),
-                lost: Amount::default(),
-                quota: Some(Amount::new(continuing / 2 + 1, 0)),
-                keep: Vec::new(),
-                elected: Vec::new(),
-            });
-            let won: Vec<u16> = left.iter().copied().filter(|option| piles.votes(*option) * 2 > continuing).collect();
-            if (seats == 1 && !won.is_empty()) || left.len() <= usize::from(seats) {
-                break if seats == 1 { won } else { left };
-            }
-            let least = left.iter().map(|option| piles.votes(*option)).min();
-            let last: Vec<u16> = left.iter().copied().filter(|option| Some(piles.votes(*option)) == least).collect();
-            let Some(out) = break_tie(&last, Extreme::Lowest, TiePurpose::Exclusion, &rounds, draw, &mut ties) else { break won };
-            piles.stop(out);
-            for parcel in piles.take(out) {
-                piles.transfer(parcel, parcel.value);
-            }
-            excluded.push(out);
-            step = Step::Exclude { options: vec![out] };
-        };
-        elected.retain(|option| piles.votes(*option) > 0);
-        elected.sort_by_key(|option| (std::cmp::Reverse(piles.votes(*option)), *option));
-        if let Some(last) = rounds.last_mut() {
-            last.elected.clone_from(&elected);
-        }
-        piles.outcome(elected, &excluded, rounds, ties, 0)
+        count(profile, seats, Draw::with_earlier_stages(self, settings, lot))
     }
+}
+
+pub(super) fn count(profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+    let mut piles = Piles::new(profile, 1);
+    let (mut rounds, mut ties, mut excluded) = (Vec::<Round>::new(), Vec::new(), Vec::new());
+    let mut step = Step::First;
+    let mut elected = loop {
+        let left = piles.continuing();
+        let continuing: u128 = left.iter().map(|option| piles.votes(*option)).sum();
+        rounds.push(Round {
+            step,
+            votes: piles.all_votes().map(|votes| Amount::new(votes, 0)).collect(),
+            exhausted: Amount::new(piles.exhausted, 0),
+            lost: Amount::default(),
+            quota: Some(Amount::new(continuing / 2 + 1, 0)),
+            keep: Vec::new(),
+            elected: Vec::new(),
+        });
+        let won: Vec<u16> = left.iter().copied().filter(|option| piles.votes(*option) * 2 > continuing).collect();
+        if (seats == 1 && !won.is_empty()) || left.len() <= usize::from(seats) {
+            break if seats == 1 { won } else { left };
+        }
+        let least = left.iter().map(|option| piles.votes(*option)).min();
+        let last: Vec<u16> = left.iter().copied().filter(|option| Some(piles.votes(*option)) == least).collect();
+        let Some(out) = break_tie(&last, Extreme::Lowest, TiePurpose::Exclusion, &rounds, draw, &mut ties) else { break won };
+        piles.stop(out);
+        for parcel in piles.take(out) {
+            piles.transfer(parcel, parcel.value);
+        }
+        excluded.push(out);
+        step = Step::Exclude { options: vec![out] };
+    };
+    elected.retain(|option| piles.votes(*option) > 0);
+    elected.sort_by_key(|option| (std::cmp::Reverse(piles.votes(*option)), *option));
+    if let Some(last) = rounds.last_mut() {
+        last.elected.clone_from(&elected);
+    }
+    piles.outcome(elected, &excluded, rounds, ties, 0)
 }

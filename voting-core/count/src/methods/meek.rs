@@ -3,7 +3,7 @@
 //! Every elected candidate keeps a share of each vote that reaches them, and passes the rest on at once; the shares are
 //! adjusted until nobody has a surplus. Nine decimals; shares of votes are rounded up, so that no vote is given twice.
 
-use crate::ties::{Draw, Extreme};
+use crate::ties::{Draw, Extreme, break_tie};
 use crate::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose};
 
 /// One vote, or a whole share.
@@ -26,8 +26,12 @@ impl RankedMethod for MeekStv {
     }
 
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
-        Count::new(profile, seats, Draw::new(settings, lot)).run()
+        count(profile, seats, Draw::new(settings, lot))
     }
+}
+
+pub(super) fn count(profile: &Profile, seats: u16, draw: Draw<'_>) -> Outcome {
+    Count::new(profile, seats, draw).run()
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -161,12 +165,8 @@ impl<'a> Count<'a> {
         let excludable = self.profile.excludable(hopeful);
         let Some(least) = excludable.iter().map(votes).min() else { return Vec::new() };
         let tied: Vec<u16> = excludable.iter().copied().filter(|option| votes(option) <= least + surplus).collect();
-        let Some(out) = self.draw.pick(&tied, Extreme::Lowest) else { return Vec::new() };
-        if tied.len() > 1 {
-            let round = self.rounds.len().saturating_sub(1) as u32;
-            let purpose = TiePurpose::Exclusion;
-            self.ties.push(Tie { round, purpose, options: tied, picked: vec![out], by: self.draw.by() });
-        }
+        let out = break_tie(&tied, Extreme::Lowest, TiePurpose::Exclusion, &self.rounds, self.draw, &mut self.ties);
+        let Some(out) = out else { return Vec::new() };
         let leaving = self.profile.leaving_with(out, hopeful);
         for option in &leaving {
             (self.standing[usize::from(*option)], self.keep[usize::from(*option)]) = (Standing::Out, 0);

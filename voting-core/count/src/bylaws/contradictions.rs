@@ -1,0 +1,132 @@
+//! Bylaws that a count could apply, but that nobody can have meant. They are refused before an election is announced.
+
+use std::collections::BTreeMap;
+
+use super::{Base, Bylaws, Condition, Flaw, Limit, Measure, TieStep};
+use crate::{BallotForm, Contest, CountMethodId};
+
+impl Bylaws {
+    /// Checks new bylaws: a count can apply them, they do not contradict each other, and every label that they use exists.
+    ///
+    /// # Errors
+    /// The first [`Flaw`] found.
+    pub fn check(&self, contest: &Contest) -> Result<(), Flaw> {
+        self.check_applicable(contest)?;
+        self.check_spellings()?;
+        self.limits.iter().enumerate().try_for_each(|(at, limit)| self.check_meant(limit, &format!("limits[{at}]")))?;
+        self.check_minimums(contest)?;
+        for (at, condition) in self.conditions.iter().enumerate() {
+            self.check_reachable(condition, &format!("conditions[{at}]"), contest)?;
+        }
+        self.check_points(contest)?;
+        self.check_tie_steps(contest)
+    }
+
+    /// A limit would take "Acme" and "ACME" for two employers.
+    fn check_spellings(&self) -> Result<(), Flaw> {
+        let of_candidates = self.candidates.iter().flat_map(|candidate| &candidate.labels);
+        let of_limits =
+            self.limits.iter().flat_map(|limit| limit.value.iter().chain(limit.held.keys()).map(|value| (&limit.label, value)));
+        let mut spellings = BTreeMap::new();
+        for (label, value) in of_candidates.chain(of_limits) {
+            let first = *spellings.entry((label.to_lowercase(), value.to_lowercase())).or_insert((label, value));
+            let reason = format!("`{}={}` and `{label}={value}` differ only in their capitals; spell them alike", first.0, first.1);
+            Flaw::unless(first == (label, value), "candidates", &reason)?;
+        }
+        Ok(())
+    }
+
+    fn check_label(&self, label: &str, field: &str) -> Result<(), Flaw> {
+        let is_used = self.candidates.iter().any(|candidate| candidate.get(label).is_some());
+        Flaw::unless(is_used, field, &format!("no candidate has the label `{label}`, so this rule would do nothing"))
+    }
+
+    fn check_meant(&self, limit: &Limit, field: &str) -> Result<(), Flaw> {
+        self.check_label(&limit.label, field)?;
+        for value in limit.values(&self.candidates) {
+            let others = self
+                .limits
+                .iter()
+                .filter(|other| other.label == limit.label && other.value.as_deref().is_none_or(|own| own == value));
+            let room = others.filter_map(|other| Some(other.at_most?.saturating_sub(other.held_by(value)))).min();
+            let wanted = limit.at_least.saturating_sub(limit.held_by(value));
+            let reason = format!("`{value}` is to win at least {wanted} of the seats, but may win at most {}", room.unwrap_or(0));
+            Flaw::unless(room.is_none_or(|room| wanted <= room), field, &reason)?;
+        }
+        Ok(())
+    }
+
+    fn check_minimums(&self, contest: &Contest) -> Result<(), Flaw> {
+        let mut wanted: BTreeMap<&str, BTreeMap<&str, u32>> = BTreeMap::new();
+        for limit in &self.limits {
+            for value in limit.values(&self.candidates) {
+                let seats = wanted.entry(&limit.label).or_default().entry(value).or_default();
+                *seats = u32::from(limit.at_least.saturating_sub(limit.held_by(value))).max(*seats);
+            }
+        }
+        wanted.into_iter().try_for_each(|(label, values)| {
+            let sum: u32 = values.values().sum();
+            let reason = format!("the minimums for `{label}` add up to {sum} seats, but the question fills {}", contest.seats);
+            Flaw::unless(sum <= u32::from(contest.seats), "limits", &reason)
+        })
+    }
+
+    fn check_reachable(&self, condition: &Condition, field: &str, contest: &Contest) -> Result<(), Flaw> {
+        let bar = condition.needs;
+        let whole = u128::from(bar.denominator().unwrap_or(1));
+        let may_exceed = match condition.base() {
+            Some(Base::RootOfEntitled) | None => true,
+            Some(_) => false,
+        };
+        Flaw::unless(may_exceed || bar.needed(whole) <= whole, field, &format!("nothing can reach {bar} of the whole"))?;
+        Flaw::unless(bar.needed(whole) > 0, field, "a bar of zero asks for nothing")?;
+        let has_one_vote =
+            contest.method.form() == BallotForm::Ranking || (contest.method.form() == BallotForm::Marks && contest.max == 1);
+        let is_for_all = condition.measure == Measure::Votes && condition.only.is_empty() && condition.except.is_empty();
+        if is_for_all && has_one_vote && !may_exceed && !self.apportions(contest) {
+            // Any base that the denominator divides will do, if it is so large that one vote more hardly matters.
+            let base = whole << 32;
+            let reason = format!("a ballot has one vote, so {} winners cannot each have {bar} of them", contest.seats);
+            Flaw::unless(bar.needed(base) * u128::from(contest.seats) <= base, field, &reason)?;
+        }
+        let names_default = self.default_option.is_some() || contest.default_looks_like_one();
+        let reason = "say which option is the default, such as \"None of the above\"; the last one looks like a candidate";
+        Flaw::unless(condition.measure != Measure::AboveDefault || names_default, "default_option", reason)
+    }
+
+    fn check_points(&self, contest: &Contest) -> Result<(), Flaw> {
+        let reason = format!("a candidate can get {} points, but a ballot has fewer to give", contest.max_score);
+        Flaw::unless(self.total_points.is_none_or(|total| total >= contest.max_score), "total_points", &reason)
+    }
+
+    fn check_tie_steps(&self, contest: &Contest) -> Result<(), Flaw> {
+        let is_casting_vote = contest.thresholds.is_motion() && self.ties.contains(&TieStep::Person);
+        let reason =
+            "a tie has no majority, so a casting vote could never carry this motion; drop the majority or the casting vote";
+        Flaw::unless(!is_casting_vote || contest.thresholds.required().is_none(), "ties", reason)?;
+        let reason = "ranked pairs draws a lot between equal victories, so its last step for ties must be `lot`";
+        Flaw::unless(contest.method != CountMethodId::RankedPairs || self.ties.last() != Some(&TieStep::Listed), "ties", reason)?;
+        for (at, step) in self.ties.iter().enumerate() {
+            let (TieStep::Lowest(label), field) = (step, format!("ties[{at}]")) else { continue };
+            self.check_label(label, &field)?;
+            let reason = |value| format!("`{value}` cannot be put in order; write a whole number, or a date such as 1961-04-23");
+            let mut values = self.candidates.iter().filter_map(|candidate| candidate.get(label));
+            values.find(|value| !is_sortable(value)).map_or(Ok(()), |value| Err(Flaw::new(field, reason(value))))?;
+        }
+        Ok(())
+    }
+}
+
+/// Whether sorting by length and then by bytes puts such values in their natural order.
+fn is_sortable(value: &str) -> bool {
+    let is_number = value.parse::<u64>().is_ok_and(|number| number.to_string() == value);
+    let is_digit_or_dash = |(at, byte): (usize, u8)| if matches!(at, 4 | 7) { byte == b'-' } else { byte.is_ascii_digit() };
+    is_number || (value.len() == 10 && value.bytes().enumerate().all(is_digit_or_dash))
+}
+
+impl Contest {
+    fn default_looks_like_one(&self) -> bool {
+        let is_debians = |name: &str| name.eq_ignore_ascii_case("further discussion");
+        self.options.last().is_some_and(|last| is_debians(&last.name) || self.is_answer(self.options.len() as u16 - 1))
+    }
+}
