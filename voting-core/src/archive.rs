@@ -120,7 +120,8 @@ impl Archive {
     pub fn open(archives: Arc<dyn Archives>, chain: ChainId, id: ElectionId, on_fault: OnFault) -> io::Result<Self> {
         let reader = Reader::open(archives, id, on_fault)?;
         let head: Head = reader.head()?;
-        let election = Arc::new(head.version_2.complete(head.election.open(head.chain, &reader)?));
+        let election = head.election.open(head.chain, head.version_2.terms(), &reader)?;
+        let election = Arc::new(head.version_2.complete(election));
         if (head.chain, election.id()) != (chain, id) {
             return Err(damaged(format!("it holds election {} of chain {}", election.id(), head.chain)));
         }

@@ -71,7 +71,7 @@ impl Ballot {
         }
         for (contest, (selection, rules)) in self.selections.iter().zip(&definition.contests).enumerate() {
             if !selection.is_absent() || terms.question(contest).audience.is_none() {
-                selection.check(rules).map_err(|reason| BallotError::Selection { contest, reason })?;
+                selection.check_under(rules, terms.bylaws(contest)).map_err(|reason| BallotError::Selection { contest, reason })?;
             }
         }
         Ok(())

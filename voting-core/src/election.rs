@@ -9,6 +9,7 @@ mod meeting;
 mod misfit;
 mod phase;
 mod questions;
+mod tallied;
 mod terms;
 
 use std::collections::HashSet;
@@ -30,14 +31,16 @@ pub use self::meeting::{ProxyRules, Quorum, VoteOf};
 pub use self::misfit::Misfit;
 pub use self::phase::Phase;
 pub use self::questions::{Attachment, Presentation, Question};
+pub use self::tallied::FurtherSum;
 pub use self::terms::{Precedence, Terms};
 use crate::codec::Canonical;
 use crate::count::SettingsError;
+use crate::count::bylaws::Flaw;
 pub use crate::count::{BallotForm, CountMethodId, Majority, Thresholds, UnknownMethod};
 use crate::crypto::{KeyError, PublicKey};
 use crate::ids::{ChainId, Digest, ElectionId};
 use crate::sealed::ceremony::{CeremonySetup, SetupError};
-use crate::sealed::{Parameters, SealedContest, UnsealableContest, check_contests};
+use crate::sealed::{Parameters, SealedContest, UnsealableContest};
 use crate::text::{TextError, check_line, check_paragraph, distinct_part, is_same_name};
 use crate::time::Timestamp;
 
@@ -228,7 +231,15 @@ impl ElectionDefinition {
     /// # Errors
     /// [`DefinitionError`] naming the first problem.
     pub fn check(&self) -> Result<(), DefinitionError> {
-        self.check_acceptable()?;
+        self.check_under(&Terms::default())
+    }
+
+    /// Like [`ElectionDefinition::check`], where bylaws may allow more seats and other ballots. It does not check the terms.
+    ///
+    /// # Errors
+    /// [`DefinitionError`] naming the first problem.
+    pub fn check_under(&self, terms: &Terms) -> Result<(), DefinitionError> {
+        self.check_acceptable_under(terms)?;
         (0..).zip(&self.contests).try_for_each(|(index, contest)| check_reachable(contest, index))
     }
 
@@ -238,6 +249,10 @@ impl ElectionDefinition {
     /// # Errors
     /// [`DefinitionError`] naming the first problem.
     pub fn check_acceptable(&self) -> Result<(), DefinitionError> {
+        self.check_acceptable_under(&Terms::default())
+    }
+
+    fn check_acceptable_under(&self, terms: &Terms) -> Result<(), DefinitionError> {
         use DefinitionError as E;
         let text =
             |field: &str, result: Result<(), TextError>| result.map_err(|reason| E::Text { field: field.to_owned(), reason });
@@ -248,7 +263,7 @@ impl ElectionDefinition {
             return Err(E::Contests { actual: self.contests.len() });
         }
         for (index, contest) in self.contests.iter().enumerate() {
-            check_contest(contest, index)?;
+            check_contest(contest, index, terms.bylaws(index).allows_vacancies)?;
         }
         if self.opens_at >= self.closes_at || self.closes_at > Timestamp::MAX {
             return Err(E::Times { opens_at: self.opens_at, closes_at: self.closes_at });
@@ -256,7 +271,10 @@ impl ElectionDefinition {
         self.registrar.check().map_err(E::Registrar)?;
         if let Secrecy::Sealed(trustees) = &self.secrecy {
             trustees.check()?;
-            self.sealed_contests()?;
+            // Bylaws are checked later, and only sound ones have a sealed form.
+            if !terms.have_bylaws() {
+                self.sealed_contests()?;
+            }
         }
         let actual = self.to_canonical().len();
         if actual > Self::MAX_BYTES {
@@ -271,16 +289,11 @@ impl ElectionDefinition {
     /// # Errors
     /// [`DefinitionError::Unsealable`] or [`DefinitionError::SealedBallot`] if the contests cannot be sealed.
     pub fn sealed_contests(&self) -> Result<Vec<SealedContest>, DefinitionError> {
-        let seal = |(contest, rules): (usize, &Contest)| {
-            SealedContest::of(rules).map_err(|reason| DefinitionError::Unsealable { contest, method: rules.method, reason })
-        };
-        let contests = self.contests.iter().enumerate().map(seal).collect::<Result<Vec<_>, _>>()?;
-        check_contests(&contests).map_err(DefinitionError::SealedBallot)?;
-        Ok(contests)
+        Terms::default().sealed_contests(self)
     }
 }
 
-fn check_contest(contest: &Contest, index: usize) -> Result<(), DefinitionError> {
+fn check_contest(contest: &Contest, index: usize, allows_vacancies: bool) -> Result<(), DefinitionError> {
     use DefinitionError as E;
     let text = |field: String, result: Result<(), TextError>| result.map_err(|reason| E::Text { field, reason });
     text(format!("contests[{index}].title"), check_line(&contest.title, MAX_TITLE_BYTES))?;
@@ -299,7 +312,7 @@ fn check_contest(contest: &Contest, index: usize) -> Result<(), DefinitionError>
     if contest.min == 0 || contest.min > contest.max || usize::from(contest.max) > options {
         return Err(E::Limits { contest: index, min: contest.min, max: contest.max, options });
     }
-    let seats = if contest.method.is_list_method() { MAX_OPTIONS } else { options };
+    let seats = if contest.method.is_list_method() || allows_vacancies { MAX_OPTIONS } else { options };
     if contest.seats == 0 || usize::from(contest.seats) > seats {
         return Err(E::Seats { contest: index, seats: contest.seats, most: seats });
     }
@@ -452,6 +465,14 @@ pub enum DefinitionError {
         field: &'static str,
         /// The cause.
         reason: &'static str,
+    },
+    /// A contest's bylaws do not fit it, or contradict each other.
+    #[error("contests[{contest}].rules.{}: {flaw}", .flaw.field)]
+    Bylaws {
+        /// Which contest, from 0.
+        contest: usize,
+        /// The key at fault, and the cause.
+        flaw: Flaw,
     },
     /// An unusable registrar key.
     #[error("registrar: {0}")]

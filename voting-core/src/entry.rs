@@ -17,6 +17,7 @@
 
 mod attendance;
 mod correction;
+mod determination;
 mod paper;
 mod proceeding;
 mod verified;
@@ -29,6 +30,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::attendance::{AttendanceChange, AttendanceStep, MAX_ATTENDANCE_STEPS};
 pub use self::correction::{Correction, Wording};
+pub use self::determination::{Determination, StruckVoter};
 pub use self::paper::{PaperMark, PaperStep};
 pub use self::proceeding::{Amendment, Decision, Hands, Manner, Notice, Procedure, Proceeding, Ruling, Topic};
 pub use self::verified::{EntryError, VerifiedEntry};

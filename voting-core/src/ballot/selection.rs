@@ -3,6 +3,7 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
+use voting_count::bylaws::{Bound, Bylaws};
 use voting_count::{BallotForm, Contest};
 
 use crate::ranking::Ranking;
@@ -35,6 +36,20 @@ impl Selection {
     #[must_use]
     pub const fn is_absent(&self) -> bool {
         matches!(self, Self::Marks(marks) if marks.is_empty())
+    }
+
+    /// Like [`Selection::check`], for a contest with bylaws: the selection is of its [cells](Bylaws::cells), and must meet its bounds.
+    ///
+    /// # Errors
+    /// [`SelectionError`] naming the rule broken.
+    pub fn check_under(&self, contest: &Contest, bylaws: &Bylaws) -> Result<(), SelectionError> {
+        self.check(&bylaws.cells(contest))?;
+        let value = |cell: u16| match self {
+            Self::Marks(marks) => marks.binary_search(&cell).is_ok().into(),
+            Self::Scores(scores) => scores.binary_search_by_key(&cell, |(option, _)| *option).map_or(0, |at| scores[at].1),
+            _ => 0,
+        };
+        SelectionError::check_bounds(&bylaws.all_bounds(contest), value)
     }
 
     /// Checks that `contest` accepts this selection.
@@ -166,4 +181,29 @@ pub enum SelectionError {
         /// Marks needed.
         min: u16,
     },
+    /// Some cells add up to more than a bound of the bylaws allows: too many points or yes votes, yes and no together, or two lists.
+    #[error("the ballot gives {given} votes or points where it may give at most {most}")]
+    Bound {
+        /// Their sum.
+        given: u32,
+        /// The limit.
+        most: u16,
+    },
+    /// Somebody is marked without their list.
+    #[error("option {option} is not on the list that the ballot chooses")]
+    OffTheList {
+        /// The option.
+        option: u16,
+    },
+}
+
+impl SelectionError {
+    /// Checks the cells of one ballot against bounds.
+    pub(crate) fn check_bounds(bounds: &[Bound], value: impl Fn(u16) -> u16) -> Result<(), Self> {
+        let Some(broken) = bounds.iter().find(|bound| !bound.holds(1, |cell| value(cell).into())) else { return Ok(()) };
+        Err(match broken.minus.first() {
+            Some(option) => Self::OffTheList { option: *option },
+            None => Self::Bound { given: broken.plus.iter().map(|cell| u32::from(value(*cell))).sum(), most: broken.most },
+        })
+    }
 }

@@ -12,12 +12,13 @@ use super::questions::Question;
 use super::terms::Terms;
 use super::{Contest, CountMethodId, DefinitionError, ElectionDefinition, Timing};
 use crate::codec::{Canonical, encode};
+use crate::count::bylaws::Bylaws;
 use crate::ids::{ChainId, Digest};
 use crate::sealed::SealedContest;
 use crate::sealed::ceremony::CeremonySetup;
 
 /// The newest format of elections that this program understands.
-pub const NEWEST_FORMAT: u8 = 7;
+pub const NEWEST_FORMAT: u8 = 8;
 
 /// Everything about an election that ballots are bound to.
 ///
@@ -49,6 +50,17 @@ impl Charter {
             }
         }
         Self { terms: self.terms.with_questions(audiences, questions), ..self }
+    }
+
+    /// Sets the bylaws of each contest. They may be fewer than the contests. One with more seats than candidates gets leave to have
+    /// vacancies.
+    #[must_use]
+    pub fn with_bylaws(self, mut bylaws: Vec<Bylaws>) -> Self {
+        bylaws.resize(self.definition.contests.len(), Bylaws::default());
+        for (own, contest) in bylaws.iter_mut().zip(&self.definition.contests) {
+            own.allows_vacancies = usize::from(contest.seats) > contest.options.len() && !contest.method.is_list_method();
+        }
+        Self { terms: self.terms.with_bylaws(bylaws), ..self }
     }
 
     /// Makes it the charter of a meeting. A definition must have a contest, so it gets one that nobody can answer.
@@ -85,21 +97,21 @@ impl Charter {
         definition
     }
 
-    /// Like [`ElectionDefinition::sealed_contests`], but ballots may leave out the contests that have an audience.
+    /// Like [`ElectionDefinition::sealed_contests`], but with the bounds of the bylaws, and ballots may leave out the contests that
+    /// have an audience.
     ///
     /// # Errors
     /// [`DefinitionError`] if the contests cannot be sealed.
     pub fn sealed_contests(&self) -> Result<Vec<SealedContest>, DefinitionError> {
-        let limit = |(at, contest): (usize, SealedContest)| match self.terms.question(at).audience {
-            Some(_) => contest.optional(),
-            None => contest,
-        };
-        Ok(self.definition.sealed_contests()?.into_iter().enumerate().map(limit).collect())
+        self.terms.sealed_contests(&self.definition)
     }
 
     /// The lowest format version that can hold this election. All authorities must understand it.
     #[must_use]
     pub fn format(&self) -> u8 {
+        if self.terms.have_bylaws() || self.terms.allow_striking() {
+            return 8;
+        }
         if self.terms.nominations().is_some() {
             return 7;
         }
@@ -123,8 +135,8 @@ impl Charter {
     /// # Errors
     /// [`DefinitionError`] naming the first problem.
     pub fn check(&self) -> Result<(), DefinitionError> {
-        self.definition.check()?;
-        self.check_terms()
+        self.definition.check_under(&self.terms)?;
+        self.check_terms(true)
     }
 
     /// Checks that a ledger accepts the charter, like [`ElectionDefinition::check_acceptable`].
@@ -132,16 +144,21 @@ impl Charter {
     /// # Errors
     /// [`DefinitionError`] naming the first problem.
     pub fn check_acceptable(&self) -> Result<(), DefinitionError> {
-        self.definition.check_acceptable()?;
-        self.check_terms()
+        self.definition.check_acceptable_under(&self.terms)?;
+        self.check_terms(false)
     }
 
-    fn check_terms(&self) -> Result<(), DefinitionError> {
+    fn check_terms(&self, is_new: bool) -> Result<(), DefinitionError> {
         let actual = self.to_canonical().len();
         if actual > Self::MAX_BYTES {
             return Err(DefinitionError::TooLong { actual });
         }
-        self.terms.check(&self.definition)
+        self.terms.check(&self.definition)?;
+        self.terms.check_bylaws(&self.definition, is_new)?;
+        if self.terms.have_bylaws() && self.definition.secrecy.trustees().is_some() {
+            self.sealed_contests()?;
+        }
+        Ok(())
     }
 
     /// Whether a ceremony with this setup makes, or made, the key of this election in `chain`.

@@ -64,10 +64,11 @@ pub(super) struct Questions {
 }
 
 impl Questions {
-    /// A meeting shares its audiences with its votes, so there they need no question.
-    pub(super) fn check(&self, contests: &[Contest], shares_audiences: bool) -> Result<(), DefinitionError> {
+    /// A meeting shares its audiences with its votes, so there they need no question. Nor do the `groups` that conditions name.
+    pub(super) fn check(&self, contests: &[Contest], shares_audiences: bool, groups: &[&str]) -> Result<(), DefinitionError> {
         let wrong = |reason| Err(DefinitionError::Terms { reason });
-        let says_nothing = self.questions.iter().all(Question::is_plain) && (!shares_audiences || self.audiences.is_empty());
+        let says_nothing = self.questions.iter().all(Question::is_plain)
+            && ((!shares_audiences && groups.is_empty()) || self.audiences.is_empty());
         if self.questions.len() != contests.len() || says_nothing {
             return wrong("the terms must have one question per contest, and say something about at least one");
         }
@@ -81,7 +82,10 @@ impl Questions {
             let text = |reason| DefinitionError::Text { field: "audiences".to_owned(), reason };
             return self.audiences.iter().try_for_each(|name| check_line(name, MAX_TITLE_BYTES).map_err(text));
         }
-        let is_used = |audience: usize| self.questions.iter().any(|question| question.audience.map(usize::from) == Some(audience));
+        let is_used = |audience: usize| {
+            groups.contains(&self.audiences[audience].as_str())
+                || self.questions.iter().any(|question| question.audience.map(usize::from) == Some(audience))
+        };
         if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong("an audience has no question to answer") }
     }
 }

@@ -10,6 +10,7 @@ use super::meeting::{ProxyRules, Quorum, VoteOf};
 use super::questions::{Question, Questions};
 use super::{DefinitionError, ElectionDefinition, Timing, Trustees};
 use crate::count::MajorityBase;
+use crate::count::bylaws::Bylaws;
 use crate::ids::Digest;
 use crate::sealed::ceremony::{Ceremony, CeremonyPhase, CeremonyRecord};
 
@@ -26,6 +27,8 @@ enum Term {
     Vote(VoteOf),
     Languages(Languages),
     Nominations(Digest),
+    Bylaws(Vec<Bylaws>),
+    Striking,
 }
 
 /// The kinds of terms, in their order. An election has at most one of each.
@@ -38,6 +41,8 @@ enum Subject {
     Role,
     Languages,
     Nominations,
+    Bylaws,
+    Striking,
 }
 
 impl Term {
@@ -50,6 +55,8 @@ impl Term {
             Self::Meeting(_) | Self::Vote(_) => Subject::Role,
             Self::Languages(_) => Subject::Languages,
             Self::Nominations(_) => Subject::Nominations,
+            Self::Bylaws(_) => Subject::Bylaws,
+            Self::Striking => Subject::Striking,
         }
     }
 }
@@ -139,6 +146,18 @@ impl Terms {
         self.with(Subject::Nominations, record.map(Term::Nominations))
     }
 
+    /// Sets the bylaws, one for each contest. [`Charter::with_bylaws`](super::Charter::with_bylaws) also completes them.
+    #[must_use]
+    pub fn with_bylaws(self, bylaws: Vec<Bylaws>) -> Self {
+        self.with(Subject::Bylaws, (!bylaws.iter().all(Bylaws::is_empty)).then_some(Term::Bylaws(bylaws)))
+    }
+
+    /// Announces that ineligible voters may be struck from the roll, or that they may not.
+    #[must_use]
+    pub fn with_striking(self, is_allowed: bool) -> Self {
+        self.with(Subject::Striking, is_allowed.then_some(Term::Striking))
+    }
+
     fn with(mut self, subject: Subject, term: Option<Term>) -> Self {
         self.0.retain(|other| other.subject() != subject);
         self.0.extend(term);
@@ -204,6 +223,30 @@ impl Terms {
         if let Some(Term::Nominations(record)) = self.about(Subject::Nominations) { Some(*record) } else { None }
     }
 
+    /// Whether any contest has bylaws.
+    #[must_use]
+    pub fn have_bylaws(&self) -> bool {
+        self.about(Subject::Bylaws).is_some()
+    }
+
+    /// The bylaws of each contest, or none at all if no contest has any.
+    #[must_use]
+    pub fn all_bylaws(&self) -> &[Bylaws] {
+        if let Some(Term::Bylaws(bylaws)) = self.about(Subject::Bylaws) { bylaws } else { &[] }
+    }
+
+    /// The bylaws of a contest, which are empty if it has none.
+    #[must_use]
+    pub fn bylaws(&self, contest: usize) -> &Bylaws {
+        self.all_bylaws().get(contest).unwrap_or_else(|| Bylaws::none())
+    }
+
+    /// Whether ineligible voters may be struck from the roll.
+    #[must_use]
+    pub fn allow_striking(&self) -> bool {
+        self.about(Subject::Striking).is_some()
+    }
+
     /// Whether members take steps in this election: it is a meeting, or has proxies.
     #[must_use]
     pub fn have_attendance(&self) -> bool {
@@ -264,11 +307,12 @@ impl Terms {
         self.question(contest).audience.is_none_or(|audience| voter.is_in(audience.into()))
     }
 
-    /// The weight of a voter's answer to a contest. It is 0 if they may not answer.
+    /// The weight of a voter's answer to a contest, or in a [further sum](Terms::further_sums). It is 0 if they have no part in it.
     #[must_use]
     pub fn weight_in(&self, contest: usize, voter: Entitlement) -> u64 {
-        match self.may_answer(contest, voter) {
-            true if self.question(contest).is_by_head => 1,
+        let sum = self.sum_at(contest);
+        match sum.audience.is_none_or(|audience| voter.is_in(audience.into())) {
+            true if sum.is_by_head => 1,
             true => voter.weight,
             false => 0,
         }
@@ -295,11 +339,15 @@ impl Terms {
         self.check_meeting(definition).map_err(|reason| DefinitionError::Terms { reason })?;
         self.languages().map_or(Ok(()), |languages| languages.check(&definition.contests))?;
         let shares_audiences = self.about(Subject::Role).is_some();
-        self.of_questions().map_or(Ok(()), |questions| questions.check(&definition.contests, shares_audiences))
+        let groups: Vec<&str> = self.all_bylaws().iter().flat_map(Bylaws::groups).collect();
+        self.of_questions().map_or(Ok(()), |questions| questions.check(&definition.contests, shares_audiences, &groups))
     }
 
     fn check_meeting(&self, definition: &ElectionDefinition) -> Result<(), &'static str> {
         self.proxies().map_or(Ok(()), ProxyRules::check)?;
+        if self.allow_striking() && (self.about(Subject::Role).is_some() || self.proxies().is_some()) {
+            return Err("voters cannot be struck in a meeting, or where there are proxies");
+        }
         let mut majorities = self.questions().iter().filter_map(|question| question.majority);
         match self.about(Subject::Role) {
             Some(_) if definition.timing != Timing::Officer => Err("a meeting and its votes are opened and closed by hand"),

@@ -3,7 +3,7 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
-use super::{Correction, Proceeding};
+use super::{Correction, Determination, Proceeding};
 use crate::ids::Pseudonym;
 use crate::tally::PaperFigures;
 
@@ -53,6 +53,8 @@ pub enum PaperStep {
     Proceeding(Box<Proceeding>),
     /// Likewise the envelope of a [`Record::Correction`](crate::state::Record::Correction).
     Correction(Box<Correction>),
+    /// Likewise the envelope of a [`Record::Determination`](crate::state::Record::Determination).
+    Determination(Box<Determination>),
 }
 
 impl PaperStep {

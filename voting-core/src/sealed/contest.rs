@@ -10,12 +10,15 @@
 //! so that a blank ballot (b = 1) can name nothing else, and any other names between min and L. Where the ranges alone imply it
 //! (no blank, min = 0, L ≥ n·R) there is no such proof.
 //!
+//! Bylaws can add [bounds](Bound) on other sums of the m_i. Their proofs follow that of the limit, in the same list of branches.
+//!
 //! A ranked contest is [mixed](super::mix) instead. It has a ciphertext per 30 options, and neither ranges nor a limit.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use thiserror::Error;
+use voting_count::bylaws::{Bound, Bylaws};
 use voting_count::{BallotForm, Contest, MAX_OPTIONS, MAX_SCORE};
 use zeroize::Zeroizing;
 
@@ -26,6 +29,9 @@ use crate::election::MAX_CONTESTS;
 
 /// Maximum number of values that a limit may span. Bounds the work of one proof.
 pub const MAX_LIMIT_VALUES: u32 = 1_001;
+
+/// Maximum number of sums in an election, further ones included. A trustee's shares of them all must fit one entry.
+pub const MAX_SEALED_SUMS: usize = 450;
 
 /// The rules of one contest of a sealed election.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,6 +47,9 @@ pub struct SealedContest {
     ranked: Option<Arc<Contest>>,
     /// Whether a ballot may leave the contest out.
     is_optional: bool,
+    bounds: Vec<Bound>,
+    /// For each further sum of the bylaws, whether it adds up the votes.
+    further_sums: Vec<bool>,
 }
 
 /// Why a contest cannot be sealed.
@@ -84,7 +93,20 @@ impl SealedContest {
     pub fn marks(options: u16, min: u16, max: u16, allow_blank: bool) -> Result<Self, UnsealableContest> {
         let withdrawn = Vec::new();
         let (min, max, form) = (min.into(), max.into(), BallotForm::Marks);
-        Self { options, max_value: 1, min, max, allow_blank, withdrawn, form, ranked: None, is_optional: false }.checked()
+        Self {
+            options,
+            max_value: 1,
+            min,
+            max,
+            allow_blank,
+            withdrawn,
+            form,
+            ranked: None,
+            is_optional: false,
+            bounds: Vec::new(),
+            further_sums: Vec::new(),
+        }
+        .checked()
     }
 
     /// A contest where every option gets a score between 0 and `max_score`.
@@ -92,7 +114,11 @@ impl SealedContest {
     /// # Errors
     /// As [`SealedContest::marks`].
     pub fn scores(options: u16, max_score: u16, allow_blank: bool) -> Result<Self, UnsealableContest> {
-        let (max, form) = (u32::from(options) * u32::from(max_score), BallotForm::Scores);
+        Self::points(options, max_score, None, allow_blank)
+    }
+
+    fn points(options: u16, max_score: u16, total: Option<u16>, allow_blank: bool) -> Result<Self, UnsealableContest> {
+        let (max, form) = ((u32::from(options) * u32::from(max_score)).min(total.map_or(u32::MAX, u32::from)), BallotForm::Scores);
         Self {
             options,
             max_value: max_score,
@@ -103,6 +129,8 @@ impl SealedContest {
             form,
             ranked: None,
             is_optional: false,
+            bounds: Vec::new(),
+            further_sums: Vec::new(),
         }
         .checked()
     }
@@ -124,6 +152,8 @@ impl SealedContest {
             form,
             ranked,
             is_optional: false,
+            bounds: Vec::new(),
+            further_sums: Vec::new(),
         })
     }
 
@@ -132,11 +162,24 @@ impl SealedContest {
     /// # Errors
     /// [`UnsealableContest`] if it cannot be sealed.
     pub fn of(contest: &Contest) -> Result<Self, UnsealableContest> {
+        Self::of_cells(contest, None)
+    }
+
+    /// Returns the sealed form of a contest with bylaws, which must be applicable to it. `is_by_head` is about the contest.
+    ///
+    /// # Errors
+    /// [`UnsealableContest`] if it cannot be sealed.
+    pub fn under(contest: &Contest, bylaws: &Bylaws, is_by_head: bool) -> Result<Self, UnsealableContest> {
+        let further_sums = bylaws.views(is_by_head).iter().map(|view| view.has_sums).collect();
+        Ok(Self { bounds: bylaws.bounds(contest), further_sums, ..Self::of_cells(&bylaws.cells(contest), bylaws.total_points)? })
+    }
+
+    fn of_cells(contest: &Contest, total_points: Option<u16>) -> Result<Self, UnsealableContest> {
         let options = u16::try_from(contest.options.len()).map_err(|_| UnsealableContest::Bounds)?;
         let sealed = match contest.method.form() {
             BallotForm::Marks => Self::marks(options, contest.min, contest.max, contest.allow_blank)?,
             BallotForm::Scores if contest.min > 1 || contest.max < options => return Err(UnsealableContest::ScoredOptions),
-            BallotForm::Scores => Self::scores(options, contest.max_score, contest.allow_blank)?,
+            BallotForm::Scores => Self::points(options, contest.max_score, total_points, contest.allow_blank)?,
             BallotForm::Ranking => Self::mixed(contest)?,
         };
         sealed.without(contest.withdrawn.clone())
@@ -209,6 +252,28 @@ impl SealedContest {
         if self.is_mixed() { 0 } else { self.ciphertexts() }
     }
 
+    /// The number of sums in each of its further sums.
+    pub(super) fn further_sums(&self) -> impl Iterator<Item = usize> {
+        self.further_sums.iter().map(|has_votes| if *has_votes { self.sums() } else { 0 })
+    }
+
+    /// The number of sums that the trustees decrypt for it.
+    pub(crate) fn all_sums(&self) -> usize {
+        self.sums() + self.further_sums().sum::<usize>()
+    }
+
+    /// The bounds that a ballot proves after the limit.
+    #[must_use]
+    pub fn bounds(&self) -> &[Bound] {
+        &self.bounds
+    }
+
+    /// The number of branches of the limit and of all bounds together, or `None` if there is nothing to prove.
+    pub(super) fn limit_branches(&self) -> Option<usize> {
+        let of_limit = self.limit().map_or(0, |limit| (limit.end() - limit.start()) as usize + 1);
+        Some(of_limit + self.bounds.iter().map(|bound| usize::from(bound.most) + 1).sum::<usize>()).filter(|branches| *branches > 0)
+    }
+
     /// Whether the ciphertext at this index is the one for blank.
     #[must_use]
     pub const fn is_blank(&self, option: usize) -> bool {
@@ -242,7 +307,7 @@ impl SealedContest {
     pub(super) fn bytes(&self) -> usize {
         let proof = |values: u32| 4 + values as usize * BRANCH_BYTES;
         let options = (0..self.ciphertexts()).map(|option| 64 + proof(u32::from(self.max_value(option)) + 1));
-        let limit = self.limit().map_or(0, |limit| proof(limit.end() - limit.start() + 1));
+        let limit = self.limit_branches().map_or(0, |branches| proof(branches as u32));
         1 + 4 + options.sum::<usize>() + 1 + limit
     }
 
@@ -279,10 +344,15 @@ impl SealedContest {
                 }
             }
             (Selection::Scores(scores), BallotForm::Scores) => {
-                scores.iter().try_for_each(|(option, score)| give(*option, *score))?
+                scores.iter().try_for_each(|(option, score)| give(*option, *score))?;
+                let given = scores.iter().map(|(_, score)| u32::from(*score)).sum();
+                if given > self.max {
+                    return Err(SelectionError::Bound { given, most: self.max as u16 }); // only a total of points can be exceeded
+                }
             }
             _ => return Err(SelectionError::Form { expected: self.form }),
         }
+        SelectionError::check_bounds(&self.bounds, |cell| values[usize::from(cell)])?;
         Ok(values)
     }
 

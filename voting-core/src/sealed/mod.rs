@@ -44,7 +44,7 @@ mod verify;
 pub(crate) use ballot::ciphertexts;
 pub use ballot::{Branch, Ciphertext, MAX_SEALED_BALLOT_BYTES, RangeProof, SealedOption, SealedSelection, SeenCiphertexts};
 pub(crate) use contest::check_contests;
-pub use contest::{MAX_LIMIT_VALUES, SealedContest, UnsealableContest};
+pub use contest::{MAX_LIMIT_VALUES, MAX_SEALED_SUMS, SealedContest, UnsealableContest};
 pub use decrypt::{Decryption, DecryptionError, DecryptionShare, PartialDecryption, PartialRefusal, combine, verify_partial};
 pub use dlog::MAX_TOTAL;
 pub use group::{Point, PointError, Scalar};

@@ -21,9 +21,10 @@ use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::traits::Identity as _;
 use rand_core::CryptoRng;
 use subtle::{ConditionallySelectable, ConstantTimeEq as _, ConstantTimeLess as _};
+use voting_count::bylaws::Bound;
 use zeroize::{Zeroize as _, Zeroizing};
 
-use super::ballot::{Branch, RangeProof};
+use super::ballot::{Branch, RangeProof, SealedOption};
 use super::group::{Exponent, Point, Scalar, random_exponent};
 use super::key::{ElectionKey, times_base};
 use super::transcript::{SealedHash, Transcript};
@@ -142,4 +143,21 @@ pub(super) fn option_statement(ballot: &SealedHash, contest: u16, option: u16, h
 #[must_use]
 pub(super) fn limit_statement(ballot: &SealedHash, contest: u16, low: u32, high: u32, key: &Point) -> Transcript {
     Transcript::new("voting/sealed-limit/v1").hash_of(ballot).u16(contest).u32(low).u32(high).point(key)
+}
+
+/// The statement about the bound with this index: bound to ballot, contest, its cells and their signs, key and their ciphertexts.
+#[must_use]
+pub(super) fn bound_statement(
+    (ballot, contest): (&SealedHash, u16),
+    (index, bound): (u16, &Bound),
+    key: &Point,
+    options: &[SealedOption],
+) -> Transcript {
+    let start = Transcript::new("voting/sealed-bound/v8").hash_of(ballot).u16(contest).u16(index).u32(bound.most.into()).point(key);
+    [&bound.plus, &bound.minus].into_iter().fold(start, |hash, cells| {
+        cells.iter().fold(hash.u16(cells.len() as u16), |hash, cell| {
+            let ciphertext = options.get(usize::from(*cell)).map(|option| &option.ciphertext);
+            hash.u16(*cell).points(ciphertext.into_iter().flat_map(|ciphertext| [&ciphertext.alpha, &ciphertext.beta]))
+        })
+    })
 }

@@ -22,15 +22,16 @@ use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
 use subtle::{ConditionallySelectable as _, ConstantTimeEq as _};
 use thiserror::Error;
+use voting_count::bylaws::Bound;
 use zeroize::{Zeroize as _, Zeroizing};
 
-use super::ballot::{Ciphertext, MAX_SEALED_BALLOT_BYTES, SealedOption, SealedSelection, sealed_selections};
+use super::ballot::{Ciphertext, MAX_SEALED_BALLOT_BYTES, RangeProof, SealedOption, SealedSelection, sealed_selections};
 use super::contest::{SealedContest, UnsealableContest, check_contests};
 use super::group::{Exponent, Point, PointError, Scalar, random_exponent};
 use super::key::{ElectionKey, times_base};
 use super::mix::{encode_row, open_row, seal_row};
 use super::params::proof_hash;
-use super::range::{Halves, PendingProof, Witness, limit_statement, option_statement};
+use super::range::{Halves, PendingProof, Witness, bound_statement, limit_statement, option_statement};
 use super::transcript::SealedHash;
 use crate::ballot::{Ballot, BallotError, Selection, SelectionError, SignedBallot};
 use crate::codec::Canonical;
@@ -146,7 +147,8 @@ impl Sealer {
             let witness = Witness { value: sum, randomness, low: *limit.start(), high: *limit.end() };
             witness.commit(&self.key, halves, rng)
         });
-        PendingContest { options, limit, opened }
+        let bounds = rules.bounds().iter().map(|bound| witness_of(bound, &opened).commit(&self.key, halves, rng)).collect();
+        PendingContest { options, limit, bounds, opened }
     }
 
     fn respond(
@@ -170,8 +172,27 @@ impl Sealer {
             let pairs = options.iter().flat_map(|option| [&option.ciphertext.alpha, &option.ciphertext.beta]);
             committed.respond(statement.points(pairs), encodings)
         });
-        SealedSelection { options, limit }
+        let bounds = (0..).zip(rules.bounds()).zip(&parts.bounds);
+        let bounds = bounds.map(|(bound, committed)| {
+            committed.respond(bound_statement((ballot, contest), bound, &self.key.bytes, &options), encodings)
+        });
+        let branches: Vec<_> = limit.into_iter().chain(bounds).flat_map(|proof| proof.branches).collect();
+        SealedSelection { options, limit: (!branches.is_empty()).then_some(RangeProof { branches }) }
     }
+}
+
+/// Adds up the values and the randomness of a bound's cells. The values must meet it.
+fn witness_of(bound: &Bound, opened: &[OpenedOption]) -> Witness {
+    let (mut value, mut randomness) = (Zeroizing::new(0), Zeroizing::new(Exponent::ZERO));
+    for cell in bound.plus.iter().map(|cell| &opened[usize::from(*cell)]) {
+        *value += u32::from(cell.value);
+        *randomness += cell.randomness.0;
+    }
+    for cell in bound.minus.iter().map(|cell| &opened[usize::from(*cell)]) {
+        *value -= u32::from(cell.value);
+        *randomness -= cell.randomness.0;
+    }
+    Witness { value, randomness, low: 0, high: bound.most.into() }
 }
 
 /// Checks the opening of a challenged ballot; see [`SealVerifier::open`](super::SealVerifier::open).
@@ -250,6 +271,7 @@ struct PendingContest {
     /// For each option, the index of α among the encodings (β follows it) and the pending range proof.
     options: Vec<(usize, PendingProof)>,
     limit: Option<PendingProof>,
+    bounds: Vec<PendingProof>,
     opened: Vec<OpenedOption>,
 }
 

@@ -32,7 +32,11 @@ pub enum SumError {
 }
 
 fn weigh(weight: u64, point: RistrettoPoint) -> RistrettoPoint {
-    if weight == 1 { point } else { Exponent::from(weight) * point }
+    match weight {
+        0 => RistrettoPoint::identity(),
+        1 => point,
+        _ => Exponent::from(weight) * point,
+    }
 }
 
 /// The encrypted sums of an election, or of a part of its ballots.
@@ -41,28 +45,27 @@ pub struct Aggregate {
     pub(super) election: SealedHash,
     ballots: u64,
     weight: u64,
-    /// A and B by contest and option.
+    /// A and B by contest and option. The [further sums](crate::election::Terms::further_sums) follow the last contest.
     pub(super) sums: Vec<Vec<[RistrettoPoint; 2]>>,
+    /// The contest of each further sum.
+    further: Vec<usize>,
 }
 
 impl Aggregate {
     /// Creates empty sums.
     #[must_use]
     pub fn new(election: SealedHash, contests: &[SealedContest]) -> Self {
-        let nothing = |contest: &SealedContest| vec![[RistrettoPoint::identity(); 2]; contest.sums()];
-        Self { election, ballots: 0, weight: 0, sums: contests.iter().map(nothing).collect() }
+        let further = || contests.iter().enumerate().flat_map(|(at, contest)| contest.further_sums().map(move |sums| (at, sums)));
+        let lengths = contests.iter().map(SealedContest::sums).chain(further().map(|(_, sums)| sums));
+        let sums = lengths.map(|length| vec![[RistrettoPoint::identity(); 2]; length]).collect();
+        Self { election, ballots: 0, weight: 0, sums, further: further().map(|(contest, _)| contest).collect() }
     }
 
     /// The inverse of [`Aggregate::ciphertexts`].
-    pub(crate) fn of_ciphertexts(
-        election: SealedHash,
-        ballots: u64,
-        weight: u64,
-        sums: &[Vec<Ciphertext>],
-    ) -> Result<Self, PointError> {
+    pub(crate) fn with_ciphertexts(self, ballots: u64, weight: u64, sums: &[Vec<Ciphertext>]) -> Result<Self, PointError> {
         let decode = |sum: &Ciphertext| Ok([sum.alpha.decode()?, sum.beta.decode()?]);
         let sums = sums.iter().map(|contest| contest.iter().map(decode).collect()).collect::<Result<_, PointError>>()?;
-        Ok(Self { election, ballots, weight, sums })
+        Ok(Self { ballots, weight, sums, ..self })
     }
 
     /// Adds a ballot with its voter's weight. The caller must ensure that only one ballot per voter is included.
@@ -140,13 +143,16 @@ impl Aggregate {
         terms: &[Vec<[RistrettoPoint; 2]>],
         weighted: impl Fn(usize, RistrettoPoint) -> RistrettoPoint,
     ) -> Result<(), SumError> {
-        // A contest without terms is one that the ballot leaves out.
-        let same = self.sums.len() == terms.len() && self.sums.iter().zip(terms).all(|(a, b)| a.len() == b.len() || b.is_empty());
+        // One ballot has terms only for the contests, and lends them to their further sums. It has none for a contest that it leaves out.
+        let contests = self.sums.len() - self.further.len();
+        let source = |at: usize| if at < terms.len() { at } else { self.further[at - contests] };
+        let fits = |(sums, terms): (&Vec<_>, &Vec<_>)| sums.len() == terms.len() || terms.is_empty();
+        let same = [contests, self.sums.len()].contains(&terms.len()) && self.sums.iter().zip(terms).all(fits);
         if self.election != *election || !same {
             return Err(SumError::Election);
         }
-        for (contest, (sums, terms)) in self.sums.iter_mut().zip(terms).enumerate() {
-            for ([a, b], [alpha, beta]) in sums.iter_mut().zip(terms) {
+        for (contest, sums) in self.sums.iter_mut().enumerate() {
+            for ([a, b], [alpha, beta]) in sums.iter_mut().zip(&terms[source(contest)]) {
                 *a += weighted(contest, *alpha);
                 *b += weighted(contest, *beta);
             }

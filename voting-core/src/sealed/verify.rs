@@ -19,13 +19,13 @@ use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::traits::{IsIdentity as _, VartimeMultiscalarMul as _};
 use rand_core::CryptoRng;
 
-use super::ballot::{Branch, Ciphertext, RangeProof, SealedSelection, ciphertexts, sealed_selections};
+use super::ballot::{Branch, Ciphertext, SealedSelection, ciphertexts, sealed_selections};
 use super::contest::{SealedContest, check_contests};
 use super::group::{Exponent, Point, PointError};
 use super::key::ElectionKey;
 use super::mix::{KnownRandomness, decode_row_proof};
 use super::params::proof_hash;
-use super::range::{Halves, limit_statement, option_statement};
+use super::range::{Halves, bound_statement, limit_statement, option_statement};
 use super::refusal::{BallotRefusal, Part};
 use super::seal::{self, BallotOpening, OpeningError, SealedElectionError};
 use super::transcript::{SealedHash, Transcript};
@@ -262,15 +262,32 @@ impl SealVerifier {
             let Ciphertext { alpha, beta } = &sealed.ciphertext;
             ciphertexts.push([alpha.decode_key().map_err(refused)?, beta.decode_key().map_err(refused)?]);
             let statement = option_statement(ballot, contest, option, rules.max_value(option.into()), &self.key.bytes);
-            proofs.push(decode_proof(contest, part, statement.point(alpha).point(beta), &sealed.range, 0, read)?);
+            proofs.push(decode_proof(contest, part, statement.point(alpha).point(beta), &sealed.range.branches, 0, read)?);
         }
-        if let Some((proof, limit)) = selection.limit.as_ref().zip(rules.limit()) {
-            let statement = limit_statement(ballot, contest, *limit.start(), *limit.end(), &self.key.bytes);
+        // `check_form` has made sure that there are as many branches as these proofs take.
+        let mut branches = selection.limit.as_ref().map_or(&[][..], |proof| &proof.branches);
+        let mut next = |count: usize| branches.split_off(..count).unwrap_or_default();
+        if let Some(limit) = rules.limit() {
+            let (low, high) = limit.into_inner();
             let pairs = selection.options.iter().flat_map(|option| [&option.ciphertext.alpha, &option.ciphertext.beta]);
-            proofs.push(decode_proof(contest, Part::Limit, statement.points(pairs), proof, *limit.start(), read)?);
+            let statement = limit_statement(ballot, contest, low, high, &self.key.bytes).points(pairs);
+            let terms = (0..ciphertexts.len()).map(|option| (option, Exponent::from(rules.limit_weight(option)))).collect();
+            proofs.push(DecodedProof {
+                terms,
+                ..decode_proof(contest, Part::Limit, statement, next((high - low) as usize + 1), low, read)?
+            });
         }
-        let weights = (0..ciphertexts.len()).map(|option| Exponent::from(rules.limit_weight(option))).collect();
-        Ok(DecodedContest { contest, ciphertexts, weights, proofs, row: Vec::new() })
+        for (index, bound) in (0..).zip(rules.bounds()) {
+            let statement = bound_statement((ballot, contest), (index, bound), &self.key.bytes, &selection.options);
+            let signed = [(&bound.plus, Exponent::ONE), (&bound.minus, -Exponent::ONE)];
+            let terms =
+                signed.into_iter().flat_map(|(cells, sign)| cells.iter().map(move |cell| (usize::from(*cell), sign))).collect();
+            proofs.push(DecodedProof {
+                terms,
+                ..decode_proof(contest, Part::Limit, statement, next(usize::from(bound.most) + 1), 0, read)?
+            });
+        }
+        Ok(DecodedContest { contest, ciphertexts, proofs, row: Vec::new() })
     }
 
     /// Checks each equation individually.
@@ -323,7 +340,8 @@ impl SealVerifier {
                 match on_ciphertexts.get_mut(at) {
                     Some([alpha, beta]) => (*alpha, *beta) = (*alpha + on_alpha, *beta + on_beta),
                     None => {
-                        for ([alpha, beta], weight) in on_ciphertexts.iter_mut().zip(&contest.weights) {
+                        for (cell, weight) in &proof.terms {
+                            let [alpha, beta] = &mut on_ciphertexts[*cell];
                             (*alpha, *beta) = (*alpha + on_alpha * weight, *beta + on_beta * weight);
                         }
                     }
@@ -356,8 +374,7 @@ fn check_form(contest: u16, selection: &SealedSelection, rules: &SealedContest) 
             return Err(BallotRefusal::Form { contest, part: Part::Option(option) });
         }
     }
-    let expected = rules.limit().map(|limit| (limit.end() - limit.start()) as usize + 1);
-    if selection.limit.as_ref().map(|proof| proof.branches.len()) != expected {
+    if selection.limit.as_ref().map(|proof| proof.branches.len()) != rules.limit_branches() {
         return Err(BallotRefusal::Form { contest, part: Part::Limit });
     }
     Ok(())
@@ -370,22 +387,22 @@ fn decode_proof(
     contest: u16,
     part: Part,
     statement: Transcript,
-    proof: &RangeProof,
+    branches: &[Branch],
     low: u32,
     read: &CommitmentDecoder,
 ) -> Result<DecodedProof, BallotRefusal> {
     let refused = |reason| BallotRefusal::Point { contest, part, reason };
-    let commitments = proof.branches.iter().flat_map(|branch| [&branch.a, &branch.b]);
-    let challenges: Exponent = proof.branches.iter().map(|branch| branch.challenge.0).sum();
+    let commitments = branches.iter().flat_map(|branch| [&branch.a, &branch.b]);
+    let challenges: Exponent = branches.iter().map(|branch| branch.challenge.0).sum();
     let decode = |Branch { a, b, challenge, response }: &Branch| {
         let (a, b) = (read(a).map_err(refused)?, read(b).map_err(refused)?);
         Ok(DecodedBranch { a, b, c: challenge.0, v: response.0 })
     };
-    let branches = proof.branches.iter().map(decode).collect::<Result<_, _>>()?;
+    let branches = branches.iter().map(decode).collect::<Result<_, _>>()?;
     if statement.points(commitments).challenge() != challenges {
         return Err(BallotRefusal::Proof { contest, part });
     }
-    Ok(DecodedProof { part, low, branches })
+    Ok(DecodedProof { part, low, branches, terms: Vec::new() })
 }
 
 /// A ballot whose form, points and challenges are right.
@@ -398,9 +415,7 @@ struct DecodedBallot {
 struct DecodedContest {
     contest: u16,
     ciphertexts: Vec<[RistrettoPoint; 2]>,
-    /// The weight of each ciphertext in the limit.
-    weights: Vec<Exponent>,
-    /// One proof per ciphertext, then the limit proof, if any.
+    /// One proof per ciphertext, then those of the limit and the bounds, if any.
     proofs: Vec<DecodedProof>,
     /// The equations of a mixed contest, which has nothing else.
     row: Vec<KnownRandomness>,
@@ -409,16 +424,18 @@ struct DecodedContest {
 impl DecodedContest {
     /// Every proof with the ciphertext it is about, in order.
     fn statements(&self) -> impl Iterator<Item = (&DecodedProof, [RistrettoPoint; 2])> {
-        let about = |at: usize| self.ciphertexts.get(at).copied().unwrap_or_else(|| self.weighted_sum());
-        self.proofs.iter().enumerate().map(move |(at, proof)| (proof, about(at)))
+        let about =
+            |at: usize, proof: &DecodedProof| self.ciphertexts.get(at).copied().unwrap_or_else(|| self.weighted_sum(&proof.terms));
+        self.proofs.iter().enumerate().map(move |(at, proof)| (proof, about(at, proof)))
     }
 
-    fn weighted_sum(&self) -> [RistrettoPoint; 2] {
-        let weighted = |part: usize| {
-            let points = self.ciphertexts.iter().map(|ciphertext| ciphertext[part]);
-            let terms = self.weights.iter().zip(points);
-            terms.map(|(weight, point)| if *weight == Exponent::ONE { point } else { weight * point }).sum()
+    fn weighted_sum(&self, terms: &[(usize, Exponent)]) -> [RistrettoPoint; 2] {
+        let weigh = |weight: &Exponent, point: RistrettoPoint| match *weight {
+            weight if weight == Exponent::ONE => point,
+            weight if weight == -Exponent::ONE => -point,
+            weight => weight * point,
         };
+        let weighted = |part: usize| terms.iter().map(|(cell, weight)| weigh(weight, self.ciphertexts[*cell][part])).sum();
         [weighted(0), weighted(1)]
     }
 }
@@ -427,6 +444,8 @@ struct DecodedProof {
     part: Part,
     low: u32,
     branches: Vec<DecodedBranch>,
+    /// The ciphertexts of a limit or a bound, each with its weight in the sum.
+    terms: Vec<(usize, Exponent)>,
 }
 
 struct DecodedBranch {

@@ -8,8 +8,10 @@ mod attendance;
 mod audiences;
 mod ballots;
 mod breaches;
+mod bylaws;
 mod corrections;
 mod counting;
+mod determinations;
 mod duties;
 mod paper;
 mod paper_alone;
@@ -40,8 +42,9 @@ pub(super) use votes::Surroundings;
 use self::audiences::Headcounts;
 use self::breaches::Watch;
 use super::sealed::{self, SealedState};
-use super::{Attendance, PaperState, Position, Proceedings, Refusal, VoteState};
+use super::{Attendance, Determinations, PaperState, Position, Proceedings, Refusal, VoteState};
 use crate::codec::Canonical;
+use crate::count::findings::Findings;
 use crate::count::{Outcome, Roll};
 use crate::crypto::PublicKey;
 use crate::election::{Charter, ElectionDefinition, Phase, Precedence, Terms};
@@ -59,6 +62,7 @@ pub struct ElectionState {
     definition: Arc<ElectionDefinition>,
     /// The definition with its questions' rules, and with all later withdrawals applied.
     rules: Arc<ElectionDefinition>,
+    tallied: Arc<ElectionDefinition>,
     terms: Arc<Terms>,
     /// The highest format version of any definition, proceeding or correction so far.
     format: u8,
@@ -86,6 +90,7 @@ pub struct ElectionState {
     attendance: Attendance,
     proceedings: Proceedings,
     corrections: Arc<Vec<Corrected>>,
+    determinations: Determinations,
     /// The votes of a meeting.
     votes: Arc<Vec<ElectionId>>,
     vote: Option<VoteState>,
@@ -100,6 +105,7 @@ pub struct ElectionState {
     lot_seed: Option<Digest>,
     report: Option<Arc<ElectionReport>>,
     outcomes: Arc<[Outcome]>,
+    findings: Arc<[Option<Findings>]>,
     log: Digest,
 }
 
@@ -141,6 +147,7 @@ impl ElectionState {
             context: definition.context(chain),
             tally: ElectionTally::new(definition),
             definition: Arc::clone(&shared),
+            tallied: Arc::clone(&shared),
             rules: shared,
             terms: Arc::default(),
             format: 1,
@@ -174,6 +181,8 @@ impl ElectionState {
             lot_seed: None,
             report: None,
             outcomes: Arc::default(),
+            findings: Arc::default(),
+            determinations: Determinations::default(),
             log: Digest::ZERO,
         }
     }
@@ -330,7 +339,7 @@ impl ElectionState {
         Sealer::new(self.definition.id, bound.hash(), &bound.key, contests).ok()
     }
 
-    /// Number of voters on the roll.
+    /// Number of voters on the roll, including any who have been struck from it. [`ElectionState::roll`] is without them.
     #[must_use]
     pub const fn roll_size(&self) -> u64 {
         self.roll_size
@@ -342,10 +351,12 @@ impl ElectionState {
         self.roll_weight
     }
 
-    /// The size and weight of the whole roll. A contest's own is [`ElectionState::roll_of`].
+    /// The size and weight of the whole roll, without those who have been struck. A contest's own is [`ElectionState::roll_of`].
     #[must_use]
     pub const fn roll(&self) -> Roll {
-        Roll { voters: self.roll_size, weight: self.roll_weight }
+        let struck = self.determinations.struck();
+        let weight = if let Some(weight) = self.roll_weight { Some(weight.saturating_sub(struck.weight)) } else { None };
+        Roll { voters: self.roll_size.saturating_sub(struck.voters), weight }
     }
 
     /// Computes the RFC 6962 root over the certified voters, sorted by pseudonym, in linear time. A leaf is `pseudonym ‖ key ‖
@@ -395,10 +406,10 @@ impl ElectionState {
     }
 
     /// The restores whose lost part may have decrypted other ballots than those that count now: those before the close and, where
-    /// paper wins, those after it too, because another settlement may have taken out other ballots.
+    /// paper wins or voters may be struck, those after it too, because the lost part may have taken out other ballots.
     pub fn restores_that_endanger_secrecy(&self) -> impl Iterator<Item = &Restore> {
-        let paper_wins = self.terms.paper() == Some(Precedence::PaperWins);
-        self.restores.iter().filter(move |restore| restore.precedes_close() || (paper_wins && restore.phase == Phase::Closed))
+        let takes_out = self.terms.paper() == Some(Precedence::PaperWins) || self.terms.allow_striking();
+        self.restores.iter().filter(move |restore| restore.precedes_close() || (takes_out && restore.phase == Phase::Closed))
     }
 
     /// Number of voters with a certified key.

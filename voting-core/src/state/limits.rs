@@ -41,3 +41,6 @@ pub const MAX_STEPS_PER_MEMBER: u32 = 200;
 
 /// Maximum number of key replacements per member of a meeting, where a shared tablet makes a new key for every vote.
 pub const MAX_MEETING_KEY_REPLACEMENTS: u8 = 200;
+
+/// Maximum number of voters who can be struck from one roll. Every copy of the state keeps them in memory.
+pub const MAX_STRUCK: u64 = 10_000;

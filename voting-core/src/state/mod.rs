@@ -13,6 +13,7 @@
 
 mod attendance;
 mod breach;
+mod determinations;
 mod effect;
 mod election;
 mod ledger;
@@ -27,6 +28,7 @@ mod vote;
 
 pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
 pub use breach::{Breach, ImpossibleFigures, RecordedBreach};
+pub use determinations::{Determinations, Determined};
 pub use effect::EntryEffect;
 pub use election::{
     ActRecord, Corrected, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, StrandedPaper,
@@ -37,13 +39,13 @@ pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState
 pub use limits::{
     MAX_CHALLENGES, MAX_CORRECTIONS, MAX_ELECTIONS, MAX_KEY_REPLACEMENTS, MAX_MEETING_KEY_REPLACEMENTS, MAX_MEETING_ROLL,
     MAX_MIX_ATTEMPTS, MAX_MIX_STEPS_PER_BLOCK, MAX_PAPER_MARKS, MAX_PROCEEDINGS, MAX_REPRESENTATIVE_KEYS, MAX_REPRESENTATIVES,
-    MAX_STEPS_PER_MEMBER, MAX_TELLERS, MAX_VOTES,
+    MAX_STEPS_PER_MEMBER, MAX_STRUCK, MAX_TELLERS, MAX_VOTES,
 };
 pub use paper::{PaperContest, PaperState};
 pub use position::Position;
 pub use proceedings::{Minuted, Proceedings};
 pub use record::{Record, RecordError, Recorded, Recorder};
-pub use refusal::{AudienceRefusal, CorrectionRefusal, MeetingRefusal, PaperRefusal, Refusal};
+pub use refusal::{AudienceRefusal, CorrectionRefusal, DeterminationRefusal, MeetingRefusal, PaperRefusal, Refusal};
 pub(crate) use sealed::roll_root;
 pub use sealed::{ContestMix, Seal, SealedState};
 pub use vote::{Call, QuorumCount, VoteState};

@@ -2,6 +2,7 @@
 
 mod audiences;
 mod correction;
+mod determination;
 mod meeting;
 mod paper;
 
@@ -9,6 +10,7 @@ use thiserror::Error;
 
 pub use self::audiences::AudienceRefusal;
 pub use self::correction::CorrectionRefusal;
+pub use self::determination::DeterminationRefusal;
 pub use self::meeting::MeetingRefusal;
 pub use self::paper::PaperRefusal;
 use crate::ballot::{BallotError, SelectionError};
@@ -486,6 +488,9 @@ pub enum Refusal {
     /// The correction does not fit the election's wording.
     #[error(transparent)]
     Correction(#[from] CorrectionRefusal),
+    /// The entry does not fit who has been struck, or the tie for which the count waits.
+    #[error(transparent)]
+    Determination(#[from] DeterminationRefusal),
 }
 
 impl Refusal {
@@ -524,6 +529,7 @@ impl Refusal {
             Self::Audience(refusal) => refusal.is_permanent(),
             Self::Paper(refusal) => refusal.is_permanent(),
             Self::Meeting(refusal) => refusal.is_permanent(),
+            Self::Determination(refusal) => refusal.is_permanent(),
             // A closed election never reopens.
             Self::Phase { phase, .. } => matches!(phase, Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled),
             Self::ActSequence { actual, expected }
@@ -584,7 +590,7 @@ impl Refusal {
                 SelectionError::Score { .. } => "score_too_high",
                 SelectionError::Withdrawn { .. } => "option_withdrawn",
                 SelectionError::UnknownOption { .. } => "unknown_option",
-                SelectionError::Overvote { .. } => "overvote",
+                SelectionError::Bound { .. } | SelectionError::OffTheList { .. } | SelectionError::Overvote { .. } => "overvote",
                 SelectionError::Undervote { .. } => "undervote",
             },
             Self::AlreadyVoted { .. } => "already_voted",
@@ -631,6 +637,7 @@ impl Refusal {
             Self::Meeting(refusal) => refusal.code(),
             Self::Breach(breach) => breach.code(),
             Self::Correction(refusal) => refusal.code(),
+            Self::Determination(refusal) => refusal.code(),
         }
     }
 }

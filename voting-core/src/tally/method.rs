@@ -19,7 +19,7 @@ impl CountsTally<ContestTally> for Method {
         let procedure = Procedure { method: contest.method, settings: &settings, thresholds, seats: contest.seats, lot };
         match self {
             Self::Sums(method) => {
-                let sums = sums(contest, tally);
+                let sums = sums_of(contest, tally);
                 let mut outcome = procedure.count_sums(method, &sums);
                 let participation = Participation { roll: roll.voters, ballots: tally.ballots, weight: tally.weight };
                 let turnout = Turnout { participation, roll_weight: roll.weight, invalid: tally.overvotes };
@@ -45,7 +45,7 @@ pub(super) fn weight_of_emptied_ballots(contest: &Contest, votes: impl Fn(u16) -
 }
 
 /// Returns the sums of a contest's marks or scores, with 0 for withdrawn options.
-fn sums(contest: &Contest, tally: &ContestTally) -> Sums {
+pub(crate) fn sums_of(contest: &Contest, tally: &ContestTally) -> Sums {
     let highest = if contest.max_score == 0 { 1 } else { contest.max_score };
     let mut options = tally.options.clone();
     for gone in &contest.withdrawn {

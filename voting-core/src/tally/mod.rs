@@ -16,9 +16,12 @@ mod rankings;
 mod report;
 pub(crate) mod unopened;
 
+use std::borrow::Cow;
+
 use borsh::{BorshDeserialize, BorshSerialize};
 use thiserror::Error;
 
+pub(crate) use method::sums_of;
 pub use method::{Method, count_method};
 pub use paper::{FiguresError, PaperFigures};
 pub use rankings::Rankings;
@@ -123,18 +126,28 @@ impl ContestTally {
 /// What decides the weight of one voter's answers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Weighing<'a> {
+    /// The [tallied](crate::state::ElectionState::tallied) definition.
     pub(crate) definition: &'a ElectionDefinition,
     pub(crate) terms: &'a Terms,
     pub(crate) voter: Entitlement,
 }
 
 impl Weighing<'_> {
+    /// Repeats a contest's selection for each of its further sums.
+    fn for_every_sum(self, selections: &[Selection]) -> Cow<'_, [Selection]> {
+        let mut all = Cow::Borrowed(selections);
+        for selection in self.terms.further_sums().filter_map(|sum| selections.get(sum.contest)) {
+            all.to_mut().push(selection.clone());
+        }
+        all
+    }
+
     fn weight_if_entitled(self, contest: usize) -> Option<u64> {
-        Some(self.terms.weight_in(contest, self.voter)).filter(|weight| *weight > 0)
+        Some(self.terms.weight_in(contest, self.voter)).filter(|weight| *weight > 0 && self.terms.sum_at(contest).has_votes)
     }
 }
 
-/// The running tally of an election, contest by contest.
+/// The running tally of an election, contest by contest. Any [further sums](Terms::further_sums) follow the last contest.
 #[derive(Debug, Clone, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct ElectionTally(pub Vec<ContestTally>);
 
@@ -176,12 +189,22 @@ impl ElectionTally {
 
     /// Like [`ElectionTally::add`], with the voter's weight in each contest that they may answer.
     pub(crate) fn add_answers(&mut self, rules: Weighing<'_>, selections: &[Selection]) -> Result<(), TallyError> {
-        self.change(rules.definition, selections, &|contest| rules.weight_if_entitled(contest), ContestTally::add)
+        self.change(
+            rules.definition,
+            &rules.for_every_sum(selections),
+            &|contest| rules.weight_if_entitled(contest),
+            ContestTally::add,
+        )
     }
 
     /// The inverse of [`ElectionTally::add_answers`].
     pub(crate) fn remove_answers(&mut self, rules: Weighing<'_>, selections: &[Selection]) -> Result<(), TallyError> {
-        self.change(rules.definition, selections, &|contest| rules.weight_if_entitled(contest), ContestTally::remove)
+        self.change(
+            rules.definition,
+            &rules.for_every_sum(selections),
+            &|contest| rules.weight_if_entitled(contest),
+            ContestTally::remove,
+        )
     }
 
     /// Adds another partition's tally of the same election.

@@ -63,6 +63,11 @@ pub enum FiguresError {
     /// A ranking breaks the contest's rules, and belongs among the invalid ballots.
     #[error("a ranking is not valid: {0}")]
     Ranking(SelectionError),
+    /// The figures break a bound of the bylaws.
+    #[error(
+        "no valid ballots give these figures: they have too many points, too many yes and no votes, or more for a person than for their list"
+    )]
+    Bound,
 }
 
 impl PaperFigures {

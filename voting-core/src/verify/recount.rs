@@ -68,7 +68,7 @@ impl Recount {
         runner: &Runner<'_>,
         at: Location,
     ) -> Result<(), Failure> {
-        let (definition, terms) = (election.definition(), election.terms());
+        let (definition, terms) = (election.tallied(), election.terms());
         let Some(seal) = election.sealed().and_then(SealedState::seal) else {
             let tally = self.tally.get_or_insert_with(|| ElectionTally::new(definition));
             for (weight, content) in ballots {

@@ -115,7 +115,8 @@ fn check_extends(
 
 fn check_counts(replay: &Replay, closing: &Closing, election: &ElectionState, at: Location) -> Result<(), Failure> {
     let (counts, claimed) = (&replay.counts, &closing.manifest);
-    let voted = counts.voted.saturating_sub(election.paper().map_or(0, PaperState::replaced));
+    let voted =
+        counts.voted.saturating_sub(election.paper().map_or(0, PaperState::replaced) + election.determinations().struck_ballots());
     let compared = [
         ("blocks", claimed.blocks, counts.blocks),
         ("certificates", claimed.certificates, counts.certificates),
@@ -167,11 +168,12 @@ fn tally_last_ballots(
     }
 }
 
-/// Returns each voter's last ballot with its certified weight, unless a paper ballot has replaced it.
+/// Returns each voter's last ballot with its certified weight, unless a paper ballot has replaced it or the voter was struck.
 fn counted_ballots(replay: &Replay, election: &ElectionState) -> impl Iterator<Item = (u64, CountedBallot)> {
     let paper = election.paper();
     let online =
         replay.voters.iter().filter(move |(_, voter)| paper.is_none_or(|paper| !paper.has_replaced_ballot(&voter.pseudonym)));
+    let online = online.filter(|(_, voter)| !election.determinations().is_struck(&voter.pseudonym));
     online.filter_map(|(_, voter)| Some((voter.weight, voter.counted?)))
 }
 
@@ -186,7 +188,7 @@ fn check_report(
         .report()
         .zip(election.lot_seed())
         .zip(recount)
-        .map(|((certified, seed), recount)| (recount, election.count_as_certified(recount, certified.digest(), seed).0));
+        .map(|((certified, seed), recount)| (recount, election.count_as_certified(recount, certified.digest(), seed).report));
     let (claimed, (recount, recounted)) = match (&closing.report, recounted) {
         (Some(claimed), Some(recounted)) => (claimed, recounted),
         (None, None) => {

@@ -51,7 +51,7 @@ pub(super) fn check(
     };
     checklist.pass(Check::Decryptions);
     // Checking the mixes a second time would double the work. The replay has verified them, and counted their rows.
-    let online = sealed.with_rankings(ElectionTally::decrypted(election.definition(), &sums, &decrypted));
+    let online = sealed.with_rankings(ElectionTally::decrypted(election.tallied(), &sums, &decrypted));
     election.complete_decrypted(online).map(Some).map_err(|error| Failure::new(Check::Totals, at, error))
 }
 

@@ -53,7 +53,7 @@ impl VoteHistory {
         }
         let recount = check_tally(vote, counted, decrypted, at)?;
         if let Some(((report, seed), recount)) = vote.report().zip(vote.lot_seed()).zip(recount) {
-            if vote.count_as_certified(&recount, report.digest(), seed).0 != **report {
+            if vote.count_as_certified(&recount, report.digest(), seed).report != **report {
                 return Err(Failure::new(
                     Check::Recount,
                     at,

@@ -1,5 +1,6 @@
 //! The rules for officers' acts, which move an election through its life cycle.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::ElectionState;
@@ -12,7 +13,7 @@ use crate::election::{Charter, DefinitionError, ElectionDefinition, Phase, Timin
 use crate::entry::{Act, MAX_REASON_BYTES, OfficerAct, PaperStep};
 use crate::ids::{Digest, ElectionId, EntryHash};
 use crate::state::sealed::SealedState;
-use crate::state::{PaperState, Position, Refusal};
+use crate::state::{DeterminationRefusal, PaperState, Position, Refusal};
 use crate::tally::ElectionTally;
 use crate::text::check_line;
 use crate::time::Timestamp;
@@ -72,6 +73,7 @@ impl ElectionState {
             Act::Paper(PaperStep::Correction(correction)) => {
                 self.correct(correction, around.meeting.as_deref(), (act.officer, position, now))?;
             }
+            Act::Paper(PaperStep::Determination(determination)) => self.determine(determination, (act.officer, position, now))?,
             Act::Paper(step) => self.apply_paper(step, around.meeting.as_deref())?,
             Act::CloseCeremonyPhase => self.close_ceremony_phase()?,
             &Act::Restore { copied_at, waited, until } => {
@@ -111,20 +113,25 @@ impl ElectionState {
         self.headcounts.redefine(&self.terms, &charter.terms);
         self.paper = charter.terms.paper().map(PaperState::new);
         self.context = charter.context(self.chain);
-        self.tally = ElectionTally::new(definition);
         self.closes_at = definition.closes_at;
         self.definition = Arc::new(charter.definition);
         self.terms = Arc::new(charter.terms);
         self.format = self.format.max(format);
         self.rules = Arc::clone(&self.definition);
         self.complete_rules();
+        self.tally = ElectionTally::new(&self.tallied);
         self.sealed = None;
         self.phase = Phase::Draft;
         Ok(())
     }
 
-    /// Puts the questions' rules for the count into [`ElectionState::rules`], whose encoding lacks them.
+    /// Puts the questions' rules for the count into [`ElectionState::rules`], whose encoding lacks them, and works out what is
+    /// [tallied](ElectionState::tallied).
     pub(super) fn complete_rules(&mut self) {
+        self.tallied = match self.terms.tallied(&self.definition) {
+            Cow::Owned(tallied) => Arc::new(tallied),
+            Cow::Borrowed(_) => Arc::clone(&self.definition),
+        };
         if !self.terms.questions().is_empty() {
             self.rules = Arc::new(self.terms.complete(ElectionDefinition::clone(&self.rules)));
         }
@@ -168,7 +175,7 @@ impl ElectionState {
                     self.sealed = Some(SealedState::begin(&record)?);
                 }
                 Phase::Scheduled => self.fix_seal(around.authorities)?,
-                Phase::Closed if self.paper.is_none() => self.fix_ballots(),
+                Phase::Closed if self.paper.is_none() && !self.terms.allow_striking() => self.fix_ballots(),
                 _ => {}
             }
         }
@@ -259,15 +266,18 @@ impl ElectionState {
             return Err(self.wrong_phase("stating the count"));
         }
         let seed = self.lot_seed.ok_or(Refusal::ClosedInThisBlock)?;
-        self.check_paper_is_complete()?;
+        self.check_ballots_are_final()?;
         self.check_decrypted()?;
-        let (counted, outcomes) = self.count_as_certified(&self.tally, report, seed);
-        let expected = counted.digest();
+        let counted = self.count_as_certified(&self.tally, report, seed);
+        if let Some((contest, _)) = counted.open_tie() {
+            return Err(DeterminationRefusal::TieOpen { contest }.into());
+        }
+        let expected = counted.report.digest();
         if report != expected {
             return Err(Refusal::Report { actual: report, expected });
         }
-        self.report = Some(Arc::new(counted));
-        self.outcomes = outcomes.into();
+        self.report = Some(Arc::new(counted.report));
+        (self.outcomes, self.findings) = (counted.outcomes.into(), counted.findings.into());
         self.phase = Phase::Tallied;
         Ok(())
     }

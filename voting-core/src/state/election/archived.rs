@@ -9,13 +9,14 @@ use super::audiences::Headcounts;
 use super::breaches::Watch;
 use super::{ActRecord, Corrected, ElectionState, Restore, RollExtension, Withdrawal};
 use crate::count::Outcome;
+use crate::count::findings::Findings;
 use crate::crypto::PublicKey;
-use crate::election::{ElectionDefinition, Phase, Terms};
+use crate::election::{Charter, ElectionDefinition, Phase, Terms};
 use crate::ids::{BallotHash, ChainId, Digest, ElectionId, EntryHash, Height, Pseudonym};
 use crate::paged::{Index, Reader, Writer};
 use crate::records::Records;
 use crate::state::sealed::{ArchivedSeal, MixSummary, SealedState};
-use crate::state::{Attendance, PaperState, Proceedings, VoteState};
+use crate::state::{Attendance, Determinations, Determined, PaperState, Proceedings, VoteState};
 use crate::tally::{ElectionReport, ElectionTally};
 use crate::time::Timestamp;
 
@@ -45,10 +46,14 @@ macro_rules! archived_election {
                 })
             }
 
-            pub(crate) fn open(self, chain: ChainId, reader: &Reader) -> io::Result<ElectionState> {
+            pub(crate) fn open(self, chain: ChainId, terms: Terms, reader: &Reader) -> io::Result<ElectionState> {
+                let charter = Charter { definition: ElectionDefinition::clone(&self.definition), terms };
                 Ok(ElectionState {
                     chain,
                     terms: Arc::default(),
+                    tallied: Arc::clone(&self.definition),
+                    determinations: Determinations::default(),
+                    findings: Arc::default(),
                     format: 1,
                     memberships: Records::default(),
                     headcounts: Headcounts::default(),
@@ -63,7 +68,7 @@ macro_rules! archived_election {
                     keys: Records::archived(self.keys, reader),
                     ballots: Records::archived(self.ballots, reader),
                     entries: Records::archived(self.entries, reader),
-                    sealed: self.sealed.map(|sealed| sealed.open(&self.definition, reader)).transpose()?,
+                    sealed: self.sealed.map(|sealed| sealed.open(&charter, reader)).transpose()?,
                     $($copied: self.$copied,)+
                 })
             }
@@ -95,9 +100,21 @@ archived_election! {
     log: Digest,
 }
 
-/// What format versions 2, 3, 6 and 7 add to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
+/// What format versions 2, 3, 6, 7 and 8 add to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
 /// whose archives are therefore those of earlier programs.
-pub(crate) struct ArchivedVersion2(Option<Additions>, Option<Version3>, Option<Proceedings>, Option<Arc<Vec<Corrected>>>);
+pub(crate) struct ArchivedVersion2(
+    Option<Additions>,
+    Option<Version3>,
+    Option<Proceedings>,
+    Option<Arc<Vec<Corrected>>>,
+    Option<Version8>,
+);
+
+#[derive(BorshSerialize, BorshDeserialize)]
+struct Version8 {
+    determinations: Vec<Determined>,
+    findings: Arc<[Option<Findings>]>,
+}
 
 #[derive(BorshSerialize, BorshDeserialize)]
 struct Version3 {
@@ -129,10 +146,18 @@ impl ArchivedVersion2 {
             headcounts: election.headcounts.clone(),
             paper: election.paper.clone(),
         });
-        let corrections = Some(&election.corrections).filter(|all| !all.is_empty()).cloned();
+        let version_8 = (election.terms.have_bylaws() || election.terms.allow_striking()).then(|| Version8 {
+            determinations: election.determinations.iter().cloned().collect(),
+            findings: Arc::clone(&election.findings),
+        });
+        let corrections = Some(&election.corrections).filter(|all| !all.is_empty() || version_8.is_some()).cloned();
         // The parts have no tags, so none can be left out before a later one.
         let proceedings = Some(&election.proceedings).filter(|all| !all.is_empty() || corrections.is_some()).cloned();
-        Self(version_2, version_3, proceedings, corrections)
+        Self(version_2, version_3, proceedings, corrections, version_8)
+    }
+
+    pub(crate) fn terms(&self) -> Terms {
+        self.0.as_ref().map(|added| Terms::clone(&added.terms)).unwrap_or_default()
     }
 
     pub(crate) fn complete(self, mut election: ElectionState) -> ElectionState {
@@ -148,6 +173,10 @@ impl ArchivedVersion2 {
         }
         election.proceedings = self.2.unwrap_or_default();
         election.corrections = self.3.unwrap_or_default();
+        if let Some(Version8 { determinations, findings }) = self.4 {
+            determinations.into_iter().for_each(|determined| election.determinations.push(determined, &election.terms));
+            election.findings = findings;
+        }
         election
     }
 }
@@ -157,7 +186,8 @@ impl BorshSerialize for ArchivedVersion2 {
         self.0.iter().try_for_each(|added| added.serialize(writer))?;
         self.1.iter().try_for_each(|added| added.serialize(writer))?;
         self.2.iter().try_for_each(|added| added.serialize(writer))?;
-        self.3.iter().try_for_each(|added| added.serialize(writer))
+        self.3.iter().try_for_each(|added| added.serialize(writer))?;
+        self.4.iter().try_for_each(|added| added.serialize(writer))
     }
 }
 
@@ -169,7 +199,8 @@ impl BorshDeserialize for ArchivedVersion2 {
         let version_2 = (!rest.is_empty()).then(|| Additions::deserialize(&mut rest)).transpose()?;
         let version_3 = (!rest.is_empty()).then(|| Version3::deserialize(&mut rest)).transpose()?;
         let proceedings = (!rest.is_empty()).then(|| Proceedings::deserialize(&mut rest)).transpose()?;
-        Ok(Self(version_2, version_3, proceedings, (!rest.is_empty()).then(|| borsh::from_slice(rest)).transpose()?))
+        let corrections = (!rest.is_empty()).then(|| BorshDeserialize::deserialize(&mut rest)).transpose()?;
+        Ok(Self(version_2, version_3, proceedings, corrections, (!rest.is_empty()).then(|| borsh::from_slice(rest)).transpose()?))
     }
 }
 

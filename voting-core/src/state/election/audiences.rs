@@ -10,7 +10,7 @@ use crate::election::{Entitlement, Headcount, MAX_WEIGHT, Phase, Terms};
 use crate::ids::Pseudonym;
 use crate::state::{AudienceRefusal, Refusal};
 
-/// The headcounts of an election's audiences and contests. They are empty unless it has the term for questions.
+/// The headcounts of an election's audiences and contests. They are empty unless it has the term for questions or bylaws.
 #[derive(Debug, Clone, Default, BorshSerialize, BorshDeserialize)]
 pub(super) struct Headcounts {
     /// Per audience, the size that the officer has stated.
@@ -19,7 +19,7 @@ pub(super) struct Headcounts {
     roll_size_then: u64,
     /// Per audience, the voters who are certified or marked.
     pub(super) known: Vec<Headcount>,
-    /// Per contest, the online ballots that count.
+    /// Per contest and further sum, the online ballots that count.
     turnouts: Vec<Headcount>,
     /// The contests with too few ballots to be decrypted, once the ballots are fixed.
     skipped: Vec<usize>,
@@ -32,7 +32,8 @@ impl Headcounts {
             let nobody = vec![Headcount::default(); terms.audiences().len()];
             *self = Self { sizes: nobody.clone(), known: nobody, ..Self::default() };
         }
-        self.turnouts = vec![Headcount::default(); terms.questions().len()];
+        self.turnouts =
+            vec![Headcount::default(); terms.questions().len().max(terms.all_bylaws().len()) + terms.further_sums().count()];
     }
 
     pub(super) fn add_ballot(&mut self, terms: &Terms, voter: Entitlement) {
@@ -98,7 +99,7 @@ impl ElectionState {
     pub(super) fn check_large_enough(&self, sizes: &[Headcount]) -> Result<(), Refusal> {
         let least = self.definition.secrecy.trustees().map_or(1, |trustees| trustees.min_ballots);
         let is_asked =
-            |audience| self.terms.questions().iter().any(|question| question.audience.map(usize::from) == Some(audience));
+            |audience| (0..self.tallied.contests.len()).any(|at| self.terms.sum_at(at).audience.map(usize::from) == Some(audience));
         let mut audiences = self.terms.audiences().iter().zip(sizes).enumerate();
         match audiences.find(|(audience, (_, size))| size.voters < least && (self.vote.is_none() || is_asked(*audience))) {
             Some((_, (name, size))) => Err(AudienceRefusal::TooSmall { name: name.clone(), voters: size.voters, least }.into()),
@@ -134,19 +135,28 @@ impl ElectionState {
         Ok(())
     }
 
-    /// In a sealed election, fixes what is to be mixed and decrypted. A group's question with too few ballots is left out for good.
+    /// In a sealed election, fixes what is to be mixed and decrypted. A question is left out for good, with its further sums, if it has
+    /// too few ballots of a group. A further sum of no ballots is known without a decryption.
     pub(super) fn fix_ballots(&mut self) {
-        let (Some(trustees), Some(sealed)) = (self.definition.secrecy.trustees(), &mut self.sealed) else { return };
-        let contests = self.terms.questions().iter().zip(&self.headcounts.turnouts).enumerate();
-        let too_few =
-            contests.filter(|(_, (question, turnout))| question.audience.is_some() && turnout.voters < trustees.min_ballots);
-        self.headcounts.skipped = too_few.map(|(contest, _)| contest).collect();
-        sealed.close(&self.headcounts.skipped);
+        let Some(least) = self.definition.secrecy.trustees().map(|trustees| trustees.min_ballots) else { return };
+        let has_too_few = |contest: usize| {
+            (self.terms.question(contest).audience.is_some() && self.turnout_of(contest).voters < least)
+                || self.has_small_class(contest, least)
+        };
+        let contests = self.definition.contests.len();
+        let mut skipped: Vec<usize> = (0..contests).filter(|contest| has_too_few(*contest)).collect();
+        for (index, sum) in (contests..).zip(self.terms.further_sums()) {
+            if skipped.contains(&sum.contest) || self.turnout_of(index).voters == 0 {
+                skipped.push(index);
+            }
+        }
+        self.sealed.iter_mut().for_each(|sealed| sealed.close(&skipped));
+        self.headcounts.skipped = skipped;
     }
 
     /// Leaves every contest out of the mix and the decryption.
     pub(super) fn skip_all_contests(&mut self) {
-        self.headcounts.skipped = (0..self.definition.contests.len()).collect();
+        self.headcounts.skipped = (0..self.tallied.contests.len()).collect();
         self.sealed.iter_mut().for_each(|sealed| sealed.close(&self.headcounts.skipped));
     }
 
@@ -178,23 +188,34 @@ impl ElectionState {
     pub fn roll_of(&self, contest: usize) -> Roll {
         let required = self.rules.contests.get(contest).and_then(|contest| contest.thresholds.required());
         let is_of_all = required.is_some_and(|required| required.base() == MajorityBase::Entitled);
-        match self.vote.as_ref().and_then(|vote| vote.call()).filter(|_| is_of_all) {
-            Some(call) => self.part_of(Roll { voters: call.roll.voters, weight: Some(call.roll.weight) }, &call.audiences, contest),
-            None => self.entitled_in(contest),
-        }
+        if is_of_all { self.members_in(contest) } else { self.entitled_in(contest) }
     }
 
-    /// Those who may answer a contest, with their weight in it.
+    /// Those who may answer a contest, or have a part in a further sum, with their weight in it.
     #[must_use]
     pub fn entitled_in(&self, contest: usize) -> Roll {
         self.part_of(self.roll(), &self.headcounts.sizes, contest)
     }
 
+    /// Like [`ElectionState::entitled_in`], but in a meeting's vote with the absent members too.
+    pub(super) fn members_in(&self, contest: usize) -> Roll {
+        match self.vote.as_ref().and_then(|vote| vote.call()) {
+            Some(call) => self.part_of(Roll { voters: call.roll.voters, weight: Some(call.roll.weight) }, &call.audiences, contest),
+            None => self.entitled_in(contest),
+        }
+    }
+
     fn part_of(&self, whole: Roll, sizes: &[Headcount], contest: usize) -> Roll {
-        let question = self.terms.question(contest);
-        let size = question.audience.and_then(|audience| sizes.get(usize::from(audience)));
-        let roll = size.map_or(whole, |size| Roll { voters: size.voters, weight: Some(size.weight) });
-        if question.is_by_head { Roll { weight: Some(roll.voters), ..roll } } else { roll }
+        let sum = self.terms.sum_at(contest);
+        let of_audience = |audience: usize| {
+            let (size, struck) = (sizes.get(audience)?, self.determinations.struck_in(audience));
+            Some(Roll {
+                voters: size.voters.saturating_sub(struck.voters),
+                weight: Some(size.weight.saturating_sub(struck.weight)),
+            })
+        };
+        let roll = sum.audience.map(usize::from).and_then(of_audience).unwrap_or(whole);
+        if sum.is_by_head { Roll { weight: Some(roll.voters), ..roll } } else { roll }
     }
 
     /// The online ballots that count in a contest, with their weight in it. It is public even while the choices are sealed.

@@ -108,7 +108,7 @@ impl ElectionState {
                 sealed.take_out(ciphertexts, (voter, entitlement), &self.terms)?
             }
             (Some(BallotContent::Open(selections)), None) => {
-                let weighing = Weighing { definition: &self.definition, terms: &self.terms, voter: entitlement };
+                let weighing = Weighing { definition: &self.tallied, terms: &self.terms, voter: entitlement };
                 self.tally.remove_answers(weighing, selections)?;
             }
             _ => return Err(TallyError::NotCounted.into()),
@@ -119,11 +119,13 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Whether a counted ballot can stop counting, because of a later one, of a paper ballot, or because a holder cast it.
+    /// Whether a counted ballot can stop counting, because of a later one, of a paper ballot or of a strike, or because a holder
+    /// cast it.
     pub(crate) fn may_replace_ballots(&self) -> bool {
         self.definition.revote == RevoteRule::LastCounts
             || self.terms.paper() == Some(Precedence::PaperWins)
             || self.terms.allow_proxy_ballots()
+            || self.terms.allow_striking()
     }
 
     /// Records a challenged ballot, which voids it.
@@ -167,6 +169,7 @@ impl ElectionState {
             return Err(Refusal::Context);
         }
         let member = self.member_of(ballot, meeting)?;
+        self.check_not_struck(member.pseudonym)?;
         if ballot.sequence == 0 || (self.terms.allow_proxy_ballots() && split_sequence(ballot.sequence).1 == 0) {
             return Err(Refusal::ZeroSequence);
         }
@@ -247,7 +250,7 @@ impl ElectionState {
             };
             return sealed.cast(ballot, &verified, (voter, entitlement), &self.terms, old);
         }
-        let weighing = Weighing { definition: &self.definition, terms: &self.terms, voter: entitlement };
+        let weighing = Weighing { definition: &self.tallied, terms: &self.terms, voter: entitlement };
         if replaced.is_some() {
             let selections = match old {
                 Some(BallotContent::Open(selections)) => selections,

@@ -66,7 +66,7 @@ impl ElectionState {
             // The roll may have shrunk since the audiences were counted.
             Act::Advance { to: Phase::Open } => self.audience_breach(self.audience_sizes()),
             Act::Paper(PaperStep::Count { contest, figures, .. }) => {
-                let contest = self.definition.contests.get(usize::from(*contest))?;
+                let contest = self.tallied.contests.get(usize::from(*contest))?;
                 impossible(figures, contest).map(|reason| Breach::Figures { question: contest.title.clone(), reason })
             }
             _ => None,

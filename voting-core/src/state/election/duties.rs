@@ -47,7 +47,8 @@ impl ElectionState {
         if self.phase == Phase::Ready {
             return sealed.ceremony().missing().into_iter().map(|trustee| (trustee, Duty::Ceremony)).collect();
         }
-        let is_decryptable = self.phase == Phase::Closed && !self.awaits_paper() && self.voted >= trustees.min_ballots;
+        let is_decryptable =
+            self.phase == Phase::Closed && self.check_ballots_are_final().is_ok() && self.voted >= trustees.min_ballots;
         if !is_decryptable || sealed.decryption().is_some() {
             return Vec::new();
         }

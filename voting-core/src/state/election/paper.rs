@@ -7,7 +7,7 @@ use crate::election::{Entitlement, Headcount, MAX_WEIGHT, Phase, Precedence};
 use crate::entry::{MAX_CERTIFIED_PER_ENTRY, PaperMark, PaperStep};
 use crate::ids::Pseudonym;
 use crate::state::{MAX_PAPER_MARKS, PaperContest, PaperRefusal, PaperState, Refusal};
-use crate::tally::PaperFigures;
+use crate::tally::{FiguresError, PaperFigures};
 
 impl ElectionState {
     /// Applies a step. Each works on a copy of the paper's state, which replaces the original only if the step is accepted.
@@ -17,10 +17,15 @@ impl ElectionState {
         if self.phase != Phase::Closed && !(is_marking && self.phase == Phase::Open) {
             return Err(self.wrong_phase(if is_marking { "marking who voted on paper" } else { "counting paper ballots" }));
         }
+        if !is_marking {
+            self.check_roll_is_final()?;
+        }
         match step {
             PaperStep::Count { contest, teller, figures } => self.take_figures(&mut paper, *contest, teller, figures)?,
             PaperStep::SettleAlone => *self = self.clone().settled_alone(&mut paper)?,
-            PaperStep::Proceeding(_) | PaperStep::Correction(_) => return Err(PaperRefusal::NoPaper.into()),
+            PaperStep::Proceeding(_) | PaperStep::Correction(_) | PaperStep::Determination(_) => {
+                return Err(PaperRefusal::NoPaper.into());
+            }
             _ if paper.is_settled() => return Err(PaperRefusal::Settled.into()),
             PaperStep::Mark { voters } => {
                 let mut marked = self.clone();
@@ -48,6 +53,7 @@ impl ElectionState {
             if !self.terms.allow(entitlement) {
                 return Err(Refusal::Weight { voter, weight: stated, max: MAX_WEIGHT });
             }
+            self.check_not_struck(voter)?;
             if paper.is_marked(&voter) {
                 return Err(PaperRefusal::Marked { voter }.into());
             }
@@ -96,8 +102,13 @@ impl ElectionState {
     }
 
     fn take_figures(&mut self, paper: &mut PaperState, contest: u16, teller: &str, figures: &PaperFigures) -> Result<(), Refusal> {
-        let (at, rules) = (usize::from(contest), self.definition.contests.get(usize::from(contest)));
+        let (at, rules) = (usize::from(contest), self.tallied.contests.get(usize::from(contest)));
         paper.count((contest, rules), teller, figures)?;
+        let bounds = self.definition.contests.get(at).map(|own| self.terms.bylaws(at).all_bounds(own)).unwrap_or_default();
+        if !bounds.iter().all(|bound| bound.holds(figures.valid, |cell| figures.votes.get(usize::from(cell)).copied().unwrap_or(0)))
+        {
+            return Err(PaperRefusal::Figures(FiguresError::Bound).into());
+        }
         // A sealed election has no tally yet, and gets all figures when it is decrypted.
         let open_tally = self.tally.0.get_mut(at).filter(|_| self.sealed.is_none());
         if let (Some(counted), Some(tally), Some(rules)) = (paper.contests().get(at), open_tally, rules) {
@@ -128,7 +139,8 @@ impl ElectionState {
     fn check_room(&self, certified: Headcount, without_key: Headcount) -> Result<(), Refusal> {
         let weight = certified.weight.saturating_add(without_key.weight);
         let roll = Headcount { voters: self.roll_size, weight: self.roll_weight.unwrap_or(u64::MAX) };
-        let fits = Headcount { voters: certified.voters + without_key.voters, weight }.is_within(roll);
+        let fits = Headcount { voters: certified.voters + without_key.voters + self.determinations.struck_without_key(), weight }
+            .is_within(roll);
         if fits { Ok(()) } else { Err(Refusal::RollFull { size: self.roll_size }) }
     }
 

@@ -54,7 +54,7 @@ impl ElectionState {
     }
 
     pub(crate) fn tally_without_decryption(&self) -> Result<ElectionTally, TallyError> {
-        self.complete_decrypted(ElectionTally::new(&self.definition))
+        self.complete_decrypted(ElectionTally::new(&self.tallied))
     }
 
     /// Returns the step that settles the paper so that all of it is counted, or `None` if no such step is left to take.
@@ -105,7 +105,9 @@ impl ElectionState {
         let (weight, outcome) = (self.unopened_beside_paper(contest)?.weight, self.outcomes.get(contest)?);
         Some(if self.has_no_result(contest) {
             UnopenedEffect::Decisive
-        } else if unopened::is_certain(self.rules.contests.get(contest)?, self.tally.0.get(contest)?, outcome, weight) {
+        } else if self.terms.bylaws(contest).is_empty()
+            && unopened::is_certain(self.rules.contests.get(contest)?, self.tally.0.get(contest)?, outcome, weight)
+        {
             UnopenedEffect::Harmless
         } else {
             UnopenedEffect::NotRuledOut

@@ -112,7 +112,7 @@ impl ElectionState {
         if actual == 0 || actual > MAX_CERTIFIED_PER_ENTRY {
             return Err(Refusal::CertificationSize { actual, max: MAX_CERTIFIED_PER_ENTRY });
         }
-        if self.voters.len() + actual as u64 > self.roll_size {
+        if self.voters.len() + self.determinations.struck_without_key() + actual as u64 > self.roll_size {
             return Err(Refusal::RollFull { size: self.roll_size });
         }
         let replaceable = self.key_replacements();
@@ -126,6 +126,7 @@ impl ElectionState {
             if !entry.certifies_usable_keys() {
                 voter.key.check().map_err(|reason| Refusal::Key { voter: voter.pseudonym, reason })?;
             }
+            self.check_not_struck(voter.pseudonym)?;
             let is_representative = self.proceedings.representative(&voter.pseudonym).is_some();
             if is_representative || self.voters.contains(&voter.pseudonym) || !voters.insert(voter.pseudonym) {
                 return Err(Refusal::AlreadyCertified { voter: voter.pseudonym });
@@ -176,6 +177,7 @@ impl ElectionState {
             return Err(Refusal::NotTheRegistrar { key: registrar });
         }
         let (voter, record) = self.certified_voter(from)?;
+        self.check_not_struck(voter)?;
         let in_person = record.counted.as_ref().filter(|counted| self.proxy_number(counted.sequence) == 0);
         if let (Some(first), RevoteRule::FirstCounts) = (in_person, self.definition.revote) {
             return Err(Refusal::AlreadyVoted { ballot: first.hash, at: first.timestamp, position: first.position });
@@ -216,7 +218,7 @@ impl ElectionState {
     /// Checks that the definition works with this roll: it can reach the trustees' minimum number of ballots, its weight is known
     /// if a contest needs it, its sums can be decrypted, the required majorities are reachable, and no audience is too small.
     pub(super) fn check_roll(&self, roll: Roll, audiences: &[Headcount]) -> Result<(), Refusal> {
-        if self.terms.have_attendance() && roll.weight.is_none() {
+        if (self.terms.have_attendance() || self.terms.need_roll_weight()) && roll.weight.is_none() {
             return Err(Refusal::RollNotWeighed);
         }
         self.check_attendance_fits(roll.voters)?;
@@ -227,7 +229,7 @@ impl ElectionState {
         }
         match roll.weight {
             Some(weight) => {
-                self.definition.check()?; // older ledgers contain unwinnable elections, but none of those declares a roll weight
+                self.definition.check_under(&self.terms)?; // older ledgers contain unwinnable elections, but none of those declares a roll weight
                 self.check_decryptable_weight(weight)?;
             }
             None if self.definition.contests.iter().any(|contest| contest.thresholds.needs_roll_weight()) => {

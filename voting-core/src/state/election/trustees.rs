@@ -30,9 +30,9 @@ impl ElectionState {
             return Err(Refusal::Duplicate { position });
         }
         let mut sealed = self.sealed.clone().filter(|_| self.phase == expected).ok_or(self.wrong_phase(action))?;
-        self.check_paper_is_complete()?;
+        self.check_ballots_are_final()?;
         sealed.step(act, trustees, entry, (position.height, now))?;
-        if let Some(tally) = sealed.tally(&self.definition) {
+        if let Some(tally) = sealed.tally(&self.tallied) {
             self.tally = self.complete_decrypted(tally)?;
         }
         self.sealed = Some(sealed);

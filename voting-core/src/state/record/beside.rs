@@ -57,7 +57,9 @@ impl Label {
             Record::WeightDecimals(2) => ("voting/weight-decimals-2/v1", "Weights with 2 decimals", DECIMALS),
             Record::WeightDecimals(3) => ("voting/weight-decimals-3/v1", "Weights with 3 decimals", DECIMALS),
             Record::WeightDecimals(4) => ("voting/weight-decimals-4/v1", "Weights with 4 decimals", DECIMALS),
-            Record::WeightDecimals(_) | Record::Proceeding { .. } | Record::Correction { .. } => return None,
+            Record::WeightDecimals(_) | Record::Proceeding { .. } | Record::Correction { .. } | Record::Determination { .. } => {
+                return None;
+            }
         };
         Some(Self { tag, title, reason })
     }

@@ -7,7 +7,7 @@
 //!  Record ──Recorder::acts_for──▶ OfficerAct… ──sign, submit──▶ ledger ──LedgerState::records_of──▶ Recorded
 //! ```
 //!
-//! Proceedings and corrections are [within] their election, where verifiers read them. The other kinds stand [beside] it, and so are
+//! Proceedings, corrections and determinations are [within] their election, where verifiers read them. The other kinds stand [beside] it, and so are
 //! not in its bundle. `docs/adr/0048-one-door-for-new-kinds-of-record.md` compares the two.
 
 mod beside;
@@ -19,12 +19,12 @@ use thiserror::Error;
 
 use super::{ElectionState, LedgerState, Position, Restore};
 use crate::crypto::PublicKey;
-use crate::entry::{Act, Correction, OfficerAct, Proceeding};
+use crate::entry::{Act, Correction, Determination, OfficerAct, Proceeding};
 use crate::ids::{ChainId, ElectionId};
 use crate::time::Timestamp;
 
-/// A statement about an election that an officer signs. The authorities order it and keep it. They judge only a proceeding
-/// or a correction.
+/// A statement about an election that an officer signs. The authorities order it and keep it. They judge only those that have
+/// a number.
 ///
 /// An election has each record at most once. So a kind that can recur has a number among its contents.
 ///
@@ -68,6 +68,13 @@ pub enum Record {
         /// The place and its new wording.
         correction: Box<Correction>,
     },
+    /// Voters were struck, the roll is final, or a tie was decided. [`ElectionState::determinations`] has them all.
+    Determination {
+        /// Its number in the election: [`Determinations::next_number`](super::Determinations::next_number) for a new one.
+        number: u32,
+        /// What was determined.
+        determination: Box<Determination>,
+    },
 }
 
 impl Record {
@@ -78,7 +85,7 @@ impl Record {
     const fn covers_votes(&self) -> bool {
         match self {
             Self::Erased | Self::MembersOnly | Self::WeightDecimals(_) => true,
-            Self::VerdictOnly | Self::Proceeding { .. } | Self::Correction { .. } => false,
+            Self::VerdictOnly | Self::Proceeding { .. } | Self::Correction { .. } | Self::Determination { .. } => false,
         }
     }
 
@@ -116,7 +123,7 @@ pub enum RecordError {
     /// An officer has defined a real election under the id that the record needs.
     #[error("the election {0} has the id that this record needs")]
     IdTaken(ElectionId),
-    /// The election's next proceeding or correction has another number, or it can have none.
+    /// The election's next record of this kind has another number, or it can have none.
     #[error("the record number {0} is not the election's next of its kind")]
     NotNext(u32),
 }
@@ -137,7 +144,7 @@ impl Recorder {
     }
 
     /// Returns the acts that the election's chain still lacks for a record: none, once it is complete. So a writer who is
-    /// interrupted, or loses a race, simply asks again. Except for a proceeding or a correction, the election need not
+    /// interrupted, or loses a race, simply asks again. Except for a record with a number, the election need not
     /// be defined yet.
     ///
     /// # Errors

@@ -8,12 +8,12 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::SealedState;
 use super::mixing::MixSummary;
 use super::rankings::SecretRankings;
-use crate::election::ElectionDefinition;
+use crate::election::Charter;
 use crate::ids::BallotHash;
 use crate::paged::{Index, Reader, Writer, damaged};
 use crate::records::Records;
 use crate::sealed::ceremony::{Ceremony, CeremonyRecord};
-use crate::sealed::{Aggregate, Ciphertext, Decryption, PartialDecryption, SealedElection, SeenCiphertexts};
+use crate::sealed::{Ciphertext, Decryption, PartialDecryption, SealedElection, SeenCiphertexts};
 use crate::tally::ElectionTally;
 
 #[derive(BorshSerialize, BorshDeserialize)]
@@ -52,7 +52,7 @@ impl ArchivedSeal {
         })
     }
 
-    pub(crate) fn open(self, definition: &ElectionDefinition, reader: &Reader) -> io::Result<SealedState> {
+    pub(crate) fn open(self, charter: &Charter, reader: &Reader) -> io::Result<SealedState> {
         let mut sealed = SealedState {
             ceremony: Arc::new(Ceremony::replay(&self.ceremony).map_err(|(_, reason)| damaged(reason))?),
             seal: None,
@@ -66,11 +66,9 @@ impl ArchivedSeal {
             rankings: SecretRankings::default(),
         };
         if let Some(Sums { election, ballots, weight, ciphertexts }) = self.sums {
-            // An archived election takes no more ballots, so it does not matter which contests they may leave out.
-            sealed
-                .fix_key(&definition.clone().into(), election.context, election.roll_root, election.authorities)
-                .map_err(damaged)?;
-            sealed.sums = Some(Aggregate::of_ciphertexts(election.hash(), ballots, weight, &ciphertexts).map_err(damaged)?);
+            sealed.fix_key(charter, election.context, election.roll_root, election.authorities).map_err(damaged)?;
+            sealed.sums =
+                sealed.sums.map(|empty| empty.with_ciphertexts(ballots, weight, &ciphertexts)).transpose().map_err(damaged)?;
         }
         Ok(sealed)
     }

@@ -1,0 +1,119 @@
+//! An election's determinations, and what follows from them.
+
+use borsh::{BorshDeserialize, BorshSerialize};
+use imbl::{OrdSet, Vector};
+
+use super::Position;
+use crate::count::bylaws::TieDecision;
+use crate::crypto::PublicKey;
+use crate::election::{Headcount, Terms};
+use crate::entry::Determination;
+use crate::ids::Pseudonym;
+use crate::time::Timestamp;
+
+/// A determination on the ledger.
+#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+#[non_exhaustive]
+pub struct Determined {
+    /// Its number in the election, from 1.
+    pub number: u32,
+    /// What it states.
+    pub determination: Determination,
+    /// How many ballots it took out of the count.
+    pub ballots: u32,
+    /// How many of the voters whom it struck had no key.
+    pub without_key: u32,
+    /// The key of the officer who signed it.
+    pub officer: PublicKey,
+    /// Its position in the ledger.
+    pub position: Position,
+    /// Time of its block.
+    pub timestamp: Timestamp,
+}
+
+/// All determinations of an election. Most have none.
+#[derive(Debug, Clone, Default)]
+pub struct Determinations {
+    all: Vector<Determined>,
+    struck: OrdSet<Pseudonym>,
+    headcount: Headcount,
+    audiences: Vec<Headcount>,
+    ballots: u64,
+    without_key: u64,
+    is_roll_final: bool,
+}
+
+impl Determinations {
+    pub(super) fn push(&mut self, determined: Determined, terms: &Terms) {
+        if let Determination::Strike { voters, .. } = &determined.determination {
+            self.audiences.resize(terms.audiences().len(), Headcount::default());
+            for voter in voters {
+                let entitlement = terms.entitlement(voter.entitlement);
+                let audiences = self.audiences.iter_mut().enumerate().filter(|(audience, _)| entitlement.is_in(*audience));
+                audiences
+                    .map(|(_, count)| count)
+                    .chain([&mut self.headcount])
+                    .for_each(|count| count.add_voter(entitlement.weight));
+                self.struck.insert(voter.pseudonym);
+            }
+        }
+        self.is_roll_final |= determined.determination == Determination::FinalRoll;
+        self.ballots += u64::from(determined.ballots);
+        self.without_key += u64::from(determined.without_key);
+        self.all.push_back(determined);
+    }
+
+    /// The determinations, in order.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Determined> {
+        self.all.iter()
+    }
+
+    /// The number that the next one gets.
+    #[must_use]
+    pub fn next_number(&self) -> u32 {
+        self.all.len() as u32 + 1
+    }
+
+    /// Whether a voter has been struck.
+    #[must_use]
+    pub fn is_struck(&self, voter: &Pseudonym) -> bool {
+        self.struck.contains(voter)
+    }
+
+    /// All who have been struck.
+    #[must_use]
+    pub const fn struck(&self) -> Headcount {
+        self.headcount
+    }
+
+    /// Those of one audience who have been struck.
+    #[must_use]
+    pub fn struck_in(&self, audience: usize) -> Headcount {
+        self.audiences.get(audience).copied().unwrap_or_default()
+    }
+
+    /// The number of ballots that were taken out of the count.
+    #[must_use]
+    pub const fn struck_ballots(&self) -> u64 {
+        self.ballots
+    }
+
+    /// They have a place on the roll, but are not among the certified.
+    pub(super) const fn struck_without_key(&self) -> u64 {
+        self.without_key
+    }
+
+    /// Whether the roll has been declared final.
+    #[must_use]
+    pub const fn is_roll_final(&self) -> bool {
+        self.is_roll_final
+    }
+
+    /// The decisions on one contest's ties, in order.
+    pub fn decisions_in(&self, contest: u16) -> impl Iterator<Item = &TieDecision> {
+        self.all.iter().filter_map(move |determined| match &determined.determination {
+            Determination::Tie { contest: of, decision } if *of == contest => Some(decision),
+            _ => None,
+        })
+    }
+}
