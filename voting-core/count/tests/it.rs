@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 mod ballot_box;
+mod bylaws;
 mod documents;
 mod own_methods;
 mod statutes;
