@@ -60,6 +60,8 @@ pub struct AudienceModel {
 }
 
 /// The questions that not everyone may answer.
+///
+/// Deprecated: use [`full::AudienceList`](crate::full::AudienceList), which has every field.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]

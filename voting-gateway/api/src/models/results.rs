@@ -95,7 +95,8 @@ pub struct TieModel {
     pub options: Vec<u16>,
     /// Indexes of the chosen options, in order.
     pub picked: Vec<u16>,
-    /// The tie-breaker: earlier-round, lot, order, or more-votes between lists. The value fails means that no tied option wins.
+    /// The tie-breaker: earlier-round, lot, order, or more-votes between lists. Under a contest's own rules it can also be
+    /// person or rule. The value fails means that no tied option wins.
     pub by: String,
     /// The earlier round that decided.
     #[serde(skip_serializing_if = "Option::is_none")]

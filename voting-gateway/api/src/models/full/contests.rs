@@ -1,6 +1,7 @@
 //! A question of an election, with its options and rules.
 
 use serde::{Deserialize, Serialize};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::count::{RequiredMajority, Settings};
 use voting_core::election::{Contest, Question};
 use voting_core::state::ElectionState;
@@ -9,7 +10,7 @@ use crate::models::contests::lenient_options;
 use crate::models::fields::{InvalidField, is_default, null_as_default, parse};
 use crate::models::{
     AttachmentModel, AudienceModel, EarlierStagesRule, MajorityModel, Method, OptionModel, OptionOrder, PresentationModel,
-    ThresholdsModel, UnrankedRule, awaits_nominations, is_kept_place, takes_all,
+    RulesDocument, ThresholdsModel, UnrankedRule, awaits_nominations, is_kept_place, takes_all,
 };
 
 /// A question on the ballot.
@@ -84,7 +85,8 @@ pub struct ContestModel {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by_head: Option<bool>,
-    /// Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear.
+    /// Who may answer. Omitted if everyone may. The election's terms list the audiences in the order in which they first appear:
+    /// each contest's `audience`, and then its `groups`.
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub audience: Option<AudienceModel>,
@@ -93,6 +95,15 @@ pub struct ContestModel {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nominated: Option<bool>,
+    /// Its own rules, exactly as the ledger has them. If they name a `method`, that counts in place of the one above. Omitted if it
+    /// has none.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rules: Option<RulesDocument>,
+    /// The groups that its conditions name in `among`, in the order in which they first do.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "null_as_default")]
+    pub groups: Vec<AudienceModel>,
 }
 
 impl ContestModel {
@@ -123,6 +134,8 @@ impl ContestModel {
             by_head: None,
             audience: None,
             nominated: None,
+            rules: None,
+            groups: Vec::new(),
         }
     }
 
@@ -130,16 +143,26 @@ impl ContestModel {
     #[must_use]
     pub fn all(election: &ElectionState) -> Vec<Self> {
         let terms = election.terms();
-        let audience = |index: u8| {
-            let size = election.audience_sizes().get(usize::from(index)).copied().unwrap_or_default();
-            let name = terms.audiences().get(usize::from(index))?.clone();
+        let audience = |index: usize| {
+            let size = election.audience_sizes().get(index).copied().unwrap_or_default();
+            let name = terms.audiences().get(index)?.clone();
             Some(AudienceModel { name, voters: size.voters, weight: size.weight })
         };
+        let group = |name: &str| terms.audiences().iter().position(|known| known == name).and_then(audience);
         let describe = |(place, contest): (usize, &Contest)| {
-            let question = terms.question(place);
-            Self::of(contest, question, question.audience.and_then(audience))
+            let (question, bylaws) = (terms.question(place), terms.bylaws(place));
+            Self {
+                rules: RulesDocument::unless_empty(bylaws),
+                groups: bylaws.groups().into_iter().filter_map(group).collect(),
+                ..Self::of(contest, question, question.audience.map(usize::from).and_then(audience))
+            }
         };
         election.definition().contests.iter().enumerate().map(describe).collect()
+    }
+
+    /// Parses its own rules, which are empty if it has none.
+    pub fn bylaws(&self) -> Result<Bylaws, InvalidField> {
+        self.rules.as_ref().map_or_else(|| Ok(Bylaws::default()), RulesDocument::bylaws)
     }
 
     fn of(contest: &Contest, question: &Question, audience: Option<AudienceModel>) -> Self {
@@ -174,17 +197,23 @@ impl ContestModel {
             by_head: question.is_by_head.then_some(true),
             audience,
             nominated: awaits.then_some(true),
+            rules: None,
+            groups: Vec::new(),
         }
     }
 
-    /// Rebuilds the question, and adds its audience to `audiences` if it is new.
+    /// Rebuilds the question, and adds its audience and its groups to `audiences` if they are new.
     pub(super) fn question(&self, audiences: &mut Vec<String>) -> Result<Question, InvalidField> {
-        let place = self.audience.as_ref().map(|AudienceModel { name, .. }| {
+        let mut place_of = |AudienceModel { name, .. }: &AudienceModel| {
             audiences.iter().position(|known| known == name).unwrap_or_else(|| {
                 audiences.push(name.clone());
                 audiences.len() - 1
             })
-        });
+        };
+        let place = self.audience.as_ref().map(&mut place_of);
+        for group in &self.groups {
+            place_of(group);
+        }
         let majority = self.required_majority.map(RequiredMajority::try_from).transpose();
         Ok(Question {
             is_motion: self.motion.unwrap_or_default(),

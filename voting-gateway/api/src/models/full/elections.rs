@@ -149,13 +149,17 @@ pub struct Election {
     /// Present while a closed election cannot be decrypted or counted because of its paper ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub awaits_paper: Option<AwaitedPaper>,
+    /// Present if the election has announced that ineligible voters may be struck from the roll before the count.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub striking: Option<bool>,
     /// Present if the election or meeting allows proxies. A vote has those of its meeting, and omits this field.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proxies: Option<ProxyRulesModel>,
     /// The meeting's id, if this is a meeting or one of its votes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meeting: Option<String>,
-    /// The names of a meeting's audiences, in the order of its terms. A vote has them too if one of its questions has an audience.
+    /// The names of a meeting's audiences, in the order of its terms. A vote has them too if one of its questions has an `audience` or
+    /// `groups`.
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub meeting_audiences: Vec<String>,
@@ -192,8 +196,8 @@ pub struct Election {
 }
 
 impl Election {
-    /// Rebuilds the terms for questions, paper, proxies, meetings, languages and nominations. The term for the key is in the
-    /// [ceremony](crate::CeremonyModel::charter).
+    /// Rebuilds the terms for questions, their own rules, striking, paper, proxies, meetings, languages and nominations. The term for
+    /// the key is in the [ceremony](crate::CeremonyModel::charter).
     pub fn terms(&self) -> Result<Terms, InvalidField> {
         let mut audiences = self.meeting_audiences.clone();
         let mut questions = self.contests.iter().map(|contest| contest.question(&mut audiences)).collect::<Result<Vec<_>, _>>()?;
@@ -201,7 +205,9 @@ impl Election {
             // A meeting's audiences need the one question of its own contest.
             questions.push(Question::default());
         }
-        let terms = Terms::default().with_questions(audiences, questions);
+        let bylaws = self.contests.iter().map(ContestModel::bylaws).collect::<Result<_, _>>()?;
+        let terms = Terms::default().with_questions(audiences, questions).with_bylaws(bylaws);
+        let terms = terms.with_striking(self.striking == Some(true));
         let terms = match (&self.quorum_rule, &self.meeting) {
             (Some(rule), _) => terms.with_meeting(rule.quorum()?),
             (None, Some(id)) => {

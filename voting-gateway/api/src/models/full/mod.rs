@@ -19,6 +19,7 @@
 //! A view has the schema name of its complete model, so one OpenAPI document cannot describe both.
 
 mod attendance;
+mod audiences;
 mod ballots;
 mod contests;
 mod elections;
@@ -36,6 +37,7 @@ mod tests;
 mod views;
 
 pub use attendance::*;
+pub use audiences::*;
 pub use ballots::*;
 pub use contests::*;
 pub use elections::*;

@@ -1,7 +1,7 @@
 //! The requests that set up an election or a vote.
 
 use serde::{Deserialize, Deserializer, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value, json};
 use voting_core::Timestamp;
 use voting_core::election::{ContestOption, CountMethodId};
 
@@ -9,9 +9,9 @@ use super::contests::ContestModel;
 use crate::models::fields::{has_no_items, null_as_default, valid_or_empty};
 use crate::models::questions::complete_motion;
 use crate::models::{
-    AttachmentModel, EarlierStagesRule, LanguagesModel, MajorityModel, MajorityRule, MeetingRules, Method, NewAudience, NewSealing,
-    OptionModel, OptionOrder, PaperRule, PresentationModel, ProxyRulesModel, QuorumBase, QuorumRule, Revote, SecrecyRule, TieRule,
-    TimingRule, UnrankedRule, Visibility, VoteTime,
+    AttachmentModel, AudienceModel, EarlierStagesRule, LanguagesModel, MajorityModel, MajorityRule, MeetingRules, Method,
+    NewAudience, NewSealing, OptionModel, OptionOrder, PaperRule, PresentationModel, ProxyRulesModel, QuorumBase, QuorumRule,
+    Revote, RulesDocument, SecrecyRule, TieRule, TimingRule, UnrankedRule, Visibility, VoteTime,
 };
 
 /// A new election, or the new contents of a draft.
@@ -69,6 +69,10 @@ pub struct NewElection {
     /// Whether this server and its partner each hold half the key. It cannot be combined with other trustees. Default: false.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub partner: Option<bool>,
+    /// Whether ineligible voters may be struck from the roll before the count, which then waits until the roll is declared final.
+    /// It cannot be combined with proxies. Default: false. A draft that is replaced without this field keeps its setting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub striking: Option<bool>,
 }
 
 /// A new meeting, or the new contents of its draft.
@@ -152,9 +156,9 @@ pub struct NewVote {
 pub struct NewContest {
     /// The question.
     pub title: String,
-    /// The count method. Only a motion may omit it.
+    /// The count method. Only a motion may omit it, or a contest whose `rules` decide it.
     pub method: Method,
-    /// Number of seats to fill. Default: 1.
+    /// Number of seats to fill. Default: 1. If there are more seats than candidates, the rest stay vacant.
     pub seats: Option<u16>,
     /// Minimum number of options on a ballot that is not blank. Default: 1.
     pub min: Option<u16>,
@@ -166,7 +170,8 @@ pub struct NewContest {
     pub max_score: Option<u16>,
     /// The majority that a winner needs. Default: `most-votes`. Only for plurality, approval and score.
     pub majority: Option<MajorityRule>,
-    /// Minimum turnout, as a percentage of the roll. Default: 0. Only for plurality, approval and score.
+    /// Minimum turnout, as a percentage of the roll. Default: 0. For a ranking, for lists and in a meeting, it becomes a condition
+    /// in `rules`.
     pub quorum_percent: Option<u8>,
     /// The total that `quorum_percent` refers to. Default: `voters`.
     pub quorum_of: Option<QuorumBase>,
@@ -216,6 +221,38 @@ pub struct NewContest {
     /// `motion`, it only keeps a place in an election for members' motions, which get its rules.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub nominated: Option<bool>,
+    /// Its own rules. Their `method` decides the one above, and their `seats`, `marks`, `points`, `unranked`, `by_head` and `motion`
+    /// fill in what this request leaves out. To take the rules away from a draft, send `{}`: leaving them out is refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rules: Option<RulesDocument>,
+    /// Who is in each group that a condition of `rules` names in `among`. A group needs no entry, or only its name, if the meeting,
+    /// an earlier contest or the draft that is replaced has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub groups: Option<Vec<NewAudience>>,
+}
+
+/// Rules to read back. Give either `text` or `document`; with neither, the `rules` of `contest` are read.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RulesToRead {
+    /// A rules file, in TOML or JSON.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+    /// The same as an object.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub document: Option<RulesDocument>,
+    /// A table of candidates and their labels, as a CSV file or a workbook in Base64. It replaces the rules' `candidates`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub labels: Option<String>,
+    /// The question to try them on.
+    #[cfg_attr(feature = "openapi", oai(deserialize_with = "parse_contests"))]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "read_contests")]
+    pub contest: Option<NewContest>,
+    /// The language of the sentences, such as `de`. Default: English.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
 }
 
 impl NewContest {
@@ -249,6 +286,8 @@ impl NewContest {
             by_head: None,
             audience: None,
             nominated: None,
+            rules: None,
+            groups: None,
         }
     }
 }
@@ -256,6 +295,7 @@ impl NewContest {
 /// The request for the same contest. It names its audience without saying who is in it, which only a meeting's vote may do.
 impl From<&ContestModel> for NewContest {
     fn from(contest: &ContestModel) -> Self {
+        let named = |known: &AudienceModel| NewAudience { name: Some(known.name.clone()), ..NewAudience::default() };
         Self {
             title: contest.title.clone(),
             method: contest.method,
@@ -281,26 +321,46 @@ impl From<&ContestModel> for NewContest {
             reopen: contest.reopen,
             presentations: Some(contest.presentations.clone()),
             by_head: contest.by_head,
-            audience: contest
-                .audience
-                .as_ref()
-                .map(|known| NewAudience { name: Some(known.name.clone()), ..NewAudience::default() }),
+            audience: contest.audience.as_ref().map(named),
             nominated: contest.nominated,
+            rules: contest.rules.clone(),
+            groups: (!contest.groups.is_empty()).then(|| contest.groups.iter().map(named).collect()),
         }
     }
 }
 
 fn read_contests<'de, T: serde::de::DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
-    serde_json::from_value(with_motions_completed(Value::deserialize(deserializer)?)).map_err(serde::de::Error::custom)
+    serde_json::from_value(completed(Value::deserialize(deserializer)?)).map_err(serde::de::Error::custom)
 }
 
 #[cfg(feature = "openapi")]
 fn parse_contests<T: poem_openapi::types::ParseFromJSON>(contests: Option<Value>) -> poem_openapi::types::ParseResult<T> {
-    T::parse_from_json(contests.map(with_motions_completed))
+    T::parse_from_json(contests.map(completed))
 }
 
-/// Fills in the method and the options of each motion that has none, so that they can stay required for all other contests.
-fn with_motions_completed(mut contests: Value) -> Value {
-    contests.as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut).for_each(complete_motion);
+/// Fills in the method and the options where a motion or a contest's rules imply them, so that they can stay required for all other
+/// contests. It takes a list or a single contest.
+fn completed(mut contests: Value) -> Value {
+    let all = match &mut contests {
+        Value::Array(all) => all.as_mut_slice(),
+        one => std::slice::from_mut(one),
+    };
+    for contest in all.iter_mut().filter_map(Value::as_object_mut) {
+        complete_motion(contest);
+        complete_from_rules(contest);
+    }
     contests
+}
+
+/// The gateway replaces this method with that of the rules. Only where they leave the ballot for people on lists open does it stay.
+fn complete_from_rules(contest: &mut Map<String, Value>) {
+    let Some(rules) = contest.get("rules") else { return };
+    let is_motion = rules["motion"] == true;
+    let decides_method = ["method", "ballot", "points", "total_points"].into_iter().any(|key| !rules[key].is_null());
+    if is_motion {
+        contest.entry("method").or_insert_with(|| json!("plurality"));
+        contest.entry("options").or_insert_with(|| json!([]));
+    } else if decides_method {
+        contest.entry("method").or_insert_with(|| json!("approval"));
+    }
 }

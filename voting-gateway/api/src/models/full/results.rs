@@ -9,8 +9,8 @@ use voting_core::{Digest, ElectionId};
 use crate::live::LiveContestTally;
 use crate::models::fields::{InvalidField, invalid_as_default, is_default, parse, sorted_keys, valid, valid_option};
 use crate::models::{
-    CandidateResult, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, ResultAccount, RollModel, RollUnits,
-    RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
+    CandidateResult, CountedBy, Decision, DecisionModel, MajorityModel, Method, PairsModel, PaperShare, ResultAccount, RollModel,
+    RollUnits, RoundModel, TieModel, UnopenedBallots, VoteRecord, WithdrawalModel,
 };
 
 /// Result of an election.
@@ -108,8 +108,11 @@ pub struct LiveTally {
 pub struct ContestResult {
     /// The question.
     pub title: String,
-    /// The count method.
+    /// The count method, unless there is a `counted_by`. Then it only says how a ballot was filled in.
     pub method: Method,
+    /// The method that counted, if the contest's own rules name one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub counted_by: Option<CountedBy>,
     /// Number of seats to fill.
     pub seats: u16,
     /// The options, best first. Withdrawn options come last.
@@ -132,7 +135,7 @@ pub struct ContestResult {
     /// Pairwise comparisons, if the method uses them.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "sorted_keys")]
     pub pairs: Option<PairsModel>,
-    /// Every tie.
+    /// Every tie. One between lists whose people are the options is only in the `findings` of its account.
     #[serde(default, skip_serializing_if = "Vec::is_empty", serialize_with = "sorted_keys")]
     pub ties: Vec<TieModel>,
     /// The thresholds in figures: the votes `needed` to win, the turnout `quorum`, and the actual turnout, `cast`.
@@ -178,6 +181,7 @@ impl ContestResult {
         Self {
             title,
             method,
+            counted_by: None,
             seats: 0,
             options: Vec::new(),
             ballots: 0,

@@ -28,6 +28,9 @@ convert!(it: full::Election => view::Election {
 convert!(it: full::ContestModel => view::ContestModel {
     title method seats min max allow_blank max_score thresholds order unranked earlier_stages tie_order withdrawn options;
 });
+convert!(it: full::AudienceList => view::AudienceList {
+    contests;
+});
 convert!(it: full::DisclosureModel => view::DisclosureModel {
     few alike;
 });
@@ -288,7 +291,7 @@ impl full::NewContest {
 }
 
 impl view::ElectionNotes {
-    /// Rebuilds the terms, like [`full::Election::terms`].
+    /// Rebuilds the terms, like [`full::Election::terms`], but only those that this view has.
     pub fn terms(&self) -> Result<Terms, InvalidField> {
         let contest = |question: view::QuestionModel| {
             let view::QuestionModel { required_majority, motion, text, attachments, reopen, presentations, by_head, audience } =

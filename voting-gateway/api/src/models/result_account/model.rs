@@ -1,10 +1,12 @@
 //! The statements of an account. Each is a field, so that a reader ignores those that it does not know.
 
 use serde::{Deserialize, Serialize};
+use voting_core::count::bylaws::Bylaws;
+use voting_core::count::findings::Findings;
 
 use crate::{
-    AnnouncedOutcome, AnnouncedVerdict, AnnouncedWinner, MajorityModel, Method, PaperShare, QuorumBase, RestoreModel, RollModel,
-    Scale, UnopenedBallots, UnopenedEffectModel, WithdrawalModel,
+    AnnouncedOutcome, AnnouncedVerdict, AnnouncedWinner, CountedBy, FindingsDocument, MajorityModel, Method, PaperShare,
+    QuorumBase, RestoreModel, RollModel, RulesDocument, Scale, UnopenedBallots, UnopenedEffectModel, WithdrawalModel,
 };
 
 /// What one contest decided, and why. Weights and votes that are numbers are in the ledger's units: see `decimals`.
@@ -20,8 +22,11 @@ pub struct ResultAccount {
     pub kind: QuestionKind,
     /// What was decided.
     pub verdict: PlainVerdict,
-    /// The count method.
+    /// The count method, unless there is a `counted_by`. Then it only says how a ballot was filled in.
     pub method: Method,
+    /// The method that counts, if the contest's own rules name one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub counted_by: Option<CountedBy>,
     /// Number of seats to fill.
     pub seats: u16,
     /// The seats that went to "re-open nominations".
@@ -48,7 +53,8 @@ pub struct ResultAccount {
     /// The majority that a winner needs. Omitted if the most votes win.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub majority: Option<MajorityAccount>,
-    /// The turnout that the contest needs. Omitted if it needs none, and until the result is final.
+    /// The turnout that the contest needs. Omitted if it needs none, and until the result is final. Other conditions are only in
+    /// `findings`, and if one of those is missed, this is omitted too.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quorum: Option<QuorumAccount>,
     /// Those who could answer.
@@ -60,7 +66,8 @@ pub struct ResultAccount {
     pub audience: Option<String>,
     /// Whether every voter had one vote, whatever their weight.
     pub by_head: bool,
-    /// The ties on which a seat may have depended, in the order of the count.
+    /// The ties on which a seat may have depended, in the order of the count. One between lists whose people are the options is only
+    /// in `findings`.
     pub ties: Vec<TieAccount>,
     /// The part of the figures that rests on the tellers' word. Omitted if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -75,6 +82,20 @@ pub struct ResultAccount {
     pub withdrawals: Vec<WithdrawalModel>,
     /// The restores of the server while the election was unfinished.
     pub restores: Vec<RestoreModel>,
+    /// The contest's own rules. Omitted if it has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rules: Option<RulesDocument>,
+    /// What the count found under them. Omitted until the result is final, and if it is withheld.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub findings: Option<FindingsDocument>,
+    /// The findings in English sentences. `GET /elections/{id}/rules` has them in other languages. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub explanations: Vec<String>,
+    /// The number of voters who could have answered, but were struck from the roll. No other figure includes them. Omitted if there
+    /// are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<u64>,
 }
 
 impl ResultAccount {
@@ -97,6 +118,30 @@ impl ResultAccount {
         self.options.iter().filter(|option| option.mark == Some(OptionMark::Won))
     }
 
+    /// Returns the names of the [winners](Self::winners). Where lists have people, it names those, in the order of their seats.
+    #[must_use]
+    pub fn winner_names(&self) -> Vec<String> {
+        self.people_on_lists().unwrap_or_else(|| self.winners().map(|option| option.name.clone()).collect())
+    }
+
+    /// Parses the contest's own rules. Returns `None` if it has none, or if this version cannot read them.
+    #[must_use]
+    pub fn bylaws(&self) -> Option<Bylaws> {
+        self.rules.as_ref()?.bylaws().ok()
+    }
+
+    /// Parses the findings. Returns `None` if there are none, or if this version cannot read them.
+    #[must_use]
+    pub fn findings(&self) -> Option<Findings> {
+        self.findings.as_ref()?.findings().ok()
+    }
+
+    /// Returns the people who have a seat, if they are not the options but stand on them.
+    fn people_on_lists(&self) -> Option<Vec<String>> {
+        let seated = self.findings().filter(|_| self.kind == QuestionKind::Lists)?.seated;
+        (!seated.is_empty()).then(|| seated.into_iter().map(|seated| seated.who.name).collect())
+    }
+
     /// Lists the options that were in a tie that ended in this way, best first.
     pub fn tied(&self, ended_by: TieEnding) -> impl Iterator<Item = &OptionAccount> {
         self.options
@@ -116,14 +161,22 @@ impl ResultAccount {
             _ if self.kind.is_proposal() => AnnouncedOutcome::Rejected,
             _ => AnnouncedOutcome::Nobody,
         };
-        let mut won: Vec<_> = self.winners().collect();
-        won.sort_by_key(|option| option.option);
-        let winners = won.into_iter().map(|option| AnnouncedWinner::new(option.name.clone(), option.seats)).collect();
         let is_inconclusive = self.unopened.is_some_and(|unopened| unopened.effect == Some(UnopenedEffectModel::NotRuledOut));
         AnnouncedVerdict {
             inconclusive: is_inconclusive.then_some(true),
-            ..AnnouncedVerdict::new(self.title.clone(), outcome, winners)
+            ..AnnouncedVerdict::new(self.title.clone(), outcome, self.winners_as_listed())
         }
+    }
+
+    fn winners_as_listed(&self) -> Vec<AnnouncedWinner> {
+        if let Some(mut people) = self.people_on_lists() {
+            let listed = self.bylaws().unwrap_or_default().candidates;
+            people.sort_by_cached_key(|name| listed.iter().position(|candidate| candidate.name == *name));
+            return people.into_iter().map(|name| AnnouncedWinner::new(name, 1)).collect();
+        }
+        let mut won: Vec<_> = self.winners().collect();
+        won.sort_by_key(|option| option.option);
+        won.into_iter().map(|option| AnnouncedWinner::new(option.name.clone(), option.seats)).collect()
     }
 }
 
@@ -165,11 +218,11 @@ pub enum PlainVerdict {
     Rejected,
     /// At least one candidate or list is elected.
     Elected,
-    /// An answer has won. It may be no.
+    /// An answer has won. It may be no, or the default option of a ranking.
     Answered,
     /// Only "re-open nominations" has won.
     Vacant,
-    /// The turnout is too low.
+    /// The turnout is too low, or another quorum of the contest's own rules is missed.
     NoQuorum,
     /// No option has the required majority.
     NoMajority,
@@ -179,6 +232,8 @@ pub enum PlainVerdict {
     NoVotes,
     /// There is no result, because too few voted online for their ballots to be decrypted.
     Withheld,
+    /// Votes were cast, but the contest's own rules give nobody a seat. The `explanations` say why.
+    NobodyQualified,
 }
 
 /// The figure that decides between a contest's options.
@@ -210,7 +265,8 @@ pub struct OptionAccount {
     pub name: String,
     /// The direct sum from the ballots: votes, scores or first preferences.
     pub votes: u64,
-    /// `votes` as a percentage of `share_of`, with one decimal. Omitted if shares do not apply.
+    /// `votes` as a percentage of `share_of`, with one decimal. If the highest share of yes wins, it is that share: of `votes` and
+    /// `against` together. Omitted if shares do not apply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share: Option<String>,
     /// The figure that decides, as people read it: the roll's decimals are applied, as in `432.75`.
@@ -220,6 +276,21 @@ pub struct OptionAccount {
     /// What became of it. Omitted if there is nothing to say.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mark: Option<OptionMark>,
+    /// Its no votes, if the ballot has yes and no. `votes` are then its yes votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub against: Option<u64>,
+    /// The name of the seat that it won, if seats have names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seat: Option<String>,
+    /// The name of its list, if the options are people on lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub list: Option<String>,
+    /// Its number among the substitutes, from 1. With lists, each has its own. Omitted if it is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub substitute: Option<u16>,
+    /// Present if one of the contest's own rules kept it from a seat, or out of the count.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passed_over: Option<bool>,
 }
 
 /// What became of an option.
@@ -260,7 +331,8 @@ pub struct MajorityAccount {
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
 #[non_exhaustive]
 pub struct QuorumAccount {
-    /// Its percentage of the roll. It is 0 if an earlier release certified a missed quorum by mistake.
+    /// Its percentage of the roll. It is 0 if the contest's own rules state it in another way, such as a third, or if an earlier
+    /// release certified a missed quorum by mistake.
     pub percent: u8,
     /// Whether the figures are voters or weights.
     pub of: QuorumBase,
@@ -334,4 +406,8 @@ pub enum TieEnding {
     MoreVotes,
     /// Nothing: none of the tied options wins.
     Nothing,
+    /// A person's recorded decision.
+    Person,
+    /// Another step of the contest's own rules, such as the earlier date of birth. The `findings` say which.
+    Rule,
 }

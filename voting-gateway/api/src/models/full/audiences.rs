@@ -1,0 +1,18 @@
+//! An election's groups of voters, as its organisers see them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::models::ContestAudience;
+
+/// The questions that not everyone may answer, and the groups that their conditions name.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct AudienceList {
+    /// One item for each contest that not everyone may answer.
+    pub contests: Vec<ContestAudience>,
+    /// One item for each of a contest's `groups`. Omitted if there are none.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub groups: Vec<ContestAudience>,
+}

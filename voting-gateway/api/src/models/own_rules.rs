@@ -1,0 +1,149 @@
+//! An organisation's own rules: reading them back in sentences, and saving them.
+
+use serde::{Deserialize, Serialize};
+use voting_core::count::bylaws::{Bylaws, Flaw};
+
+use super::documents::RulesDocument;
+use super::rules::{Method, UnrankedRule};
+
+/// The method that a question's own rules count by, in place of its `method`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct CountedBy {
+    /// Its name in a rules file, such as `ers97`.
+    pub name: String,
+    /// Its heading, in English.
+    pub title: String,
+}
+
+impl CountedBy {
+    /// Describes the method of these rules, if they have one.
+    #[must_use]
+    pub fn of(bylaws: &Bylaws) -> Option<Self> {
+        bylaws.method.map(|method| Self { name: method.as_str().to_owned(), title: method.title().to_owned() })
+    }
+}
+
+/// The own rules of an election's questions, in sentences.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct ElectionRules {
+    /// One item for each question that has rules of its own.
+    pub contests: Vec<ContestRules>,
+}
+
+/// One question's own rules, and what they did to its result.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct ContestRules {
+    /// Index of the contest, from 0.
+    pub contest: u16,
+    /// The rules.
+    pub rules: Vec<String>,
+    /// How they decided the result. Empty unless the caller may see the certified figures.
+    pub explanations: Vec<String>,
+}
+
+/// Rules as the gateway understands them.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct RulesReading {
+    /// The rules, for the `rules` of a new question.
+    pub document: RulesDocument,
+    /// The same as a rules file, in TOML.
+    pub text: String,
+    /// The fields of the question that they decide.
+    pub contest: DecidedByRules,
+    /// The rules in sentences.
+    pub sentences: Vec<String>,
+    /// Why an election would refuse them. Omitted if they are sound, and if there is no question to try them on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub problem: Option<RulesProblem>,
+}
+
+/// The fields of a new question that a rules file decides. Those that it leaves open are omitted.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
+#[non_exhaustive]
+pub struct DecidedByRules {
+    /// The question's method. If the rules count by another, this only says how a ballot is filled in.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub method: Option<Method>,
+    /// Number of seats to fill.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seats: Option<u16>,
+    /// Maximum number of options on a ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max: Option<u16>,
+    /// The highest score.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_score: Option<u16>,
+    /// The rule for options that a ballot does not rank.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unranked: Option<UnrankedRule>,
+    /// Present if every voter has one vote, whatever their weight.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by_head: Option<bool>,
+    /// Present if the question is a motion.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub motion: Option<bool>,
+}
+
+/// A rule that does not fit its question, or that contradicts another.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct RulesProblem {
+    /// The key at fault, such as `limits[0].at_most`.
+    pub field: String,
+    /// The reason, in English.
+    pub reason: String,
+}
+
+impl From<Flaw> for RulesProblem {
+    fn from(flaw: Flaw) -> Self {
+        Self { field: flaw.field, reason: flaw.reason }
+    }
+}
+
+/// The rules that the organisation has saved.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct SavedRulesList {
+    /// The rules, in the order of their names.
+    pub rules: Vec<SavedRules>,
+}
+
+/// Rules that are saved under a name.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+#[non_exhaustive]
+pub struct SavedRules {
+    /// The name.
+    pub name: String,
+    /// The rules, for the `rules` of a new question.
+    pub document: RulesDocument,
+    /// The same as a rules file, in TOML.
+    pub text: String,
+}
+
+/// Rules to save.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(deny_unknown_fields))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RulesToSave {
+    /// The rules. Their `candidates` are dropped, because the next election has others.
+    pub document: RulesDocument,
+}
+
+impl From<RulesDocument> for RulesToSave {
+    fn from(document: RulesDocument) -> Self {
+        Self { document }
+    }
+}
