@@ -19,7 +19,7 @@
 //! | feature | adds |
 //! |---|---|
 //! | none | [`blt`] and [`rankings_csv`], which parse one format each, and the [`sheet`] of a count |
-//! | `tables` | `read`, and the modules `ballots` and `table`: every format, workbooks, text in any encoding |
+//! | `tables` | `read`, and the modules `ballots`, `table` and `rules`: every format, workbooks, text in any encoding, files of rules |
 //! | `reports` (default) | `tables`, and the module `report` |
 //! | `testing` | the module `workbooks`, which builds them for tests |
 
@@ -35,10 +35,14 @@ mod preferences;
 pub mod rankings_csv;
 #[cfg(feature = "reports")]
 pub mod report;
+#[cfg(feature = "tables")]
+pub mod rules;
 pub mod sample;
 pub mod sheet;
 #[cfg(feature = "tables")]
 mod source;
+#[cfg(feature = "tables")]
+mod syntax;
 #[cfg(feature = "tables")]
 pub mod table;
 #[cfg(feature = "testing")]
@@ -51,10 +55,16 @@ pub use report::{FileCount, FileCountError};
 #[cfg(feature = "tables")]
 pub use source::{OpenError, Source, read};
 
-/// For `voting-core` only. It may change in any release.
+/// For `voting-core` and `voting-client` only. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::ledger::{Choice, FirstPreferences, ReadsSelection};
+
+    /// TOML and JSON as people write them.
+    #[cfg(feature = "tables")]
+    pub mod syntax {
+        pub use crate::syntax::{Flaw, Spot, TWICE, json, toml, words};
+    }
 }
 
 #[cfg(doctest)]

@@ -5,6 +5,6 @@
 pub mod ballots;
 mod selections;
 
-#[cfg(feature = "tables")]
-pub use voting_ballot_files::table;
 pub use voting_ballot_files::{blt, rankings_csv, sheet};
+#[cfg(feature = "tables")]
+pub use voting_ballot_files::{rules, table};

@@ -33,7 +33,6 @@ mod refusal;
 mod setup;
 mod snapshot;
 mod source;
-mod syntax;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -183,7 +182,11 @@ pub fn fuzz(data: &[u8]) {
     let rewrite = |file: &DraftFile| {
         let fields = describe::describe(&file.reading.setup);
         let text = write::toml(&fields);
-        assert_eq!(syntax::toml::parse(&text).ok().map(|(value, _)| value), Some(serde_json::Value::Object(fields)), "{text}");
+        assert_eq!(
+            voting_ballot_files::internal::syntax::toml::parse(&text).ok().map(|(value, _)| value),
+            Some(serde_json::Value::Object(fields)),
+            "{text}"
+        );
         text
     };
     match parse(data) {

@@ -14,6 +14,7 @@ mod answers;
 mod blt;
 mod candidate_list;
 mod collector;
+mod debian;
 mod error;
 mod file;
 mod foreign;
@@ -52,16 +53,18 @@ pub(crate) use answers::{Side, are_two_sides, side_among};
 use input::Input;
 #[cfg(feature = "reports")]
 pub(crate) use non_votes::has_non_votes;
+pub(crate) use table::people;
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);
 
 /// The text formats. At most one detector matches a file; if none does, the file is read as a table.
-const TEXT_FORMATS: [TextFormat; 4] = [
+const TEXT_FORMATS: [TextFormat; 5] = [
     (blt::detect, blt::read),
     (numbered_csv::detect, numbered_csv::read),
     (preflib::detect, preflib::read),
     (abif::detect, abif::read),
+    (debian::detect, debian::read),
 ];
 
 /// Reads a file of any known format.

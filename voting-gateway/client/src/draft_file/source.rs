@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 use voting_api::full::NewElection;
+use voting_ballot_files::internal::syntax::{self, Flaw, Spot};
 use voting_ballot_files::table::{TableError, text_of};
 
 use super::error::{DraftError, Fault};
 use super::place::Place;
 use super::read::Mistake;
-use super::syntax::{self, Flaw, Spot};
 
 /// The fields of a request that a file may have under another key.
 const OTHER_KEYS: [(&str, &str); 9] = [
@@ -42,7 +42,10 @@ impl Source {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let is_json = text.trim_start().starts_with('{') || file.extension().is_some_and(|end| end.eq_ignore_ascii_case("json"));
         let parsed = if is_json { syntax::json::parse(&text) } else { syntax::toml::parse(&text) };
-        let (value, root) = parsed.map_err(|Flaw { span, message }| mistake_in(file, &text, span, message))?;
+        let (value, root) = parsed.map_err(|Flaw { span, message }| {
+            let hint = if message == syntax::TWICE { "; each further question begins with a line [[contests]]" } else { "" };
+            mistake_in(file, &text, span, format!("{message}{hint}"))
+        })?;
         Ok((Self { file: file.to_owned(), text, root, guessed, is_json }, value))
     }
 

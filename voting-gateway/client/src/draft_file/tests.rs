@@ -340,7 +340,7 @@ proptest! {
         prop_assert_eq!(&json_body(&parse(&written).reading.setup.request).unwrap(), &request);
 
         let pretty = format!("{request:#}");
-        let (_, root) = super::syntax::json::parse(&pretty).unwrap();
+        let (_, root) = voting_ballot_files::internal::syntax::json::parse(&pretty).unwrap();
         for (at, name) in names.iter().enumerate() {
             let path = ["contests", "0", "options", at.to_string().as_str(), "name"].map(str::to_owned);
             let found: String = serde_json::from_str(&pretty[root.find(&path).1.value.clone()]).unwrap();

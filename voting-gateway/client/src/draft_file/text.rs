@@ -1,6 +1,7 @@
 //! An election as the text of a file.
 
 use serde_json::Value;
+use voting_ballot_files::internal::syntax;
 use voting_core::ElectionId;
 
 use super::describe::describe;
@@ -8,7 +9,7 @@ use super::error::DraftError;
 use super::setup::{DATES, Fields};
 use super::snapshot::{Snapshot, version_of};
 use super::time::localized;
-use super::{corrections, syntax, write};
+use super::{corrections, write};
 use crate::client::Client;
 
 const STARTER: &str = include_str!("starter.toml");

@@ -13,6 +13,7 @@ mod head;
 mod lines;
 mod marks;
 mod named;
+pub(crate) mod people;
 mod plan;
 mod sheet;
 mod sums;

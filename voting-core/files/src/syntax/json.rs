@@ -7,7 +7,11 @@ use serde_json::{Deserializer, Value};
 
 use super::{Flaw, Spot};
 
-pub(in crate::draft_file) fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
+/// Returns the values of a text, and where they stand.
+///
+/// # Errors
+/// The first [`Flaw`].
+pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
     let value = serde_json::from_str(text).map_err(|error| flaw(text, &error))?;
     Ok((value, Scanner { text, at: 0 }.spot()))
 }

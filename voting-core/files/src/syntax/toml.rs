@@ -7,7 +7,7 @@ use serde_json::{Map, Number, Value};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::{Flaw, Spot, TOO_DEEP};
+use super::{Flaw, Spot, TOO_DEEP, TWICE};
 
 /// Several times the depth of any election. The parser's own limit leaves room for thousands of levels.
 const MAX_DEPTH: usize = 32;
@@ -16,7 +16,11 @@ const MAX_DEPTH: usize = 32;
 const BARE_WORDS: [&str; 5] =
     ["string values must be quoted", "invalid boolean", "invalid float", "invalid integer", "missing opening"];
 
-pub(in crate::draft_file) fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
+/// Returns the values of a text, and where they stand.
+///
+/// # Errors
+/// The first [`Flaw`].
+pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
     let root = DeTable::parse(text).map_err(|error| {
         let span = error.span().unwrap_or_default();
         let message = reworded(error.message(), is_yes_or_no(text, span.start));
@@ -44,7 +48,7 @@ fn reworded(message: &str, is_switch: bool) -> &str {
         }
         _ if message.starts_with("invalid multi-line") => "a text of several lines must end as it begins, with \"\"\"",
         _ if message.starts_with("key with no value") => "a line is written as key = value; a comment begins with #",
-        "duplicate key" => "this key appears twice; each further question begins with a line [[contests]]",
+        "duplicate key" => TWICE,
         _ => message,
     }
 }

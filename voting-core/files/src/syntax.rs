@@ -1,27 +1,32 @@
 //! Parses TOML and JSON into the same values, and notes where each of them stands.
 
-pub(super) mod json;
-pub(super) mod toml;
+pub mod json;
+pub mod toml;
+pub mod words;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+/// The message for a key that a table of TOML has twice.
+pub const TWICE: &str = "this key appears twice";
 const TOO_DEEP: &str = "too many lists and tables are inside each other";
 const BACKSLASH: &str = "a backslash must be written twice; in the name of a file, use / instead";
 
 /// Where a value and its parts stand, in bytes.
 #[derive(Debug, Default)]
-pub(super) struct Spot {
+pub struct Spot {
     /// Its key. An item of a list is its own key.
-    pub(super) key: Range<usize>,
-    pub(super) value: Range<usize>,
+    pub key: Range<usize>,
+    /// The value.
+    pub value: Range<usize>,
     /// By key, or by index.
     parts: BTreeMap<String, Self>,
 }
 
 impl Spot {
     /// Follows a path as far as it leads. Returns the number of steps, and their end.
-    pub(super) fn find(&self, path: &[String]) -> (usize, &Self) {
+    #[must_use]
+    pub fn find(&self, path: &[String]) -> (usize, &Self) {
         let mut found = (0, self);
         for step in path {
             let Some(part) = found.1.parts.get(step) else { break };
@@ -33,9 +38,11 @@ impl Spot {
 
 /// An error of syntax.
 #[derive(Debug)]
-pub(super) struct Flaw {
-    pub(super) span: Range<usize>,
-    pub(super) message: String,
+pub struct Flaw {
+    /// Where it is, in bytes.
+    pub span: Range<usize>,
+    /// What is wrong, and how to mend it.
+    pub message: String,
 }
 
 impl Flaw {

@@ -1,0 +1,146 @@
+//! Files of rules: an organisation's own rules for one question, in TOML or JSON, and tables of the candidates' labels.
+//!
+//! ```
+//! use voting_ballot_files::rules::{RulesFile, read_labels};
+//!
+//! let mut file = RulesFile::read(b"method = 'schulze'\nlimits = [{ label = 'employer', at_most = 2 }]")?;
+//! file.add_labels(read_labels(b"Name;Employer\nada lark;Acme\n")?);
+//!
+//! let bylaws = file.bylaws_for(&["Ada Lark".to_owned(), "Bob Moor".to_owned()])?;
+//! assert_eq!(bylaws.labels_of("Ada Lark").and_then(|ada| ada.get("employer")), Some("Acme"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! A file is one flat document: the keys of [`Bylaws`], and a few that belong to the [`Contest`].
+
+mod dates;
+mod document;
+mod error;
+mod labels;
+mod method_name;
+mod spellings;
+
+use serde::Serialize;
+use voting_count::bylaws::{BallotKind, Bylaws, Flaw, FurtherMethod, Lists};
+use voting_count::{BallotForm, Contest, CountMethodId, Unranked};
+
+pub use self::document::MAX_RULES_BYTES;
+pub use self::error::RulesFileError;
+pub use self::labels::{MAX_LABELS_BYTES, read_labels};
+pub use self::method_name::{MethodName, UnknownMethod};
+
+/// The rules for one question, before they are fitted to its options.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct RulesFile {
+    /// What the organisation calls these rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The method that counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub method: Option<MethodName>,
+    /// Number of seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seats: Option<u16>,
+    /// The most options that a ballot marks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub marks: Option<u16>,
+    /// The highest score. It implies a ballot of scores.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub points: Option<u16>,
+    /// The meaning of the options that a ballot does not rank.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unranked: Option<Unranked>,
+    /// Whether every voter counts once, whatever their weight.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub by_head: bool,
+    /// Whether the question is a motion.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub motion: bool,
+    /// Everything else. Its own `method` must stay unset: [`RulesFile::bylaws_for`] derives that from [`RulesFile::method`].
+    #[serde(flatten)]
+    pub bylaws: Bylaws,
+}
+
+impl RulesFile {
+    /// Returns the file that states a contest's method, seats, ballot and bylaws. Its majority and quorum are no part of it.
+    #[must_use]
+    pub fn of(contest: &Contest, bylaws: &Bylaws) -> Self {
+        let usual = Contest::new("", contest.method, contest.options.iter().map(|option| option.name.as_str()));
+        let is_one_person = bylaws.ballot == BallotKind::People && contest.method == CountMethodId::Plurality;
+        let motion = contest.thresholds.is_motion();
+        let mut file = Self {
+            name: None,
+            method: Some(bylaws.method.map_or(contest.method.into(), MethodName::from)).filter(|_| !motion),
+            seats: (!motion).then_some(contest.seats),
+            marks: (contest.max != usual.max || is_one_person).then_some(contest.max),
+            points: (contest.max_score > 0).then_some(contest.max_score),
+            unranked: contest.settings().unranked,
+            by_head: false,
+            motion,
+            bylaws: bylaws.clone(),
+        };
+        // Vacancies follow from the number of candidates, which the next election need not share.
+        (file.bylaws.method, file.bylaws.allows_vacancies) = (None, false);
+        file
+    }
+
+    /// Returns the method that the contest names, if the file decides it. `present` is what the contest names so far.
+    #[must_use]
+    pub fn contest_method(&self, present: Option<CountMethodId>) -> Option<CountMethodId> {
+        let has_points = self.points.or(self.bylaws.total_points).is_some();
+        let is_for_people = |method: &CountMethodId| method.form() != BallotForm::Ranking && !method.is_list_method();
+        match (self.bylaws.ballot, self.method) {
+            (BallotKind::People, _) if has_points => Some(CountMethodId::Score),
+            (BallotKind::People, _) => Some(match (self.marks, present.filter(is_for_people)) {
+                (_, Some(CountMethodId::Score)) => CountMethodId::Score,
+                (None, Some(present)) => present,
+                (Some(1), _) => CountMethodId::Plurality,
+                _ => CountMethodId::Approval,
+            }),
+            (BallotKind::StrikeOuts, _) => Some(CountMethodId::Approval),
+            (_, Some(method)) => Some(method.carrier()),
+            (ballot, None) if ballot.is_yes_no() => Some(CountMethodId::Approval),
+            _ if has_points => Some(CountMethodId::Score),
+            _ => self.motion.then_some(CountMethodId::Plurality),
+        }
+    }
+
+    /// Whether the file gives the seats to lists.
+    #[must_use]
+    pub fn apportions(&self) -> bool {
+        self.bylaws.ballot.is_for_people_on_lists() || self.method.is_some_and(|method| method.carrier().is_list_method())
+    }
+
+    /// Returns the bylaws for a contest with these options. Names and labels are matched whatever their capitals and spacing.
+    /// [`Bylaws::check`] still has to accept the result.
+    ///
+    /// # Errors
+    /// A [`Flaw`] if the file contradicts itself, or has labels for somebody whose name only resembles an option's.
+    pub fn bylaws_for(&self, options: &[String]) -> Result<Bylaws, Flaw> {
+        self.check_keys()?;
+        let mut bylaws = self.bylaws.clone();
+        let is_for_people = bylaws.ballot.is_for_people_on_lists();
+        bylaws.method = self.method.map_or(bylaws.method, |method| method.further(is_for_people));
+        let has_list_method = bylaws.method.map(FurtherMethod::carrier).is_some_and(CountMethodId::is_list_method);
+        let reason = "where voters choose people on lists, the method must be dhondt, sainte-lague or largest-remainder";
+        Flaw::unless(has_list_method || !is_for_people, "method", reason)?;
+        spellings::unify_labels(&mut bylaws);
+        if bylaws.lists.is_none() && (is_for_people || spellings::are_people_on_these_lists(&bylaws, options)) {
+            bylaws.lists = Some(Lists::default());
+        }
+        spellings::match_names(&mut bylaws, options)?;
+        Ok(bylaws)
+    }
+
+    fn check_keys(&self) -> Result<(), Flaw> {
+        let method = self.contest_method(None);
+        let reason = "a motion is counted for and against, so it takes no other method or ballot";
+        let is_plain = method == Some(CountMethodId::Plurality) && self.bylaws.ballot == BallotKind::Usual;
+        Flaw::unless(!self.motion || is_plain, "motion", reason)?;
+        let reason = "only the method `score`, or a ballot for `people` on lists, has points";
+        Flaw::unless(self.points.is_none() || method == Some(CountMethodId::Score), "points", reason)?;
+        let reason = "with strike-outs, a voter marks one list, so there is no number of marks to set";
+        Flaw::unless(self.marks.is_none() || self.bylaws.ballot != BallotKind::StrikeOuts, "marks", reason)
+    }
+}

@@ -1,0 +1,120 @@
+//! Reads a table with a row for each candidate, and a column for each label.
+
+use std::collections::HashMap;
+
+use voting_count::bylaws::Labelled;
+use voting_count::text::{text_of_cell, tidied};
+use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
+
+use super::spellings::{Spellings, key};
+use super::{RulesFileError, dates};
+use crate::ballots::people::{names_a_person, person_column};
+use crate::blt::clip;
+use crate::table::{Row, Table};
+
+/// The largest table of labels: a workbook with a thousand candidates and their statements.
+pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
+/// More columns than any list of candidates has.
+const MAX_COLUMNS: usize = 100;
+/// The rows among which the headings are looked for.
+const MAX_TITLE_ROWS: usize = 20;
+/// What people write where a label has no value.
+const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
+const GIVEN_NAMES: [&str; 6] = ["firstname", "givenname", "forename", "vorname", "prénom", "nombre"];
+const FAMILY_NAMES: [&str; 8] = ["lastname", "familyname", "surname", "nachname", "name", "nom", "apellido", "apellidos"];
+
+/// Reads candidates and their labels from delimited text, or from the first sheet of a workbook.
+///
+/// The names are under a heading such as `Name` or `Candidate`, or else in the first column. Every other heading is a label, in lower
+/// case. Values that differ only in their capitals get one spelling, and dates become `1961-04-23` unless day and month could be
+/// mixed up. A column of long texts, such as statements, is left out.
+///
+/// # Errors
+/// [`RulesFileError`] with the line.
+pub fn read_labels(bytes: &[u8]) -> Result<Vec<Labelled>, RulesFileError> {
+    if bytes.len() > MAX_LABELS_BYTES {
+        return Err(RulesFileError::new(format_args!("a table of labels can have at most {} MiB", MAX_LABELS_BYTES >> 20)));
+    }
+    let table = Table::read(bytes, None).map_err(RulesFileError::new)?;
+    let head = headings(&table)?;
+    let name_columns = name_columns(head, &table);
+    let (mut people, mut rows, mut lines) = (Vec::new(), Vec::new(), HashMap::new());
+    for row in table.rows().filter(|row| row.line() > head.line() && !row.cells().eq(head.cells())) {
+        let wrong = |reason: &str| Err(RulesFileError::new(reason).at(row.line()));
+        let name = text(&name_columns.iter().map(|column| row.cell(*column)).collect::<Vec<_>>().join(" "));
+        if name.is_empty() || name.len() > MAX_TITLE_BYTES {
+            return wrong(&format!("this row needs a candidate's name, of at most {MAX_TITLE_BYTES} bytes"));
+        }
+        if table.is_text() && row.len() > head.len() {
+            return wrong("this row has more cells than there are headings; put quotation marks around a cell that has a comma");
+        }
+        if let Some(first) = lines.insert(key(&name), row.line()) {
+            return wrong(&format!("`{}` already has a row, in line {first}", clip(&name)));
+        }
+        if people.len() == MAX_OPTIONS {
+            return wrong(&format!("at most {MAX_OPTIONS} candidates can have labels"));
+        }
+        people.push(Labelled::new(name));
+        rows.push(row);
+    }
+    if people.is_empty() {
+        return Err(RulesFileError::new("the table has headings, but no candidates below them").at(head.line()));
+    }
+    add_columns(&mut people, &rows, head, &name_columns)?;
+    Ok(people)
+}
+
+/// Finds the headings, below any titles.
+fn headings(table: &Table) -> Result<Row<'_>, RulesFileError> {
+    let width = table.width();
+    let has_several = |row: &Row<'_>| row.cells().filter(|cell| !cell.is_empty()).count() > 1 || row.len() == width.max(2);
+    let mut first = table.rows().take(MAX_TITLE_ROWS).filter(has_several);
+    let found = first.clone().find(|row| row.cells().any(names_a_person)).or_else(|| first.next());
+    found.ok_or_else(|| RulesFileError::new("a table of labels needs a column of names and one for each label, with headings"))
+}
+
+fn name_columns(head: Row<'_>, table: &Table) -> Vec<usize> {
+    let find = |words: &[&str]| head.cells().position(|heading| words.contains(&key(heading).as_str()));
+    let first =
+        || (0..head.len()).find(|column| table.rows().any(|row| row.line() >= head.line() && !row.cell(*column).is_empty()));
+    match (find(&GIVEN_NAMES), find(&FAMILY_NAMES)) {
+        (Some(given), Some(family)) if find(&["candidate"]).is_none() && !has_whole_names(table, head, given, family) => {
+            vec![given, family]
+        }
+        _ => person_column(head).or_else(first).into_iter().collect(),
+    }
+}
+
+/// Beside a column of given names, `Name` may hold family names or whole ones.
+fn has_whole_names(table: &Table, head: Row<'_>, given: usize, name: usize) -> bool {
+    table.rows().filter(|row| row.line() > head.line()).all(|row| row.cell(name).contains(row.cell(given)))
+}
+
+/// Makes a label of every column that has a heading and is not `taken`. Each person has the row at their own index.
+pub(crate) fn add_columns(people: &mut [Labelled], rows: &[Row<'_>], head: Row<'_>, taken: &[usize]) -> Result<(), RulesFileError> {
+    if head.len() > MAX_COLUMNS {
+        return Err(RulesFileError::new(format_args!("a table of labels can have at most {MAX_COLUMNS} columns")).at(head.line()));
+    }
+    let (mut labels, mut spellings) = (Vec::new(), Spellings::default());
+    for (column, heading) in head.cells().enumerate().filter(|(column, _)| !taken.contains(column)) {
+        let label = text(&heading.trim_end_matches([':', '*']).to_lowercase());
+        let mut values: Vec<String> = rows.iter().map(|row| text(row.cell(column))).collect();
+        if label.is_empty() || label == "name" || values.iter().chain([&label]).any(|text| text.len() > MAX_TITLE_BYTES) {
+            continue;
+        }
+        if labels.contains(&label) {
+            return Err(RulesFileError::new(format_args!("two columns are called `{}`", clip(&label))).at(head.line()));
+        }
+        dates::write_as_iso(&mut values);
+        for (person, mut value) in people.iter_mut().zip(values).filter(|(_, value)| !NO_VALUE.contains(&key(value).as_str())) {
+            spellings.unify(&label, &mut value);
+            person.labels.insert(label.clone(), value);
+        }
+        labels.push(label);
+    }
+    Ok(())
+}
+
+fn text(cell: &str) -> String {
+    tidied(text_of_cell(cell)).into_owned()
+}
