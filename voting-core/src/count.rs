@@ -6,7 +6,7 @@ pub use voting_count::{
     ParseAmountError, Participation, Profile, QuorumOf, RankedMethod, RankedPairs, RequiredMajority, Roll, Round, RulesError,
     STATUTES, SainteLague, Schulze, ScottishStv, Setting, SettingValueError, Settings, SettingsError, SkippedRanks, Statute, Step,
     SumMethod, Sums, Thresholds, Tie, TieBreak, TiePurpose, Ties, UnknownMethod, Unranked, Verdict, WigmStv, asks_a_question,
-    bylaws, count_methods, findings, share,
+    bylaws, count_methods, findings, sentences, share,
 };
 
 #[allow(deprecated, reason = "released path")]

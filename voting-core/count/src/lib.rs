@@ -66,6 +66,7 @@ mod reopen;
 mod required;
 mod result;
 mod rules;
+pub mod sentences;
 mod settings;
 mod share;
 mod statutes;

@@ -1,0 +1,94 @@
+//! Reads the steps for ties back, and says what became of each tie.
+
+use super::phrases::{Context, some_of};
+use super::{Argument, Sentence};
+use crate::bylaws::TieStep;
+use crate::findings::{BrokenTie, Findings, OpenTie};
+use crate::{Amount, BallotForm, TiePurpose};
+
+impl Context<'_> {
+    pub(super) fn tie_steps(self) -> Option<Sentence> {
+        let fails = *self.bylaws.ties.last()? == TieStep::Fail;
+        if self.is_motion() {
+            return Some(Sentence::new(if fails { "motion-ties-fail" } else { "motion-ties-person" }));
+        }
+        let then = |first, next| Sentence::new("then").with("first", first).with("next", next);
+        let Some(steps) = self.bylaws.ties.iter().filter_map(|step| self.by(step)).reduce(then) else {
+            return Some(Sentence::new("ties-fail"));
+        };
+        Some(Sentence::new("ties-decided").with("steps", steps).and(fails.then(|| Sentence::new("ties-then-fail"))))
+    }
+
+    pub(super) fn tie(self, tie: &BrokenTie, findings: &Findings) -> Sentence {
+        let way = match (tie.decided_in, tie.decided_by.as_deref()) {
+            (Some(round), _) => Some(Sentence::new("by-round").with("round", numbered(round))),
+            (_, Some(person)) => Some(Sentence::new("by-decision").with("person", person)),
+            // Only copies of "re-open nominations" were left, so the last step had nothing to decide.
+            _ if tie.narrowed_to.len() < 2 && tie.ended_by != TieStep::Fail => Some(Sentence::new("by-steps")),
+            _ => self.by(&tie.ended_by),
+        };
+        if self.is_motion() {
+            let id = if tie.picked.contains(&0) { "tie-for-motion" } else { "tie-against-motion" };
+            return Sentence::new("motion-tied").and(way.map(|way| Sentence::new(id).with("by", way)));
+        }
+        let names = |indexes: &[u16]| self.tied(indexes, findings);
+        let round = self.contest.method.transfers_votes().then(|| Sentence::new("in-round").with("round", numbered(tie.round)));
+        let (last, earlier): (Vec<u16>, Vec<u16>) = tie.picked.iter().partition(|picked| tie.narrowed_to.contains(picked));
+        let narrowed = (2..tie.between.len()).contains(&tie.narrowed_to.len()).then(|| match earlier.as_slice() {
+            [] => Sentence::new("tie-narrowed").with("names", names(&tie.narrowed_to)),
+            picked => Sentence::new("tie-narrowed-picked").with("picked", names(picked)).with("names", names(&tie.narrowed_to)),
+        });
+        let picked = names(if narrowed.is_some() { &last } else { &tie.picked });
+        let ending = way.map_or(Sentence::new("tie-failed"), |way| {
+            Sentence::new(&format!("tie-{}", purpose(tie.purpose))).with("by", way).with("picked", picked)
+        });
+        Sentence::new("tied").with("names", names(&tie.between)).with("round", round).and(narrowed).and(ending)
+    }
+
+    pub(super) fn open_tie(self, tie: &OpenTie, findings: &Findings) -> Sentence {
+        if self.is_motion() {
+            return Sentence::new("motion-tied").and(Sentence::new("open-motion"));
+        }
+        let names = self.tied(&tie.among, findings);
+        Sentence::new(&format!("open-{}", purpose(tie.purpose))).with("names", names).with("number", tie.places)
+    }
+
+    /// Says how a step decides, unless it decides nothing.
+    fn by(self, step: &TieStep) -> Option<Sentence> {
+        Some(Sentence::new(match step {
+            TieStep::EarlierStages => "by-earlier-rounds",
+            TieStep::FirstStages => "by-first-rounds",
+            TieStep::MoreVotes if self.contest.method.form() == BallotForm::Ranking => "by-first-preferences",
+            TieStep::MoreVotes => "by-votes",
+            TieStep::BeatsMore => "by-victories",
+            TieStep::Lowest(label) => return Some(Sentence::new("by-lowest").with("label", label.as_str())),
+            TieStep::Listed => "by-listed",
+            TieStep::Lot => "by-lot",
+            TieStep::Person => "by-person",
+            TieStep::DrawnOrder => "by-drawn-order",
+            TieStep::Fail => return None,
+        }))
+    }
+
+    /// Names options, or lists if the seats go to those.
+    fn tied(self, indexes: &[u16], findings: &Findings) -> Argument {
+        let name = |index: &u16| match findings.lists.get(usize::from(*index)) {
+            Some(list) => Some(self.name(&list.who)),
+            None => Some(self.contest.options.get(usize::from(*index))?.name.as_str().into()),
+        };
+        some_of(indexes.iter().filter_map(name))
+    }
+}
+
+const fn purpose(purpose: TiePurpose) -> &'static str {
+    match purpose {
+        TiePurpose::Election | TiePurpose::Order => "election",
+        TiePurpose::Exclusion => "exclusion",
+        TiePurpose::Surplus => "surplus",
+    }
+}
+
+/// People count rounds from 1.
+fn numbered(round: u32) -> Amount {
+    Amount::whole(u64::from(round) + 1)
+}
