@@ -238,7 +238,7 @@ fn describe_contest(account: &ResultAccount) -> String {
     let is_by_majority = account.kind == QuestionKind::Motion || (account.kind.is_proposal() && account.majority.is_some());
     let by = if is_by_majority { String::new() } else { format!(" by {method}") };
     let mut text = format!("\n{title}, recounted here{by}\n{options}\n{}", words.lines());
-    if account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
+    if account.rules.is_none() && account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(
             "This question has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
              The certified result stands.\n",

@@ -23,8 +23,8 @@ use voting_core::time::Timestamp;
 
 use super::elections::refuse_meeting;
 use super::models::{
-    CandidateResult, PairsModel, PaperShare, ResultAccount, RollModel, RoundModel, TieModel, UnopenedBallots, VerdictModel,
-    VoteRecord, WithdrawalModel, is_counted, word,
+    CandidateResult, Decision, PairsModel, PaperShare, PlainVerdict, ResultAccount, RollModel, RoundModel, TieAccount, TieEnding,
+    TieModel, TieStake, UnopenedBallots, VerdictModel, VoteRecord, WithdrawalModel, is_counted, word,
 };
 use crate::access::viewer::Viewer;
 use crate::agenda::casting_votes;
@@ -207,7 +207,7 @@ fn vote_records(
     let votes = contests.flat_map(|(contest, selection)| match selection {
         Selection::Blank => vec![vote(contest, "blank".to_owned())],
         Selection::Sealed(_) => Vec::new(), // the marks are encrypted
-        Selection::Marks(marks) => marks.iter().map(|mark| vote(contest, mark.to_string())).collect(),
+        Selection::Marks(marks) => marks.iter().map(|mark| vote(contest, cell_name(election, contest, *mark))).collect(),
         Selection::Scores(scores) => {
             scores.iter().map(|(option, score)| VoteRecord { score: Some(*score), ..vote(contest, option.to_string()) }).collect()
         }
@@ -219,11 +219,21 @@ fn vote_records(
     Some(votes.collect())
 }
 
+/// Names a mark by its option. The cells after the options are a no for one of them, or a list.
+fn cell_name(election: &ElectionState, contest: usize, cell: u16) -> String {
+    let options = election.definition().contests.get(contest).map_or(0, |contest| contest.options.len());
+    match usize::from(cell).checked_sub(options) {
+        None => cell.to_string(),
+        Some(option) if election.terms().bylaws(contest).ballot.is_yes_no() => format!("no:{option}"),
+        Some(list) => format!("list:{list}"),
+    }
+}
+
 /// Describes an election's certified result, or else its running tally. `meeting` is the election that has its roll, and `scale`
 /// is that of the roll.
 pub(crate) fn result_model(election: &ElectionState, meeting: &ElectionState, scale: Scale) -> ElectionResult {
     let certified = election.report().filter(|_| is_counted(election.phase()));
-    let contests: Vec<ContestResult> = match certified {
+    let mut contests: Vec<ContestResult> = match certified {
         Some(report) => {
             let counted = report.contests.iter().zip(election.outcomes()).enumerate();
             counted.map(|(place, (report, outcome))| contest(election, place, report, Some(outcome))).collect()
@@ -235,6 +245,10 @@ pub(crate) fn result_model(election: &ElectionState, meeting: &ElectionState, sc
             running.map(|(place, (rules, tally))| contest(election, place, &ContestReport::running(rules, tally), None)).collect()
         }
     };
+    let accounts = ResultAccount::of_election(election, scale);
+    for (contest, account) in contests.iter_mut().zip(&accounts).filter(|(_, account)| account.rules.is_some()) {
+        follow_account(contest, account);
+    }
     let candidates = contests.iter().flat_map(|contest| &contest.options).map(|option| CandidateResult {
         id: option.id.clone(),
         contest: option.contest,
@@ -256,7 +270,7 @@ pub(crate) fn result_model(election: &ElectionState, meeting: &ElectionState, sc
     result.contests = contests;
     result.withdrawals = WithdrawalModel::all(election);
     result.unopened = UnopenedBallots::all(election);
-    result.accounts = ResultAccount::of_election(election, scale);
+    result.accounts = accounts;
     result.casting_votes = casting_votes(meeting, election);
     result
 }
@@ -299,6 +313,42 @@ fn contest(election: &ElectionState, place: usize, report: &ContestReport, outco
     result.withheld = election.is_withheld(place).then_some(true);
     result.paper = PaperShare::of(election, place);
     result
+}
+
+/// Under a contest's own rules, only the account knows which shares, thresholds and ties are true.
+fn follow_account(result: &mut ContestResult, account: &ResultAccount) {
+    result.counted_by.clone_from(&account.counted_by);
+    result.share_of = account.share_of;
+    if account.share_of.is_none() {
+        result.options.iter_mut().for_each(|option| option.share = None);
+    }
+    result.ties = account.ties.iter().map(tie_of_account).collect();
+    result.decision = match account.verdict {
+        PlainVerdict::NobodyQualified | PlainVerdict::NoMajority => Some(Decision::NoMajority),
+        PlainVerdict::NoVotes => Some(Decision::NoVotes),
+        PlainVerdict::Tied => Some(Decision::Tied),
+        _ => result.decision,
+    };
+    let needed = account.majority.map_or(Some(0), |majority| majority.needed.map(u128::from));
+    let has_majority = account.majority.is_some_and(|majority| majority.reached.is_some());
+    let (quorum, ballots) = account.quorum.map_or((0, account.ballots), |quorum| (quorum.needed, quorum.cast));
+    result.verdict = verdict(&Verdict { needed, quorum, ballots }).filter(|_| has_majority || account.quorum.is_some());
+}
+
+fn tie_of_account(tie: &TieAccount) -> TieModel {
+    let purpose = match tie.stake {
+        TieStake::Exclusion => TiePurpose::Exclusion,
+        TieStake::Surplus => TiePurpose::Surplus,
+        _ => TiePurpose::Election,
+    };
+    TieModel {
+        round: tie.round,
+        purpose: word(purpose),
+        options: tie.between.clone(),
+        picked: tie.picked.clone(),
+        by: if tie.ended_by == TieEnding::Nothing { "fails".to_owned() } else { word(tie.ended_by) },
+        decided_in: tie.decided_in,
+    }
 }
 
 fn verdict(verdict: &Verdict) -> Option<Value> {

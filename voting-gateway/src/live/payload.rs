@@ -4,7 +4,7 @@ use poem_openapi::types::ToJSON;
 use serde_json::Value;
 use voting_api::full::LiveTally;
 use voting_api::{ResultAccount, Scale};
-use voting_core::election::Phase;
+use voting_core::election::{Contest, Phase};
 use voting_core::ids::BallotHash;
 use voting_core::state::{ElectionState, Position};
 use voting_core::tally::ContestTally;
@@ -84,17 +84,19 @@ pub(super) fn turnout(election: &ElectionState, at: Timestamp) -> Value {
 
 /// The running tally. The ledger maintains the sums, so the cost does not depend on the number of ballots.
 pub(super) fn tally(election: &ElectionState, scale: Scale, at: Timestamp) -> Value {
-    let contest = |tally: &ContestTally| LiveContestTally {
+    // The tally may have more: cells after a contest's options, and further sums after the last contest.
+    let contest = |(tally, contest): (&ContestTally, &Contest)| LiveContestTally {
         ballots: tally.ballots,
         weight: tally.weight,
         blank: tally.blank,
         undervotes: tally.undervotes,
-        votes: tally.options.clone(),
+        votes: tally.options.iter().take(contest.options.len()).copied().collect(),
     };
     let mut model = LiveTally::default();
     model.at = at.to_string();
     model.total_votes = counted_voters(election);
-    model.contests = election.tally().into_iter().flat_map(|tally| &tally.0).map(contest).collect();
+    model.contests =
+        election.tally().into_iter().flat_map(|tally| &tally.0).zip(&election.definition().contests).map(contest).collect();
     model.accounts = ResultAccount::of_election(election, scale);
     json(&model)
 }

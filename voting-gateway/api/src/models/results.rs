@@ -240,7 +240,8 @@ impl From<RollModel> for Roll {
 pub struct VoteRecord {
     /// The election.
     pub election_id: String,
-    /// `contest-option`, or `contest-blank`.
+    /// `contest-option`, or `contest-blank`. Under a contest's own rules, it can also be `contest-no:option` for a no, or
+    /// `contest-list:index` for the list whose people the voter could strike out.
     pub candidate_id: String,
     /// When it was recorded.
     pub timestamp: String,

@@ -1,5 +1,9 @@
 //! The one place that interprets a contest's rules and figures.
 
+mod own_rules;
+
+use voting_core::count::bylaws::Bylaws;
+use voting_core::count::findings::Findings;
 use voting_core::count::{BallotForm, CountMethodId, MajorityBase, Roll, Ties, asks_a_question, share};
 use voting_core::election::Contest;
 use voting_core::tally::{ContestReport, Decision, OptionResult};
@@ -14,6 +18,9 @@ use crate::{PaperShare, RestoreModel, RollModel, Scale, UnopenedBallots, Withdra
 pub(super) struct Facts<'a> {
     /// The contest as it is counted, with its clauses and withdrawals.
     pub(super) rules: &'a Contest,
+    pub(super) bylaws: &'a Bylaws,
+    /// Present once a count under `bylaws` is certified, if it is known.
+    pub(super) findings: Option<&'a Findings>,
     pub(super) report: &'a ContestReport,
     pub(super) roll: Roll,
     pub(super) share_of: Option<u128>,
@@ -44,6 +51,9 @@ pub(super) struct Circumstances {
     pub(super) is_in_meeting: bool,
     pub(super) is_withheld: bool,
     pub(super) represented: u64,
+    pub(super) struck: u64,
+    /// Each option's no votes in the tally, if the ballot has yes and no.
+    pub(super) against: Vec<u64>,
     pub(super) paper: Option<PaperShare>,
     pub(super) unopened: Option<UnopenedBallots>,
     /// Those of the whole election.
@@ -53,13 +63,18 @@ pub(super) struct Circumstances {
 
 /// Turns the facts into an account.
 pub(super) fn judge(facts: Facts<'_>) -> ResultAccount {
+    let usual = usual_account(&facts);
+    if facts.bylaws.is_empty() { usual } else { facts.under_own_rules(usual) }
+}
+
+fn usual_account(facts: &Facts<'_>) -> ResultAccount {
     let (kind, scale) = (facts.kind(), facts.scale());
     let (verdict, figure, share_of) = (facts.verdict(), facts.figure(), facts.share_base());
     let (options, ties) = (facts.options(), facts.ties(verdict));
     let (majority, quorum) = (facts.majority(verdict), facts.quorum());
     let vacant_seats = options.iter().filter(|option| option.mark == Some(OptionMark::Vacant)).map(|option| option.seats).sum();
     let unfilled_seats = if options.iter().any(|option| option.seats > 0) { facts.seats_left() } else { 0 };
-    let Facts { rules, report, roll, circumstances: known, .. } = facts;
+    let (rules, report, roll, known) = (facts.rules, facts.report, facts.roll, &facts.circumstances);
     let size = |Roll { voters, weight }: Roll| RollModel { voters, weight };
     ResultAccount {
         contest: known.contest,
@@ -67,6 +82,7 @@ pub(super) fn judge(facts: Facts<'_>) -> ResultAccount {
         kind,
         verdict,
         method: rules.method.into(),
+        counted_by: None,
         seats: rules.seats,
         vacant_seats,
         unfilled_seats,
@@ -87,14 +103,18 @@ pub(super) fn judge(facts: Facts<'_>) -> ResultAccount {
         quorum,
         entitled: size(known.entitled.unwrap_or(roll)),
         roll: size(roll),
-        audience: known.audience,
+        audience: known.audience.clone(),
         by_head: known.is_by_head,
         ties,
-        paper: known.paper.filter(|paper| paper.ballots > 0),
+        paper: known.paper.clone().filter(|paper| paper.ballots > 0),
         unopened: known.unopened,
         represented: (known.represented > 0).then_some(known.represented),
-        withdrawals: known.withdrawals.into_iter().filter(|withdrawal| withdrawal.contest == known.contest).collect(),
-        restores: known.restores,
+        withdrawals: known.withdrawals.iter().filter(|withdrawal| withdrawal.contest == known.contest).cloned().collect(),
+        restores: known.restores.clone(),
+        rules: None,
+        findings: None,
+        explanations: Vec::new(),
+        struck: (known.struck > 0).then_some(known.struck),
     }
 }
 
@@ -204,6 +224,11 @@ impl Facts<'_> {
             },
             seats,
             mark,
+            against: None,
+            seat: None,
+            list: None,
+            substitute: None,
+            passed_over: None,
         }
     }
 

@@ -1,6 +1,7 @@
 //! How one member voted in a vote by name.
 
 use voting_core::ballot::{Selection, split_sequence};
+use voting_core::count::bylaws::{BallotKind, Bylaws};
 use voting_core::election::{Contest, Phase, Secrecy};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
@@ -21,7 +22,7 @@ pub struct MemberVote {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NamedAnswer {
-    /// Their choice, without words of any language, such as `Ada > Grace = Alan`.
+    /// Their choice, without words of any language, such as `Ada > Grace = Alan`, or `Ada (+), Alan (-)` for yes and no.
     Chose(String),
     /// They left it blank.
     Abstained,
@@ -47,13 +48,34 @@ impl MemberVote {
             return Some(Self { is_by_proxy: false, is_on_paper: true, answers: (0..contests.len()).map(answer).collect() });
         }
         let counted = vote.voter(member)?.counted?;
-        let answers =
-            contests.iter().zip(counted.selections()?).map(|(contest, chosen)| NamedAnswer::of(contest, chosen)).collect();
+        let answer = |(place, (contest, chosen))| NamedAnswer::under(contest, vote.terms().bylaws(place), chosen);
+        let answers = contests.iter().zip(counted.selections()?).enumerate().map(answer).collect();
         Some(Self { is_by_proxy: split_sequence(counted.sequence).0 > 0, is_on_paper: false, answers })
     }
 }
 
 impl NamedAnswer {
+    /// Like [`Self::of`], where marks beyond the options stand for a no or for a list.
+    pub(super) fn under(contest: &Contest, bylaws: &Bylaws, selection: &Selection) -> Self {
+        let marks = match selection {
+            Selection::Marks(marks) if !selection.is_absent() => marks,
+            _ => return Self::of(contest, selection),
+        };
+        let (options, is_marked) = (contest.options.len() as u16, |cell: u16| marks.contains(&cell));
+        let people = (0_u16..).zip(&contest.options);
+        if bylaws.ballot.is_yes_no() {
+            let answers = people.filter(|(at, _)| is_marked(*at) || is_marked(options + at));
+            let answers = answers.map(|(at, option)| format!("{} ({})", option.name, if is_marked(at) { '+' } else { '-' }));
+            Self::Chose(answers.collect::<Vec<_>>().join(", "))
+        } else if bylaws.ballot == BallotKind::StrikeOuts {
+            let list = (options..).zip(bylaws.list_names(contest)).find(|(at, _)| is_marked(*at)).map_or("", |(_, name)| name);
+            let kept: Vec<_> = people.filter(|(at, _)| is_marked(*at)).map(|(_, option)| option.name.as_str()).collect();
+            Self::Chose(format!("{list} ({})", kept.join(", ")))
+        } else {
+            Self::of(contest, selection)
+        }
+    }
+
     pub(super) fn of(contest: &Contest, selection: &Selection) -> Self {
         let name = |option: u16| contest.options.get(usize::from(option)).map_or("", |option| option.name.as_str());
         Self::Chose(match selection {

@@ -1,5 +1,7 @@
 //! Gathers the facts of an account from the ledger, from a count, or from what a gateway reports. Nothing is decided here.
 
+use voting_core::count::bylaws::{Bylaws, TieStep};
+use voting_core::count::findings::{BrokenTie, Findings};
 use voting_core::count::{Amount, ListTie, Outcome, Roll, Step, Tie, TieBreak, TiePurpose};
 use voting_core::election::{Contest, Headcount, Phase};
 use voting_core::state::{ElectionState, VoteState};
@@ -7,7 +9,7 @@ use voting_core::tally::{BallotTotals, ContestReport, OptionResult};
 
 use super::judge::{Circumstances, Count, Facts, judge};
 use super::model::{ResultAccount, TieAccount, TieEnding, TieStake};
-use crate::full::{ContestResult, Election, ElectionResult};
+use crate::full::{ContestModel, ContestResult, Election, ElectionResult};
 use crate::{CandidateResult, MixModel, PaperShare, RestoreModel, Scale, TieModel, UnopenedBallots, WithdrawalModel};
 
 impl ResultAccount {
@@ -28,7 +30,8 @@ impl ResultAccount {
                 None => (ContestReport::running(rules, election.tally()?.0.get(place)?), None),
             };
             let circumstances = Circumstances { scale, unopened: unopened_in(&unopened, place), ..circumstances(election, place) };
-            Some(judge(Facts { circumstances, ..counted(rules, &report, outcome, election.roll_of(place)) }))
+            let facts = Facts { circumstances, ..counted(rules, &report, outcome, election.roll_of(place)) };
+            Some(judge(under(facts, election.terms().bylaws(place), outcome.zip(election.findings(place)))))
         };
         election.rules().contests.iter().enumerate().filter_map(account).collect()
     }
@@ -39,10 +42,22 @@ impl ResultAccount {
         judge(counted(rules, report, Some(outcome), roll))
     }
 
+    /// Like [`Self::of_count`], for a count under a contest's own rules.
+    #[must_use]
+    pub fn of_count_under(
+        (rules, bylaws): (&Contest, &Bylaws),
+        report: &ContestReport,
+        (outcome, findings): (&Outcome, &Findings),
+        roll: Roll,
+    ) -> Self {
+        judge(under(counted(rules, report, Some(outcome), roll), bylaws, Some((outcome, findings))))
+    }
+
     /// Works out the accounts that an older gateway omits. `rules` are the contests as they are counted.
     ///
     /// Such a result does not say who was represented, or whether the roll is larger than the entitled. It has invalid ballots only in
-    /// its `mixes`. Its ties are never narrowed, or about a comparison.
+    /// its `mixes`. Its ties are never narrowed, or about a comparison. It has no findings, so under a contest's own rules the
+    /// account lacks their conditions, explanations, no votes and people on lists.
     #[must_use]
     pub fn of_reported(rules: &[Contest], election: &Election, result: &ElectionResult, mixes: &[MixModel]) -> Vec<Self> {
         let account = |(place, (contest, rules)): (u16, (&ContestResult, &Contest))| {
@@ -58,13 +73,26 @@ impl ResultAccount {
                 is_in_meeting: election.meeting.is_some(),
                 is_withheld: contest.withheld == Some(true),
                 represented: 0,
+                struck: 0,
+                against: Vec::new(),
                 paper: contest.paper.clone(),
                 unopened,
                 withdrawals: result.withdrawals.clone(),
                 restores: election.restores.clone(),
             };
             let (count, share_of) = (result.is_final.then(|| reported_count(contest, &report)), contest.share_of.map(u128::from));
-            judge(Facts { rules, report: &report, roll: contest.roll.into(), share_of, count, circumstances })
+            let bylaws =
+                election.contests.get(usize::from(place)).map(ContestModel::bylaws).and_then(Result::ok).unwrap_or_default();
+            judge(Facts {
+                rules,
+                bylaws: &bylaws,
+                findings: None,
+                report: &report,
+                roll: contest.roll.into(),
+                share_of,
+                count,
+                circumstances,
+            })
         };
         (0_u16..).zip(result.contests.iter().zip(rules)).map(account).collect()
     }
@@ -86,6 +114,7 @@ fn unopened_in(unopened: &[UnopenedBallots], contest: usize) -> Option<UnopenedB
 
 fn circumstances(election: &ElectionState, place: usize) -> Circumstances {
     let (terms, question) = (election.terms(), election.terms().question(place));
+    let struck = election.determinations();
     Circumstances {
         contest: place as u16,
         entitled: Some(election.entitled_in(place)),
@@ -94,11 +123,18 @@ fn circumstances(election: &ElectionState, place: usize) -> Circumstances {
         is_in_meeting: election.vote().is_some(),
         is_withheld: election.is_withheld(place),
         represented: election.vote().and_then(VoteState::call).map_or(0, |call| call.represented.voters),
+        struck: question.audience.map_or(struck.struck(), |audience| struck.struck_in(audience.into())).voters,
+        against: no_votes(election, place).unwrap_or_default(),
         paper: PaperShare::of(election, place),
         withdrawals: WithdrawalModel::all(election),
         restores: election.restores().iter().map(RestoreModel::of_election).collect(),
         ..Circumstances::default()
     }
+}
+
+fn no_votes(election: &ElectionState, place: usize) -> Option<Vec<u64>> {
+    let cells = &election.tally().filter(|_| election.terms().bylaws(place).ballot.is_yes_no())?.0.get(place)?.options;
+    cells.get(cells.len() / 2..).map(<[u64]>::to_vec)
 }
 
 fn counted<'a>(rules: &'a Contest, report: &'a ContestReport, outcome: Option<&Outcome>, roll: Roll) -> Facts<'a> {
@@ -115,17 +151,58 @@ fn counted<'a>(rules: &'a Contest, report: &'a ContestReport, outcome: Option<&O
         let ties = outcome.ties.iter().filter_map(|tie| counted_tie(tie, rules, outcome)).chain(by_votes).collect();
         Count { decision: report.decision(), rounds: outcome.rounds.len(), excluded: excluded.collect(), ties }
     });
-    Facts { rules, report, roll, share_of: report.share_of(rules, roll), count, circumstances: Circumstances::default() }
+    let (bylaws, share_of) = (Bylaws::none(), report.share_of(rules, roll));
+    Facts { rules, bylaws, findings: None, report, roll, share_of, count, circumstances: Circumstances::default() }
 }
 
-fn counted_tie(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<TieAccount> {
-    let stake = match tie.purpose {
-        TiePurpose::Election if is_between_wins(tie, outcome) => TieStake::Comparison,
+/// Adds a contest's own rules. The outcome cannot name their steps for ties, so the ties of the findings replace its own.
+fn under<'a>(mut facts: Facts<'a>, bylaws: &'a Bylaws, found: Option<(&Outcome, &'a Findings)>) -> Facts<'a> {
+    let rules = facts.rules;
+    if let Some((count, (outcome, findings))) = facts.count.as_mut().zip(found) {
+        // There, the indexes in a tie are those of lists, which are no options.
+        let ties = findings.ties.iter().filter(|_| !bylaws.ballot.is_for_people_on_lists());
+        count.ties = ties.filter_map(|tie| found_tie(tie, rules, bylaws, outcome)).collect();
+    }
+    Facts { bylaws, findings: found.map(|(_, findings)| findings), ..facts }
+}
+
+fn found_tie(tie: &BrokenTie, rules: &Contest, bylaws: &Bylaws, outcome: &Outcome) -> Option<TieAccount> {
+    let stake = stake_in(tie.purpose, &tie.between, outcome)?;
+    let ended_by = match tie.ended_by {
+        TieStep::Lot => TieEnding::Lot,
+        TieStep::DrawnOrder => TieEnding::Order,
+        TieStep::EarlierStages | TieStep::FirstStages => TieEnding::EarlierRound,
+        TieStep::MoreVotes if rules.method.is_list_method() => TieEnding::MoreVotes,
+        TieStep::Fail => TieEnding::Nothing,
+        TieStep::Person => TieEnding::Person,
+        _ => TieEnding::Rule,
+    };
+    // An account can say that earlier rounds narrowed a tie. If other steps may have, it has only those who reached the last one.
+    let mut earlier = bylaws.ties.iter().take_while(|step| **step != tie.ended_by);
+    let is_by_rounds =
+        rules.method.transfers_votes() && earlier.all(|step| matches!(step, TieStep::EarlierStages | TieStep::FirstStages));
+    let between = if is_by_rounds { &tie.between } else { &tie.narrowed_to };
+    let picked = tie.picked.iter().copied().filter(|option| between.contains(option)).collect();
+    Some(TieAccount {
+        narrowed_to: (2..between.len()).contains(&tie.narrowed_to.len()).then(|| tie.narrowed_to.clone()),
+        decided_in: tie.decided_in,
+        ..TieAccount::new(tie.round, between.clone(), stake, ended_by, picked)
+    })
+}
+
+/// Returns `None` for a tie that only orders the table.
+fn stake_in(purpose: TiePurpose, between: &[u16], outcome: &Outcome) -> Option<TieStake> {
+    Some(match purpose {
+        TiePurpose::Election if is_between_wins(between, outcome) => TieStake::Comparison,
         TiePurpose::Election => TieStake::Precedence,
         TiePurpose::Exclusion => TieStake::Exclusion,
         TiePurpose::Surplus => TieStake::Surplus,
         TiePurpose::Order => return None,
-    };
+    })
+}
+
+fn counted_tie(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<TieAccount> {
+    let stake = stake_in(tie.purpose, &tie.options, outcome)?;
     let (ended_by, decided_in) = match tie.by {
         TieBreak::Lot => (TieEnding::Lot, None),
         TieBreak::Order => (TieEnding::Order, None),
@@ -137,10 +214,10 @@ fn counted_tie(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<TieAccou
 }
 
 /// Ranked pairs records a tie between equally strong wins like one for a seat. But in a tie for a seat, no option beats another.
-fn is_between_wins(tie: &Tie, outcome: &Outcome) -> bool {
+fn is_between_wins(tied: &[u16], outcome: &Outcome) -> bool {
     let Some(pairs) = outcome.pairs.as_ref().filter(|pairs| !pairs.locked.is_empty()) else { return false };
     let prefer = |one: u16, other: u16| pairs.preferences.get(usize::from(one) * outcome.seats.len() + usize::from(other));
-    tie.options.iter().any(|one| tie.options.iter().any(|other| prefer(*one, *other) > prefer(*other, *one)))
+    tied.iter().any(|one| tied.iter().any(|other| prefer(*one, *other) > prefer(*other, *one)))
 }
 
 fn narrowed(tie: &Tie, rules: &Contest, outcome: &Outcome) -> Option<Vec<u16>> {
@@ -197,6 +274,8 @@ fn reported_tie(tie: &TieModel) -> Option<TieAccount> {
         "earlier-round" => TieEnding::EarlierRound,
         "more-votes" => TieEnding::MoreVotes,
         "fails" => TieEnding::Nothing,
+        "person" => TieEnding::Person,
+        "rule" => TieEnding::Rule,
         _ => return None,
     };
     let plain = TieAccount::new(tie.round, tie.options.clone(), stake, ended_by, tie.picked.clone());
