@@ -50,6 +50,7 @@ use crate::practice::{Practice, Practices};
 use crate::proposals::Proposals;
 use crate::released_problem::Problem;
 use crate::roll::Rolls;
+use crate::rulebook::Rulebook;
 use crate::sign_in::SignIn;
 use crate::sites::Sites;
 use crate::troubles::Troubles;
@@ -114,6 +115,7 @@ pub struct Inner {
     pub(crate) practices: Practices,
     pub(crate) repetitions: Repetitions,
     pub(crate) rolls: Arc<Rolls>,
+    pub(crate) rulebook: Rulebook,
     pub(crate) troubles: Arc<Troubles>,
     pub(crate) webhooks: Arc<Webhooks>,
 }
@@ -177,6 +179,7 @@ impl GatewayState {
         let ledgers = Arc::new(Ledgers::new(main, genesis, clock(), Signers { officer, registrar }, waits, Privacy::new(secret)));
         let files = Arc::new(Files::new(store(), clock(), ledgers.clone()));
         let organisation = Arc::new(Organisation::new(store()));
+        let rulebook = Rulebook::new(store());
         let people = Arc::new(People::new(store()));
         let proposals = Arc::new(Proposals::new(store(), clock()));
         let members = Arc::new(Members::new(store(), clock()));
@@ -305,6 +308,7 @@ impl GatewayState {
             organisation,
             people,
             rolls,
+            rulebook,
             backend,
             config,
             public_url,

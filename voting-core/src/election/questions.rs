@@ -110,7 +110,8 @@ impl Question {
     }
 
     /// Adds the rules that a count needs to a contest's thresholds.
-    pub(super) fn complete(&self, thresholds: Thresholds) -> Thresholds {
+    #[must_use]
+    pub fn complete(&self, thresholds: Thresholds) -> Thresholds {
         let thresholds = self.majority.map_or(thresholds, |majority| thresholds.with_required(majority));
         let thresholds = self.reopen.map_or(thresholds, |option| thresholds.with_reopen(option));
         if self.is_motion { thresholds.as_motion() } else { thresholds }

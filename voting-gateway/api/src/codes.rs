@@ -185,6 +185,8 @@ codes! {
 
     // The organisation
     InvalidOrganisation = "invalid_organisation", 422, "a detail of the organisation is invalid; `field` says which";
+    InvalidRules = "invalid_rules", 422, "a file of rules, a table of labels or the name of saved rules is invalid; `field` says which";
+    TooManyRules = "too_many_rules", 409, "the organisation has saved as many sets of rules as it may";
     NoLogo = "no_logo", 404, "the organisation has no logo";
 
     // Photos, statements and PDFs
@@ -409,6 +411,15 @@ codes! {
     NotATeller = "not_a_teller", 403, "only a person who is signed in can be a teller";
     InvalidBallotFile = "invalid_ballot_file", 422, "the file cannot be read as this question's ballots; `detail` says why";
     PaperRankings = "paper_rankings", 422, "the paper ballots have more different rankings than one entry of the ledger holds";
+
+    StrikingNotAnnounced = "striking_not_announced", 409, "the election did not announce that voters may be struck from its roll";
+    InvalidStrike = "invalid_strike", 422, "these voters cannot be struck from the roll; `detail` says why";
+    VoterStruck = "voter_struck", 403, "the voter has been struck from the roll";
+    StrikeUnanswered = "strike_unanswered", 409, "a request to strike voters must be answered before the roll is declared final";
+    RollFinal = "roll_final", 409, "the roll is final, so nobody can be struck from it any more";
+    RollNotFinal = "roll_not_final", 409, "nothing can be counted or decrypted until the roll has been declared final";
+    TieOpen = "tie_open", 409, "the count cannot end until a person has decided a tie";
+    NoSuchTie = "no_such_tie", 409, "the count is not waiting for this decision of a tie";
 
     // Meetings and proxies
     MeetingMismatch = "meeting_mismatch", 422, "the definition does not fit the meeting, or the network";

@@ -41,7 +41,7 @@ pub(crate) enum RecordKind {
     Nominations,
     /// The record of a photo, a statement or a PDF, or a part of it.
     File,
-    /// The organisation's profile or logo.
+    /// The organisation's profile, logo or saved rules.
     Organisation,
     Mailing,
     /// A delivery record, a mail setting, or trustees' addresses.
@@ -83,6 +83,9 @@ pub(crate) fn classify(tag: &str, path: &str) -> Option<RecordKind> {
     }
     if tag == crate::organisation::TAG {
         return crate::organisation::is_record(path).then_some(RecordKind::Organisation);
+    }
+    if tag == crate::rulebook::TAG {
+        return (path == crate::rulebook::PATH).then_some(RecordKind::Organisation);
     }
     if tag == webhooks::TAG {
         return webhooks::is_record(path).then_some(RecordKind::Webhook);

@@ -57,6 +57,7 @@ impl<'a> Records<'a> {
         sections.extend(nominations::PREFIXES.map(|prefix| (nominations::TAG.to_owned(), prefix)));
         sections.push((crate::organisation::TAG.to_owned(), ""));
         sections.push((crate::partner::TAG.to_owned(), ""));
+        sections.push((crate::rulebook::TAG.to_owned(), crate::rulebook::PATH));
         sections.extend(elections.iter().map(|election| (roll::holders::tag(*election), "")));
         let retained = [retention::COPIES_PATH, retention::ELECTION_PREFIX, retention::PERIOD_PATH];
         sections.extend(retained.map(|prefix| (retention::TAG.to_owned(), prefix)));

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use futures_util::FutureExt as _;
 use futures_util::future::BoxFuture;
 use http::Method;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Mutex;
@@ -219,6 +220,12 @@ impl fmt::Debug for Client {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Client").field("address", &self.address()).finish_non_exhaustive()
     }
+}
+
+/// Makes one segment of a path, whatever the label. An empty one, or dots, would name the whole list instead.
+pub(crate) fn segment(label: &str) -> String {
+    let label = if label.contains(char::is_alphanumeric) { label.trim() } else { "-" };
+    utf8_percent_encode(label, NON_ALPHANUMERIC).to_string()
 }
 
 /// Appends a query to a path. Parameters without a value are left out.

@@ -69,6 +69,7 @@ mod people;
 mod problem;
 pub mod receipts;
 mod result;
+mod rules;
 pub mod sign_in;
 mod stored_files;
 pub mod system;

@@ -29,6 +29,7 @@ pub mod practice_copy;
 pub mod proposals;
 mod remarks;
 pub mod roll;
+pub mod rulebook;
 pub mod teams;
 mod text_changes;
 pub mod today;

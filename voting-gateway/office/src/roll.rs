@@ -13,6 +13,7 @@ pub mod audience;
 mod change;
 mod company;
 mod compare;
+mod conditions;
 mod contact;
 mod correct;
 mod correction;

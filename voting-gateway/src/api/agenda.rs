@@ -7,16 +7,18 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{MeetingVote, NewContest, NewElection, NewVote};
-use voting_core::election::{Charter, CountMethodId, Phase, Question, Secrecy};
+use voting_core::election::{Charter, Phase, Secrecy};
 use voting_core::ids::{ElectionId, PartitionId};
 use voting_core::state::ElectionState;
 
 use super::elections::ElectionsApi;
 use super::meetings::as_meeting;
-use super::models::{Cancel, OpenVote, RepeatVote, SecrecyRule, SecrecyWarning, TieRule, VoteNames, VoteTime};
+use super::models::{Cancel, NewAudience, OpenVote, RepeatVote, SecrecyRule, SecrecyWarning, VoteNames, VoteTime};
+use super::own_rules::{Venue, check_not_dropped, groups_of, requested_file};
 use super::run_off::next_title;
 use crate::audit::note_about;
 use crate::auth::caller::Caller;
+use crate::elections::preconditions::check_draft;
 use crate::idempotency::Key;
 use crate::ledger::visibility::unknown_election;
 use crate::limits::MAX_UNCONFIRMED_VOTERS;
@@ -273,7 +275,7 @@ impl AgendaApi {
         new: &NewVote,
         replaced: Option<ElectionId>,
     ) -> Result<Vec<Audience>, Problem> {
-        let requested: Vec<_> = new.contests.iter().filter_map(|contest| contest.audience.clone()).collect();
+        let requested: Vec<_> = new.contests.iter().flat_map(requested_audiences).collect();
         // A vote for everyone must not depend on the store's record of audiences, which a restore may have lost.
         if requested.is_empty() && why_fixed(meeting).is_some() {
             return Ok(Vec::new());
@@ -289,6 +291,7 @@ impl AgendaApi {
         mut new: NewVote,
     ) -> Result<(Arc<ElectionState>, Charter), Problem> {
         let before = self.0.meetings.current(vote)?;
+        check_not_dropped(&before, &new.contests)?;
         self.0.nominations.keep_open(&before, &mut new.contests).await?;
         let known = self.audiences_beside(&meeting, &new, Some(vote)).await?;
         let (charter, audiences) = self.charter(vote, &meeting, new, &known)?;
@@ -313,7 +316,7 @@ impl AgendaApi {
         new: NewVote,
         known: &[Audience],
     ) -> Result<(Charter, Vec<Audience>), Problem> {
-        let NewVote { title, mut contests, secret, paper, revote, .. } = new;
+        let NewVote { title, contests, secret, paper, revote, .. } = new;
         let secrecy = &meeting.definition().secrecy;
         if secret == Some(true) && *secrecy == Secrecy::Open {
             return Err(Problem::invalid_field("secret", "this meeting has no key, so its votes are by name"));
@@ -323,9 +326,7 @@ impl AgendaApi {
         }
         let first = contests.first().ok_or_else(|| Problem::invalid_field("contests", "a vote needs a question"))?;
         let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| first.title.clone());
-        if meeting.proceedings().procedure().has_casting_vote {
-            contests.iter_mut().for_each(leave_ties_to_chair);
-        }
+        let venue = Venue::Meeting { has_casting_vote: meeting.proceedings().procedure().has_casting_vote };
         let mut new = NewElection::default();
         new.title = title;
         new.contests = Some(contests);
@@ -333,26 +334,31 @@ impl AgendaApi {
         new.secrecy = Some(SecrecyRule::Open);
         new.paper = paper;
         let builder = AudienceBuilder::shared(known.to_vec());
-        let (mut charter, audiences) = ElectionsApi(self.0.clone()).requested_charter(id, new, None, builder)?;
-        let is_new = |question: &Question| question.audience.is_some_and(|index| usize::from(index) >= known.len());
-        if let Some((at, why)) = charter.terms.questions().iter().position(is_new).zip(why_fixed(meeting)) {
-            let reason = format!("{why}, and {}", listed(known));
-            return Err(Problem::invalid_field(format!("contests[{at}].audience"), reason));
+        let (mut charter, audiences) = ElectionsApi(self.0.clone()).requested_charter(id, new, None, builder, venue)?;
+        let new_audience = |at: usize| {
+            let is_new = |name: &&str| known.iter().all(|audience| audience.name != *name);
+            if charter.terms.question(at).audience.is_some_and(|index| usize::from(index) >= known.len()) {
+                Some(format!("contests[{at}].audience"))
+            } else {
+                charter.terms.bylaws(at).groups().iter().any(is_new).then(|| format!("contests[{at}].groups"))
+            }
+        };
+        if let Some((field, why)) = (0..charter.definition.contests.len()).find_map(new_audience).zip(why_fixed(meeting)) {
+            return Err(Problem::invalid_field(field, format!("{why}, and {}", listed(known))));
         }
         if secret != Some(false) {
             charter.definition.secrecy = secrecy.clone();
         }
         let charter = meeting.vote_charter(charter);
-        charter.check()?;
+        check_draft(&charter)?;
         Ok((charter, audiences))
     }
 }
 
-/// Makes ties fail by default, since a lot would leave the casting vote nothing to decide. Lists and tie orders do not allow that.
-fn leave_ties_to_chair(contest: &mut NewContest) {
-    if !CountMethodId::from(contest.method).is_list_method() && contest.tie_order.as_ref().is_none_or(Vec::is_empty) {
-        contest.ties.get_or_insert(TieRule::Fail);
-    }
+/// Returns the audience of a contest and the groups of its conditions. Rules that cannot be read are refused later.
+fn requested_audiences(contest: &NewContest) -> Vec<NewAudience> {
+    let groups = requested_file(0, contest).map(|file| groups_of(contest, &file.bylaws)).unwrap_or_default();
+    contest.audience.iter().cloned().chain(groups).collect()
 }
 
 /// Asks for a second factor only outside a sitting. Opening or resuming the meeting took one, and a hall must not wait for the next.

@@ -4,14 +4,13 @@ use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
+use voting_api::full::AudienceList;
 use voting_core::election::{Entitlement, Secrecy};
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 
 use super::meetings::as_meeting;
-use super::models::{
-    AudienceList, AudienceSize, ContestAudience, DeclaredAudiences, EntitlementModel, MeetingAudience, MeetingAudiences,
-};
+use super::models::{AudienceSize, ContestAudience, DeclaredAudiences, EntitlementModel, MeetingAudience, MeetingAudiences};
 use super::voters::parse_key;
 use crate::agenda::audience_name;
 use crate::codes::Code;
@@ -27,19 +26,25 @@ pub(crate) struct AudiencesApi(pub(super) GatewayState);
 impl AudiencesApi {
     /// List an election's audiences
     ///
-    /// For those who run the election. Shows the groups and the exceptions of each question that not everyone may answer, and warns
-    /// of small audiences. Until the election is published, the sizes follow the roll and the member list. For a vote, they
+    /// For those who run the election. Shows the groups and the exceptions of each question that not everyone may answer, and
+    /// of each group that a condition names. It warns of small ones. Until the election is published, the sizes follow the roll and the member list. For a vote, they
     /// are those on its meeting's roll.
     #[oai(path = "/elections/:id/audiences", method = "get", operation_id = "listAudiences")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<AudienceList>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
         let home = self.0.ledgers.meeting_of(&election);
         let audiences = self.0.rolls.counted_audiences(&home).await?;
-        let contests = (0..).zip(election.terms().questions()).filter_map(|(contest, _)| {
-            let name = audience_name(&election, usize::from(contest))?;
-            Some(contest_audience(&home, contest, audiences.iter().find(|counted| counted.audience.name == *name)?))
-        });
-        Ok(Json(AudienceList { contests: contests.collect() }))
+        let describe = |contest: u16, name: &str| {
+            Some(contest_audience(&home, contest, audiences.iter().find(|counted| counted.audience.name == name)?))
+        };
+        let mut list = AudienceList::default();
+        for (contest, _) in (0_u16..).zip(&election.definition().contests) {
+            list.contests.extend(audience_name(&election, contest.into()).and_then(|name| describe(contest, name)));
+            let groups = election.terms().bylaws(contest.into()).groups().into_iter().filter_map(|name| describe(contest, name));
+            // Everybody answers such a question, so nobody's ballot stands out.
+            list.groups.extend(groups.map(|group| ContestAudience { exposes_others: None, ..group }));
+        }
+        Ok(Json(list))
     }
 
     /// List a meeting's audiences

@@ -12,11 +12,10 @@ use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{ContestModel, DisclosureModel, Election, ElectionListItem, NewContest, NewElection};
 use voting_api::{ServerReason, VotingStatus};
 use voting_core::codec::Canonical as _;
-use voting_core::count::{QuorumOf, Settings, Ties};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::crypto::PublicKey;
 use voting_core::election::{
-    Charter, Contest, ContestOption, CountMethodId, DefinitionError, ElectionDefinition, Majority, Order, Phase, ResultVisibility,
-    RevoteRule, Secrecy, Thresholds, Timing, Trustees,
+    Charter, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing, Trustees,
 };
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
@@ -26,8 +25,9 @@ use super::models::{
     AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
     RollPlace, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
+use super::own_rules::{Venue, add_groups, check_not_dropped, fill_in, fitted, flawed, requested_file};
 use super::paging::{Paging, chronological};
-use super::questions::requested_question;
+use super::questions::{default_contest, requested_contest, requested_question};
 use super::sealing::{Keys, default_secrecy, name_partner, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
@@ -37,6 +37,7 @@ use crate::elections::corrections::corrections;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::partnered::lacks_voters;
 use crate::elections::phases::Publish;
+use crate::elections::preconditions::check_draft;
 use crate::elections::translations;
 use crate::idempotency::{Key, is_resumed};
 use crate::ledger::members::{own_ballot, own_key};
@@ -199,6 +200,8 @@ impl ElectionsApi {
         let mut new = body.0;
         name_partner(&self.0, new.partner, &mut new.secrecy, &mut new.sealing).await?;
         let members_only = new.members_only;
+        check_not_dropped(&election, new.contests.as_deref().unwrap_or_default())?;
+        new.striking.get_or_insert(election.terms().allow_striking());
         self.0.nominations.keep_open(&election, new.contests.as_deref_mut().unwrap_or_default()).await?;
         let (charter, audiences) = self.charter(id, new, Some(&election), &earlier)?;
         let charter = self.0.nominations.keep_record(&election, charter).await?;
@@ -582,8 +585,8 @@ impl ElectionsApi {
         before: Option<&ElectionState>,
         earlier: &[Audience],
     ) -> Result<(Charter, Vec<Audience>), Problem> {
-        let (charter, audiences) = self.requested_charter(id, new, before, AudienceBuilder::new(earlier))?;
-        charter.check()?;
+        let (charter, audiences) = self.requested_charter(id, new, before, AudienceBuilder::new(earlier), Venue::Election)?;
+        check_draft(&charter)?;
         Ok((charter, audiences))
     }
 
@@ -594,10 +597,17 @@ impl ElectionsApi {
         mut election: NewElection,
         before: Option<&ElectionState>,
         mut audiences: AudienceBuilder<'_>,
+        venue: Venue,
     ) -> Result<(Charter, Vec<Audience>), Problem> {
-        let contests = election.contests.iter_mut().flatten().enumerate();
-        let questions = contests.map(|(index, contest)| requested_question(index, contest, &mut audiences));
-        let questions: Vec<_> = questions.collect::<Result<_, _>>()?;
+        let (mut questions, mut all_bylaws) = (Vec::new(), Vec::new());
+        for (index, contest) in election.contests.iter_mut().flatten().enumerate() {
+            let file = requested_file(index, contest)?;
+            fill_in(contest, &file);
+            questions.push(requested_question(index, contest, &mut audiences)?);
+            let bylaws = fitted(contest, &file, venue).map_err(|flaw| flawed(index, flaw))?;
+            add_groups(index, contest, &bylaws, &mut audiences)?;
+            all_bylaws.push(bylaws);
+        }
         let audiences = audiences.done();
         let names = audiences.iter().map(|audience| audience.name.clone()).collect();
         let options_of = |contest: &NewContest| {
@@ -605,14 +615,22 @@ impl ElectionsApi {
         };
         let requested: Vec<_> = election.contests.iter().flatten().map(options_of).chain(election.candidates.clone()).collect();
         let (languages, paper, proxies) = (election.languages.take(), election.paper, election.proxies);
-        let Charter { definition, terms } = Charter::from(self.definition(id, election, before)?).with_questions(names, questions);
+        let allows_striking = election.striking == Some(true);
+        let Charter { definition, terms } = self.with_bylaws(id, election, before, all_bylaws)?.with_questions(names, questions);
         let terms =
             terms.with_languages(languages.map(|given| translations::fitted(given.into(), &requested, &definition.contests)));
-        let terms = terms.with_paper(paper.map(Into::into)).with_proxies(proxies.map(Into::into));
+        let terms = terms.with_paper(paper.map(Into::into)).with_proxies(proxies.map(Into::into)).with_striking(allows_striking);
         Ok((Charter { definition, terms }, audiences))
     }
 
-    fn definition(&self, id: ElectionId, new: NewElection, before: Option<&ElectionState>) -> Result<ElectionDefinition, Problem> {
+    /// Returns the definition that a request asks for, with no term but these bylaws. Its check needs them.
+    fn with_bylaws(
+        &self,
+        id: ElectionId,
+        new: NewElection,
+        before: Option<&ElectionState>,
+        bylaws: Vec<Bylaws>,
+    ) -> Result<Charter, Problem> {
         let has_no_dates = new.start_date.is_empty() && new.end_date.is_empty();
         let timing = Timing::from(new.timing.unwrap_or(if has_no_dates { TimingRule::Officer } else { TimingRule::Fixed }));
         let time = |field: &str, text: &str, none: Timestamp| match (text, timing) {
@@ -621,7 +639,11 @@ impl ElectionsApi {
             _ => text.parse::<Timestamp>().map_err(|error| Problem::invalid_field(field, error)),
         };
         let contests = match (new.contests, new.candidates) {
-            (Some(contests), None) => contests.into_iter().enumerate().map(contest).collect::<Result<_, _>>()?,
+            (Some(contests), None) => contests
+                .into_iter()
+                .enumerate()
+                .map(|(index, contest)| requested_contest(index, contest))
+                .collect::<Result<_, _>>()?,
             (None, Some(candidates)) => {
                 vec![default_contest(new.title.clone(), CountMethodId::Plurality, candidates)]
             }
@@ -630,7 +652,7 @@ impl ElectionsApi {
         let office = self.0.config.trustees.as_ref();
         let keys = Keys::new(self.0.elections.invitations(id), before);
         let secrecy = requested_secrecy(new.secrecy, new.sealing, office, &keys)?;
-        let mut definition = ElectionDefinition {
+        let definition = ElectionDefinition {
             id,
             title: new.title,
             description: new.description,
@@ -644,73 +666,18 @@ impl ElectionsApi {
             registrar: self.0.ledgers.registrar(),
             created_by: self.0.config.office.clone(),
         };
-        definition.check().map_err(|error| Problem::invalid_definition(&error, &definition.contests))?;
+        let Charter { mut definition, terms } = Charter::from(definition).with_bylaws(bylaws);
+        definition.check_under(&terms).map_err(|error| Problem::invalid_definition(&error, &definition.contests))?;
         if secrecy.is_none() {
             // Simulated trustees guard nothing, so a demonstration uses them only on request.
             let is_simulated = |office: &&Trustees| self.0.config.is_demo && demo::are_simulated(&self.0, office);
             definition.secrecy = default_secrecy(&definition, office.filter(|office| !is_simulated(office)), &keys)?;
-            definition.check()?;
+            definition.check_under(&terms)?;
         }
         if definition.timing == Timing::Fixed && definition.closes_at <= self.0.clock.now() {
             return Err(Problem::invalid_at("end_date", format!("end_date {} has passed", definition.closes_at)));
         }
-        Ok(definition)
-    }
-}
-
-/// Returns a contest with the default rules: a tied motion fails, and a lot decides between candidates or lists.
-fn default_contest(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
-    let ties = method.default_ties(&names);
-    let usual = Contest::new(title, method, names);
-    Contest { thresholds: usual.thresholds.with_ties(ties), ..usual }
-}
-
-fn contest((index, new): (usize, NewContest)) -> Result<Contest, Problem> {
-    let names = new.options.iter().map(|option| option.name.clone()).collect();
-    let usual = default_contest(new.title, new.method.into(), names);
-    let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| option_indices(&names, &usual.options));
-    let field = format!("contests[{index}].tie_order");
-    let tie_order = tie_order.map_err(|what| Problem::invalid_at(&field, format!("{field} {what}")))?;
-    let usual_ties = if tie_order.is_empty() { usual.thresholds.ties() } else { Ties::Lot };
-    let thresholds = Thresholds {
-        majority: new.majority.map_or(Majority::MostVotes, Into::into),
-        quorum_percent: new.quorum_percent.unwrap_or_default(),
-    };
-    let thresholds = thresholds
-        .with_ties(new.ties.map_or(usual_ties, Into::into))
-        .with_quorum_of(new.quorum_of.map_or(QuorumOf::Voters, Into::into));
-    let order = new.order.map_or(Order::Listed, Into::into);
-    let options = new.options.into_iter().map(|option| ContestOption { name: option.name, description: option.description });
-    let settings = Settings {
-        unranked: new.unranked.map(Into::into),
-        earlier_stages: new.earlier_stages.map(Into::into),
-        tie_order,
-        ..Settings::default()
-    };
-    let contest = Contest {
-        seats: new.seats.unwrap_or(usual.seats),
-        min: new.min.unwrap_or(usual.min),
-        max: new.max.unwrap_or(usual.max),
-        allow_blank: new.allow_blank.unwrap_or(usual.allow_blank),
-        max_score: new.max_score.unwrap_or(usual.max_score),
-        thresholds,
-        withdrawn: new.withdrawn.unwrap_or_default(),
-        options: options.collect(),
-        ..usual
-    };
-    contest.with_order(order).with_settings(&settings).map_err(|reason| DefinitionError::Settings { contest: index, reason }.into())
-}
-
-/// Converts option names to indices. A non-empty list must name each option once.
-fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
-    let place = |name: &String| {
-        let found = (0..).zip(options).find(|(_, option)| option.name == *name).map(|(place, _)| place);
-        found.ok_or_else(|| format!("has `{name}`, who is not an option"))
-    };
-    let option_indices = names.iter().map(place).collect::<Result<Vec<u16>, _>>()?;
-    match (0..).zip(options).find(|(place, _)| option_indices.iter().filter(|other| *other == place).count() != 1) {
-        Some((_, option)) if !names.is_empty() => Err(format!("must name everybody once, `{}` too", option.name)),
-        _ => Ok(option_indices),
+        Ok(Charter { definition, terms })
     }
 }
 
@@ -769,6 +736,7 @@ pub(super) fn public_model(election: &ElectionState) -> Election {
     shown.restores = election.restores().iter().map(RestoreModel::of_election).collect();
     shown.least_sequence = restores::least_sequence(election);
     shown.paper = terms.paper().map(Into::into);
+    shown.striking = terms.allow_striking().then_some(true);
     shown.awaits_paper = AwaitedPaper::of(election);
     shown.proxies = terms.proxies().map(Into::into);
     shown.meeting = election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string());

@@ -19,6 +19,7 @@ use voting_core::time::Timestamp;
 
 use super::elections::ElectionsApi;
 use super::models::{SecrecyRule, TimingRule};
+use super::own_rules::Venue;
 use super::paging::{Paging, chronological};
 use super::sealing::name_partner;
 use crate::accounts::Role;
@@ -247,7 +248,8 @@ impl MeetingsApi {
         new.secrecy = secrecy.or_else(|| trustees.is_none().then_some(SecrecyRule::Secret));
         new.sealing = trustees;
         new.proxies = proxies;
-        let charter = ElectionsApi(self.0.clone()).requested_charter(id, new, before, AudienceBuilder::new(&[]))?.0;
+        let charter =
+            ElectionsApi(self.0.clone()).requested_charter(id, new, before, AudienceBuilder::new(&[]), Venue::Election)?.0;
         let charter = charter.into_meeting(quorum);
         charter.check()?;
         Ok(charter)

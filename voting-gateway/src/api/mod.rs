@@ -38,6 +38,7 @@ mod network;
 mod nominating;
 mod nominations;
 mod organisation;
+mod own_rules;
 mod paging;
 mod paper;
 mod partners;
@@ -49,6 +50,8 @@ mod questions;
 mod representatives;
 mod results;
 mod roll;
+mod rules;
+mod rules_reading;
 mod run_off;
 mod sealing;
 mod secrecy;
@@ -83,7 +86,7 @@ pub(crate) type Api = (
     (elections::ElectionsApi, run_off::RunOffApi, meeting_copy::MeetingCopyApi, sole_candidate::SoleCandidateApi),
     (voters::VotersApi, audiences::AudiencesApi, attendance::AttendanceApi, representatives::RepresentativesApi),
     votes::VotesApi,
-    (results::ResultsApi, minutes::MinutesApi),
+    (results::ResultsApi, rules::RulesApi, minutes::MinutesApi),
     (network::NetworkApi, clock::ClockApi, copy::CopyApi, first_run::FirstRunApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi, visibility::VisibilityApi),
     (links::LinksApi, short_links::ShortLinksApi, files::FilesApi, practice::PracticeApi, calendar::CalendarApi),
@@ -120,7 +123,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             representatives::RepresentativesApi(state.clone()),
         ),
         votes::VotesApi(state.clone()),
-        (results::ResultsApi(state.clone()), minutes::MinutesApi(state.clone())),
+        (results::ResultsApi(state.clone()), rules::RulesApi(state.clone()), minutes::MinutesApi(state.clone())),
         (
             network::NetworkApi(state.clone()),
             clock::ClockApi(state.clone()),

@@ -1,8 +1,8 @@
 //! Reads the questions of an election from a request.
 
 use voting_api::full::NewContest;
-use voting_core::count::RequiredMajority;
-use voting_core::election::{CountMethodId, Majority, Question, Thresholds};
+use voting_core::count::{QuorumOf, RequiredMajority, Settings, Ties};
+use voting_core::election::{Contest, ContestOption, CountMethodId, DefinitionError, Majority, Order, Question, Thresholds};
 
 use super::models::{AttachmentModel, MajorityRule, OptionModel, PresentationModel, TieRule, is_kept_place, kept_places};
 use crate::problem::Problem;
@@ -65,6 +65,63 @@ pub(super) fn requested_question(
     })
 }
 
+/// Returns a contest with the default rules: a tied motion fails, and a lot decides between candidates or lists.
+pub(super) fn default_contest(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
+    let ties = method.default_ties(&names);
+    let usual = Contest::new(title, method, names);
+    Contest { thresholds: usual.thresholds.with_ties(ties), ..usual }
+}
+
+/// Returns the contest with this index, once [`requested_question`] has given it its defaults.
+pub(super) fn requested_contest(index: usize, new: NewContest) -> Result<Contest, Problem> {
+    let names = new.options.iter().map(|option| option.name.clone()).collect();
+    let usual = default_contest(new.title, new.method.into(), names);
+    let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| option_indices(&names, &usual.options));
+    let field = format!("contests[{index}].tie_order");
+    let tie_order = tie_order.map_err(|what| Problem::invalid_at(&field, format!("{field} {what}")))?;
+    let usual_ties = if tie_order.is_empty() { usual.thresholds.ties() } else { Ties::Lot };
+    let thresholds = Thresholds {
+        majority: new.majority.map_or(Majority::MostVotes, Into::into),
+        quorum_percent: new.quorum_percent.unwrap_or_default(),
+    };
+    let thresholds = thresholds
+        .with_ties(new.ties.map_or(usual_ties, Into::into))
+        .with_quorum_of(new.quorum_of.map_or(QuorumOf::Voters, Into::into));
+    let order = new.order.map_or(Order::Listed, Into::into);
+    let options = new.options.into_iter().map(|option| ContestOption { name: option.name, description: option.description });
+    let settings = Settings {
+        unranked: new.unranked.map(Into::into),
+        earlier_stages: new.earlier_stages.map(Into::into),
+        tie_order,
+        ..Settings::default()
+    };
+    let contest = Contest {
+        seats: new.seats.unwrap_or(usual.seats),
+        min: new.min.unwrap_or(usual.min),
+        max: new.max.unwrap_or(usual.max),
+        allow_blank: new.allow_blank.unwrap_or(usual.allow_blank),
+        max_score: new.max_score.unwrap_or(usual.max_score),
+        thresholds,
+        withdrawn: new.withdrawn.unwrap_or_default(),
+        options: options.collect(),
+        ..usual
+    };
+    contest.with_order(order).with_settings(&settings).map_err(|reason| DefinitionError::Settings { contest: index, reason }.into())
+}
+
+/// Converts option names to indices. A non-empty list must name each option once.
+fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
+    let place = |name: &String| {
+        let found = (0..).zip(options).find(|(_, option)| option.name == *name).map(|(place, _)| place);
+        found.ok_or_else(|| format!("has `{name}`, who is not an option"))
+    };
+    let option_indices = names.iter().map(place).collect::<Result<Vec<u16>, _>>()?;
+    match (0..).zip(options).find(|(place, _)| option_indices.iter().filter(|other| *other == place).count() != 1) {
+        Some((_, option)) if !names.is_empty() => Err(format!("must name everybody once, `{}` too", option.name)),
+        _ => Ok(option_indices),
+    }
+}
+
 /// Adds the options that stand in for nominees, because the ledger takes no question with fewer options than seats.
 fn keep_places(contest: &mut NewContest) -> Result<(), &'static str> {
     if CountMethodId::from(contest.method).is_list_method() {
@@ -99,7 +156,6 @@ fn listed_at(contest: &NewContest, option: u16) -> u16 {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use voting_core::election::{Contest, CountMethodId};
     use voting_core::ids::Digest;
 
     use super::*;

@@ -44,8 +44,8 @@ Verifiable elections that need no trusted server. Errors are application/problem
 These are the defaults. Operators can change the numbers of connections and WebSockets, and programs that embed the gateway
 configure it with `voting_gateway::Limits`.
 
-- A body may have 64 KiB, a ballot 192 KiB and an organiser's list 128 MiB. Bounces and other bodies under `/elections` and `/meetings` may have
-  4 MiB. Larger ones get 413. JSON that is nested deeper than 32 levels gets 400.
+- A body may have 64 KiB, a ballot 192 KiB and an organiser's list 128 MiB. Bounces and other bodies under `/elections`, `/meetings` and `/rules`
+  may have 4 MiB. Larger ones get 413. JSON that is nested deeper than 32 levels gets 400.
 - An uploaded photo or logo may have 20 MB, a PDF 10 MB and a statement 20,000 bytes. All stored files together may have 1 GB.
 - Request headers may have 16 KiB, or they get 431. A client that does not send them within 10 s is disconnected.
 - The body must arrive within 15 s, or the request gets 408. A list or a file has another 8 s per MiB. After 30 s of handling, a request
@@ -117,6 +117,7 @@ const SESSION_OPTIONAL: &[&str] = &[
     "getMeetingNotice",
     "getElection",
     "getElectionProof",
+    "getElectionRules",
     "getErasure",
     "getSecrecy",
     "getEntitlement",
@@ -143,12 +144,14 @@ const SESSION_OPTIONAL: &[&str] = &[
 
 /// Responses with a field that has `oai(default)`, only because older gateways omit it.
 const WITH_LATER_FIELDS: &[&str] = &[
+    "AudienceList",
     "ContestModel",
     "DisclosureModel",
     "Election",
     "ElectionResult",
     "ErasureStatus",
     "LiveTally",
+    "ResultAccount",
     "Meeting",
     "MeetingMember",
     "MeetingMembers",

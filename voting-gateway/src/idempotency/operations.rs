@@ -62,6 +62,7 @@ const IGNORED: &[(&str, &[&str])] = &[
             "previewMembers",
             "previewMail",
             "readBallotFile",
+            "readRules",
             "exportMember",
             "getTrusteeInvitation",
             "postChallenge",

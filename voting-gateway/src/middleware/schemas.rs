@@ -148,7 +148,8 @@ impl Schemas {
             "object" => {
                 let Value::Object(fields) = value else { return is("an object") };
                 let within = |name: &str| if place.is_empty() { name.to_owned() } else { format!("{place}.{name}") };
-                let also = schema[REQUIRED_UNLESS_MOTION].as_array().filter(|_| value["motion"] != true);
+                let also =
+                    schema[REQUIRED_UNLESS_MOTION].as_array().filter(|_| value["motion"] != true && value["rules"].is_null());
                 let required = schema["required"].as_array().into_iter().chain(also).flatten().filter_map(Value::as_str);
                 let missing = required.into_iter().find(|name| fields.get(*name).is_none_or(Value::is_null));
                 missing.map(|name| format!("{} is missing", within(name))).or_else(|| {

@@ -14,7 +14,7 @@ const SECTIONS: [(&str, &[&str]); 11] = [
     ("Elections", &["today", "elections", "nominations", "practice", "files", "jobs"]),
     ("Meetings", &["meetings"]),
     ("Ballots and receipts", &["votes", "ballots", "user"]),
-    ("The organisation", &["organisation", "retention"]),
+    ("The organisation", &["organisation", "rules", "retention"]),
     ("People", &["people", "members"]),
     ("Mail", &["mail", "mail-words", "outbox", "bounces"]),
     ("Webhooks", &["webhooks"]),

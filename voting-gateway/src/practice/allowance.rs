@@ -15,8 +15,17 @@ const ALLOWED_PATHS: [&str; 3] = ["/elections/", "/meetings/", "/votes/"];
 /// photo can take hundreds of megabytes to decode.
 const REFUSED: [&str; 3] = ["startPractice", "copyMeeting", "setNomineePhoto"];
 /// The other operations that may change something.
-const ALLOWED: [&str; 8] =
-    ["enterPractice", "simulateVoters", "enterByLink", "getReturnAddress", "refresh", "signOut", "logout", "logoutEverywhere"];
+const ALLOWED: [&str; 9] = [
+    "enterPractice",
+    "simulateVoters",
+    "enterByLink",
+    "getReturnAddress",
+    "refresh",
+    "signOut",
+    "logout",
+    "logoutEverywhere",
+    "readRules",
+];
 /// It works even when the practice is full.
 const END: &str = "leavePractice";
 /// The process has one set of metrics. A scrape would set them from the practice, and bypass a proxy that hides them.

@@ -61,6 +61,8 @@ pub fn scope_of(operation: &str) -> Option<TokenScope> {
         | "removeNomineePhoto" => TokenScope::Rolls,
         "mailNominationCall" => TokenScope::Mail,
         "listNominationLetters" | "handOutNomineeLink" => TokenScope::Links,
+        "getElectionRules" => TokenScope::Read,
+        "readRules" | "listSavedRules" | "saveRules" | "deleteSavedRules" => TokenScope::Drafts,
         "getVisibility" => TokenScope::Read,
         "setVisibility" => TokenScope::Drafts,
         "getErasure" | "getToday" => TokenScope::Read,

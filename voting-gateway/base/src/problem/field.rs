@@ -91,6 +91,7 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
         E::Settings { contest, .. } | E::Unsealable { contest, .. } => (within(contest, "method"), None),
         E::Unreachable { contest, .. } => (within(contest, "majority"), None),
         E::Question { contest, field, .. } => (within(contest, field), (*field == "attachments").then_some(MAX_ATTACHMENTS)),
+        E::Bylaws { contest, flaw } => (within(contest, &format!("rules.{}", flaw.field)), None),
         E::Times { .. } => ("end_date".to_owned(), None),
         E::Trustees(_) | E::SameTrustee { .. } => ("sealing.trustees".to_owned(), None),
         E::MinBallots => ("sealing.min_ballots".to_owned(), None),
@@ -101,7 +102,7 @@ fn locate(error: &DefinitionError, contests: &[Contest]) -> Option<(String, Opti
 
 /// Adds the two fields to the schema of a problem.
 pub fn describe_fields(schema: &mut Value) {
-    let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member` and `invalid_organisation`.";
+    let field = "The path of the invalid field in the request, such as `contests[0].title`; with `invalid_definition`, `invalid_member`, `invalid_organisation` and `invalid_rules`.";
     let limit = "The most that `field` may have: bytes of UTF-8 for a text, items for a list, or else its value.";
     schema["properties"]["field"] = json!({"type": "string", "description": field});
     schema["properties"]["limit"] = json!({"type": "integer", "format": "uint64", "description": limit});

@@ -60,6 +60,13 @@ impl Draft {
         self
     }
 
+    /// Announces that ineligible voters may be struck from the roll. The count then waits until the roll is declared final. Older
+    /// clients cannot read such an election.
+    pub const fn striking(mut self) -> Self {
+        self.new.striking = Some(true);
+        self
+    }
+
     /// Gives the texts in further languages, which voters see if their page is in one. Older clients cannot read such an election.
     pub fn languages(mut self, languages: &Languages) -> Self {
         self.new.languages = Some(languages.into());

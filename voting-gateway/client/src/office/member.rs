@@ -1,14 +1,13 @@
 //! One member: their entry in the member list, their card, and getting their link to them.
 
 use http::Method;
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use voting_api::{
     CardElection, CardEvent, MemberCard, MemberDetails, MemberRecord, MemberSaved, NO_MEMBER_VERSION, OutdatedRoll, ResendLink,
     RollAddition, VoterFacts, VoterItem,
 };
 
 use super::{Election, Invitation, Members};
-use crate::client::{Client, with_query};
+use crate::client::{Client, segment, with_query};
 use crate::error::Result;
 
 impl Members {
@@ -122,12 +121,6 @@ impl Client {
 
 fn member_path(label: &str) -> String {
     format!("/members/{}", segment(label))
-}
-
-/// Makes one segment of a path, whatever the label. An empty one, or dots, would name the whole list instead.
-fn segment(label: &str) -> String {
-    let label = if label.contains(char::is_alphanumeric) { label.trim() } else { "-" };
-    utf8_percent_encode(label, NON_ALPHANUMERIC).to_string()
 }
 
 #[cfg(test)]

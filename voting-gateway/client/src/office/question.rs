@@ -1,7 +1,7 @@
 //! Describing the questions of a new election.
 
 use voting_api::full::NewContest;
-use voting_api::{AttachmentModel, MemberGroup, NewAudience, OptionModel, PresentationModel};
+use voting_api::{AttachmentModel, MemberGroup, NewAudience, OptionModel, PresentationModel, RulesDocument};
 use voting_core::Digest;
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Attachment, Contest, CountMethodId, Majority};
@@ -141,6 +141,19 @@ impl Question {
     /// Lets only these voters answer.
     pub fn audience(mut self, audience: impl Into<Audience>) -> Self {
         self.contest.audience = Some(audience.into().0);
+        self
+    }
+
+    /// Gives it rules of its own: [`Bylaws`](voting_core::count::bylaws::Bylaws), [saved ones](crate::Client::saved_rules), or
+    /// [a rules file](RulesDocument::of). A method in them replaces the question's. Older clients cannot read such an election.
+    pub fn rules(mut self, rules: impl Into<RulesDocument>) -> Self {
+        self.contest.rules = Some(rules.into());
+        self
+    }
+
+    /// Says who is in the groups that its conditions name in `among`. Each must be [named](Audience::named) as it is there.
+    pub fn groups(mut self, groups: impl IntoIterator<Item = impl Into<Audience>>) -> Self {
+        self.contest.groups = Some(groups.into_iter().map(|group| group.into().0).collect());
         self
     }
 

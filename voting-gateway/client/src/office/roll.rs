@@ -100,6 +100,11 @@ impl Election {
         Ok(self.client().get_private::<AudienceList>(self.path("/audiences")).await?.contests)
     }
 
+    /// Lists the groups that the questions' conditions name, with who is in them and their sizes.
+    pub async fn groups(&self) -> Result<Vec<ContestAudience>> {
+        Ok(self.client().get_private::<full::AudienceList>(self.path("/audiences")).await?.groups)
+    }
+
     /// Freezes the roll for good, so that only the voters whose keys are certified can vote.
     pub async fn freeze_roll(&self) -> Result<FrozenRoll> {
         self.client().act(self.path("/roll/freeze")).await

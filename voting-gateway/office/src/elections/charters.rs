@@ -15,6 +15,7 @@ use voting_core::state::ElectionState;
 
 use super::custody::{is_server_alone, server_in};
 use super::partnered::{has_partner, is_guarded_by_people};
+use super::preconditions::check_draft;
 use super::service::Elections;
 use crate::codes::Code;
 use crate::ledger::ActCheck;
@@ -91,7 +92,8 @@ impl Elections {
         if let Some((_, key)) = server_in(before.definition()) {
             self.replace_placeholder(&mut kept.definition, key);
         }
-        let charter = if kept.terms.key_record().is_some() && kept.check().is_ok() && has_same_names(before, &kept.definition) {
+        let charter = if kept.terms.key_record().is_some() && check_draft(&kept).is_ok() && has_same_names(before, &kept.definition)
+        {
             kept
         } else {
             let is_short = new.definition.is_mixed() || before.terms().has_short_ceremony();
@@ -100,7 +102,7 @@ impl Elections {
         // A request that the ledger will refuse must leave the audiences alone.
         if matches!(before.phase(), Phase::Draft | Phase::Ready) {
             check_context(expected, Some(before))?;
-            charter.check()?;
+            check_draft(&charter)?;
             self.rolls.draft_audiences(before.id(), audiences, Some(before)).await?;
         }
         self.define(charter, &|draft| check_context(expected, draft)).await?;
@@ -132,7 +134,7 @@ impl Elections {
 
     /// Checks a charter that is about to go on the ledger, and keeps the files that it names.
     pub(crate) async fn prepare(&self, charter: &Charter) -> Result<(), Problem> {
-        charter.check()?;
+        check_draft(charter)?;
         self.files.keep_for(charter).await?;
         self.check_format(charter.definition.id, charter.format()).await
     }
@@ -259,7 +261,8 @@ fn check_authorities(members: &[Member], format: u8, trusts_unheard: bool) -> Re
         3 => "meetings and proxies",
         Proceeding::FORMAT => "a meeting's place, further rules, topics, amendments, adjournments and decisions without ballots",
         Correction::FORMAT_VERSION => "corrections and nominations",
-        _ => "translations",
+        4 => "translations",
+        _ => "a question's own rules, more seats than candidates and striking voters from the roll",
     };
     let detail = format!(
         "{features} need format version {format} \

@@ -1,7 +1,7 @@
 //! Preconditions that reject an unworkable election before anyone votes.
 
 use voting_api::awaits_nominations;
-use voting_core::election::{ElectionDefinition, Timing};
+use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
@@ -14,7 +14,7 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     let definition = election.definition();
     check_nominated(definition)?;
     // A draft may be older than some of the rules.
-    definition.check()?;
+    election.charter().check()?;
     check_end(election, now)?;
     if roll.voters == 0 {
         return Err(Problem::new(Code::EmptyRoll, "nobody is on the roll: add voters, then announce the election"));
@@ -32,6 +32,16 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     check_guardable(definition, roll.voters)?;
     check_mixable(election, roll)?;
     check_weight(definition, roll)
+}
+
+/// Like [`Charter::check`], for a draft. Nominees have no labels yet, so contradictions in a question that waits for them are left
+/// for the close of nominations, and those in later questions for the announcement.
+pub fn check_draft(charter: &Charter) -> Result<(), DefinitionError> {
+    let is_waiting = |contest: usize| charter.definition.contests.get(contest).is_some_and(awaits_nominations);
+    match charter.check() {
+        Err(DefinitionError::Bylaws { contest, .. }) if is_waiting(contest) => charter.check_acceptable(),
+        outcome => outcome,
+    }
 }
 
 /// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.

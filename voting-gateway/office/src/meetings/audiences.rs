@@ -7,6 +7,7 @@
 //! Names tie the two together: the indexes in a vote's terms are made to fit the meeting's before the vote opens.
 
 use voting_api::NewAudience;
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Charter, Phase, Question};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -76,6 +77,7 @@ impl Meetings {
             if vote.phase() != Phase::Cancelled && Some(vote.id()) != ignored {
                 let contests = 0..vote.definition().contests.len();
                 names.extend(contests.filter_map(|contest| audience_name(&vote, contest).cloned()));
+                names.extend(vote.terms().all_bylaws().iter().flat_map(Bylaws::groups).map(str::to_owned));
             }
         }
         names
@@ -125,15 +127,21 @@ pub fn with_audiences(meeting: Charter, audiences: &[Audience]) -> Charter {
     meeting.with_questions(audiences.iter().map(|audience| audience.name.clone()).collect(), vec![Question::default()])
 }
 
-/// Gives the charter of a vote all the audiences of its meeting or, if everyone may answer every question, none.
+/// Gives the charter of a vote all the audiences of its meeting or, if neither a question nor a condition names one, none.
 pub(super) fn sharing(Charter { definition, terms }: Charter, of_meeting: &[String]) -> Result<Charter, Problem> {
-    let mut questions = terms.questions().to_vec();
+    let lost =
+        |name: &str| Problem::new(Code::UnknownGroup, format!("the meeting no longer has the group `{name}`: edit the vote"));
+    let groups: Vec<&str> = terms.all_bylaws().iter().flat_map(Bylaws::groups).collect();
+    if let Some(name) = groups.iter().copied().find(|name| of_meeting.iter().all(|known| known != name)) {
+        return Err(lost(name));
+    }
+    let mut questions: Vec<_> = (0..definition.contests.len()).map(|at| terms.question(at).clone()).collect();
     for audience in questions.iter_mut().filter_map(|question| question.audience.as_mut()) {
         let name = terms.audiences().get(usize::from(*audience)).map_or("", String::as_str);
-        let lost = || Problem::new(Code::UnknownGroup, format!("the meeting no longer has the group `{name}`: edit the vote"));
-        *audience = (0..).zip(of_meeting).find(|(_, known)| *known == name).ok_or_else(lost)?.0;
+        *audience = (0..).zip(of_meeting).find(|(_, known)| *known == name).ok_or_else(|| lost(name))?.0;
     }
-    let names = if questions.iter().any(|question| question.audience.is_some()) { of_meeting.to_vec() } else { Vec::new() };
+    let needs_any = !groups.is_empty() || questions.iter().any(|question| question.audience.is_some());
+    let names = if needs_any { of_meeting.to_vec() } else { Vec::new() };
     Ok(Charter { definition, terms: terms.with_questions(names, questions) })
 }
 

@@ -32,6 +32,7 @@ impl Meetings {
             return Ok(());
         }
         let charter = fitted(meeting, charter)?;
+        self.check_conditions(meeting, &charter).await?;
         let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
         let outcome = match when {
             VoteTime::Later => self.elections.define(charter, &is_new).await,
@@ -62,7 +63,14 @@ impl Meetings {
             check_on_agenda(now.unwrap_or(vote))?;
             self.check_may_edit(vote, keeps_wording)
         };
-        self.elections.define(fitted(meeting, new)?, &is_waiting).await
+        let new = fitted(meeting, new)?;
+        self.check_conditions(meeting, &new).await?;
+        self.elections.define(new, &is_waiting).await
+    }
+
+    /// Checks a vote's conditions against the roll. Until that is fixed, the announcement of the meeting does.
+    async fn check_conditions(&self, meeting: &ElectionState, vote: &Charter) -> Result<(), Problem> {
+        if meeting.was_announced() { Box::pin(self.rolls.check_conditions(meeting, vote)).await } else { Ok(()) }
     }
 
     /// Like [`Self::recast_vote`], for a charter that is made from the vote's own. It is refused if that has changed since.

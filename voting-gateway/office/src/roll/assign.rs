@@ -418,7 +418,11 @@ async fn labels_in(store: &dyn Store, election: ElectionId, index: u8) -> Result
 }
 
 /// Visits every voter, with the version of their record.
-async fn each_voter(store: &dyn Store, election: ElectionId, mut visit: impl FnMut(Voter, u64)) -> Result<(), StoreError> {
+pub(super) async fn each_voter(
+    store: &dyn Store,
+    election: ElectionId,
+    mut visit: impl FnMut(Voter, u64),
+) -> Result<(), StoreError> {
     for bucket in BUCKETS.chars() {
         let mut all = Pager::new(store, tag(election, bucket), PATH_PREFIX);
         while let Some(page) = all.page().await? {

@@ -130,7 +130,28 @@ impl<'a> AudienceBuilder<'a> {
     }
 
     /// Returns the index of a contest's audience, or `None` if it is everyone. An error says what is wrong with the request.
-    pub fn add(&mut self, NewAudience { name, groups, except }: NewAudience) -> Result<Option<u8>, String> {
+    pub fn add(&mut self, mut audience: NewAudience) -> Result<Option<u8>, String> {
+        // A name that was read back must not stay on when its groups change.
+        audience.name.take_if(|name| self.before.iter().any(|known| known.has_derived_name && known.name == one_line(name)));
+        self.insert(audience)
+    }
+
+    /// Adds a group that a condition names, and so keeps its name. The name alone asks for one that the request has described
+    /// already, or else for that of the earlier draft.
+    pub fn add_group(&mut self, mut group: NewAudience) -> Result<(), String> {
+        let name = group.name.as_deref().map(one_line).unwrap_or_default();
+        if group.groups.is_empty() && group.except.is_empty() {
+            if self.has_name(&name) {
+                return Ok(());
+            }
+            let earlier = self.before.iter().find(|known| known.name == name && !known.is_unchosen());
+            let earlier = earlier.ok_or("has no members yet: choose who is in it")?;
+            (group.groups, group.except) = (earlier.groups.clone(), earlier.except.clone());
+        }
+        self.insert(group).map(drop)
+    }
+
+    fn insert(&mut self, NewAudience { name, groups, except }: NewAudience) -> Result<Option<u8>, String> {
         if except.len() > MAX_EXCEPTED {
             return Err(format!(
                 "can leave out {MAX_EXCEPTED} people by name, not {}: use a group of the member list",
@@ -140,8 +161,6 @@ impl<'a> AudienceBuilder<'a> {
         let mut seen = BTreeSet::new();
         let except = except.iter().map(|label| typed_label(label)).filter(|label| seen.insert(label.clone())).collect();
         let name = name.as_deref().map(one_line).filter(|name| !name.is_empty());
-        // A name that was read back must not stay on when its groups change.
-        let name = name.filter(|name| !self.before.iter().any(|known| known.has_derived_name && known.name == *name));
         let (has_derived_name, name) = (name.is_none(), name.unwrap_or_default());
         let mut new = Audience { has_derived_name, name, groups, except, earlier: None, is_declared: false };
         if new.groups.is_empty() && new.except.is_empty() {

@@ -202,6 +202,9 @@ impl Rolls {
             if is_weighed && !self.assignment_step(&election, free, Strictness::Publication).await? {
                 continue;
             }
+            if is_weighed {
+                Box::pin(self.check_all_conditions(&election)).await?;
+            }
             if let Some(step) = last_step.take_if(|_| is_weighed && to == Phase::Scheduled) {
                 step.await?;
             }

@@ -243,7 +243,8 @@ pub struct RulesToRead {
     /// The same as an object.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub document: Option<RulesDocument>,
-    /// A table of candidates and their labels, as a CSV file or a workbook in Base64. It replaces the rules' `candidates`.
+    /// A table of candidates and their labels, as a CSV file or a workbook in Base64. The labels that the rules use are added
+    /// to their `candidates`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub labels: Option<String>,
     /// The question to try them on.

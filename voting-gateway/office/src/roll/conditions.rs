@@ -1,0 +1,95 @@
+//! Refuses conditions that a roll would turn into something that nobody meant, or that would cost a question its result.
+
+use std::collections::BTreeMap;
+
+use voting_api::Scale;
+use voting_core::count::bylaws::{Base, Condition};
+use voting_core::election::{Charter, Phase};
+use voting_core::state::ElectionState;
+use voting_core::text::{join_with_and, pluralize};
+
+use super::assign::each_voter;
+use super::scales::stored_scale;
+use super::service::Rolls;
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// The number of voters with each set of audiences.
+type Classes = BTreeMap<u32, u64>;
+
+impl Rolls {
+    /// Checks the conditions of an election that is about to be announced, or of a meeting's agenda. Its voters must be assigned.
+    pub(super) async fn check_all_conditions(&self, election: &ElectionState) -> Result<(), Problem> {
+        self.check_conditions(election, &election.charter()).await?;
+        for vote in self.ledgers.votes_of(election).iter().filter(|vote| vote.phase() == Phase::Draft) {
+            self.check_conditions(election, &vote.charter()).await?;
+        }
+        Ok(())
+    }
+
+    /// Checks a charter's conditions against the roll of `owner`: the election itself, or the meeting of a vote.
+    pub(crate) async fn check_conditions(&self, owner: &ElectionState, charter: &Charter) -> Result<(), Problem> {
+        let store = self.store.as_ref();
+        if let Some((contest, condition)) = first_in_plain_votes(charter)
+            && stored_scale(store, owner.id()).await?.is_some_and(|scale| scale != Scale::WHOLE)
+        {
+            let reason = format!(
+                "the weights on the roll have decimals, so `{}` cannot ask for a fixed number of votes or for a root: ask for a \
+                 share, or count heads",
+                title(charter, contest)
+            );
+            return Err(Problem::invalid_field(format!("contests[{contest}].rules.conditions[{condition}].needs"), reason));
+        }
+        let least = charter.definition.secrecy.trustees().map_or(0, |trustees| trustees.min_ballots);
+        if least <= 1 || !charter.terms.further_sums().any(|sum| sum.has_votes && sum.audience.is_some()) {
+            return Ok(());
+        }
+        let mut classes = Classes::new();
+        each_voter(store, owner.id(), |voter, _| *classes.entry(voter.audiences).or_default() += 1).await?;
+        (0..charter.definition.contests.len())
+            .try_for_each(|at| check_classes(charter, at, owner.terms().audiences(), &classes, least))
+    }
+}
+
+/// Returns the indexes of the first condition whose bar is a figure in the ledger's units, and of its contest. The ledger does not
+/// know that 2500 of those may be 25 votes.
+fn first_in_plain_votes(charter: &Charter) -> Option<(usize, usize)> {
+    charter.terms.all_bylaws().iter().enumerate().find_map(|(contest, bylaws)| {
+        let is_in_units = |condition: &Condition| {
+            !condition.counts_heads(charter.terms.question(contest).is_by_head)
+                && matches!(condition.base(), None | Some(Base::RootOfEntitled))
+        };
+        Some((contest, bylaws.conditions.iter().position(is_in_units)?))
+    })
+}
+
+/// The sums of groups can be subtracted from each other, and from the whole. So the ledger withholds a question unless the voters
+/// in each combination of its groups are none or enough. `names` are those of the bits in `classes`.
+fn check_classes(charter: &Charter, contest: usize, names: &[String], classes: &Classes, least: u64) -> Result<(), Problem> {
+    let views = charter.terms.bylaws(contest).views(charter.terms.question(contest).is_by_head);
+    let is_summed = |name: &String| views.iter().any(|view| view.has_sums && view.among.as_ref() == Some(name));
+    let groups: Vec<(u32, &String)> = (0..u32::BITS).zip(names).filter(|(_, name)| is_summed(name)).collect();
+    let mut sizes = BTreeMap::<Vec<&String>, u64>::new();
+    for (audiences, voters) in classes {
+        let own = groups.iter().filter(|(bit, _)| (audiences >> bit) & 1 == 1).map(|(_, name)| *name);
+        *sizes.entry(own.collect()).or_default() += voters;
+    }
+    let Some((own, voters)) = sizes.into_iter().find(|(_, voters)| *voters < least && !groups.is_empty()) else { return Ok(()) };
+    let quoted: Vec<_> = own.iter().map(|name| format!("`{name}`")).collect();
+    let place = match own.len() {
+        0 => "in none of its groups".to_owned(),
+        all if all == groups.len() => format!("in {}", join_with_and(&quoted)),
+        _ => format!("in {} and in none of its other groups", join_with_and(&quoted)),
+    };
+    let detail = format!(
+        "`{}` could get no result: only {} {place}, and the groups' sums would reveal the votes of fewer than {least}. Change the \
+         groups, or set up the election with a lower `min_ballots`",
+        title(charter, contest),
+        pluralize(voters, "voter is", "voters are"),
+    );
+    Err(Problem::new(Code::AudienceTooSmall, detail))
+}
+
+fn title(charter: &Charter, contest: usize) -> &str {
+    charter.definition.contests.get(contest).map_or("", |contest| contest.title.as_str())
+}

@@ -1,0 +1,7 @@
+//! An organisation's own rules: those that it has saved, and an election's in sentences.
+
+mod service;
+mod words;
+
+pub use service::{PATH, Rulebook, TAG, unreadable};
+pub use words::{in_words, rules_of};

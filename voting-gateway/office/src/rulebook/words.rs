@@ -1,0 +1,30 @@
+//! Puts an election's own rules, and what they did to its result, into a reader's language.
+
+use voting_api::{ContestRules, ElectionRules, Scale};
+use voting_core::count::sentences::Sentence;
+use voting_core::state::ElectionState;
+use voting_wording::Language;
+
+use crate::rule_words::in_language;
+
+/// Words the rules of each question that has some. With the `scale` of its roll, it also explains the certified result, so pass
+/// that only for a reader who may see the figures.
+pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option<&str>) -> ElectionRules {
+    let (terms, mut all) = (election.terms(), ElectionRules::default());
+    for (at, contest) in election.rules().contests.iter().enumerate().filter(|(at, _)| !terms.bylaws(*at).is_empty()) {
+        let (bylaws, is_by_head) = (terms.bylaws(at), terms.question(at).is_by_head);
+        let mut rules = ContestRules::default();
+        rules.contest = at as u16;
+        rules.rules = in_words(&bylaws.sentences(contest, is_by_head), language);
+        if let Some((findings, scale)) = election.findings(at).filter(|_| !election.is_withheld(at)).zip(scale) {
+            rules.explanations = in_words(&findings.sentences(bylaws, contest, scale.decimals(), is_by_head), language);
+        }
+        all.contests.push(rules);
+    }
+    all
+}
+
+/// Words sentences in the language with this tag. Pages may have languages that the server lacks, so English stands in for those.
+pub fn in_words(sentences: &[Sentence], language: Option<&str>) -> Vec<String> {
+    in_language(sentences, language.and_then(Language::find).unwrap_or(Language::ENGLISH))
+}

@@ -1,0 +1,67 @@
+//! Reads rules back before an election has them. It tries them on a question in the way that creating the election would.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use voting_api::full::{NewContest, RulesToRead};
+use voting_api::{RulesDocument, RulesReading, awaits_nominations};
+use voting_core::count::bylaws::{Bylaws, Flaw};
+use voting_core::election::{Contest, CountMethodId};
+use voting_core::formats::rules::{MethodName, RulesFile, read_labels};
+
+use super::own_rules::{Venue, decided_by, fill_in, fitted};
+use super::questions::{requested_contest, requested_question};
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::roll::AudienceBuilder;
+use crate::rulebook::{in_words, unreadable};
+
+/// Reads a request. It may have a workbook, so call this off the runtime's threads.
+pub(super) fn read(request: RulesToRead) -> Result<RulesReading, Problem> {
+    let file = file_in(&request)?;
+    let mut reading = RulesReading::default();
+    (reading.document, reading.text) = (RulesDocument::of(&file), file.to_toml());
+    reading.contest = decided_by(&file, request.contest.as_ref().map(|contest| contest.method.into()));
+    let mut new = request.contest.unwrap_or_else(|| NewContest::new(String::new(), CountMethodId::Plurality, &[]));
+    (new.rules, new.audience) = (Some(reading.document.clone()), None);
+    fill_in(&mut new, &file);
+    let question = requested_question(0, &mut new, &mut AudienceBuilder::new(&[]))?;
+    let bylaws = fitted(&mut new, &file, Venue::Election);
+    let mut contest = requested_contest(0, new)?;
+    contest.thresholds = question.complete(contest.thresholds);
+    let flaw = bylaws.as_ref().map_or_else(|flaw| Some(flaw.clone()), |bylaws| flaw_in(bylaws, &contest));
+    reading.problem = flaw.filter(|_| !contest.options.is_empty()).map(Into::into);
+    let sentences = bylaws.unwrap_or_else(|_| as_written(file)).sentences(&contest, question.is_by_head);
+    reading.sentences = in_words(&sentences, request.language.as_deref());
+    Ok(reading)
+}
+
+fn file_in(request: &RulesToRead) -> Result<RulesFile, Problem> {
+    let of_contest = request.contest.as_ref().and_then(|contest| contest.rules.as_ref());
+    let mut file = match (&request.text, request.document.as_ref().or(of_contest)) {
+        (Some(_), _) if request.document.is_some() => {
+            return Err(Problem::about_field(Code::InvalidRules, "text", "give either this or `document`"));
+        }
+        (Some(text), _) => RulesFile::read(text.as_bytes()).map_err(|error| unreadable("text", &error))?,
+        (None, Some(document)) => RulesFile::from_json(&document.to_value()).map_err(|error| unreadable("document", &error))?,
+        (None, None) => RulesFile::default(),
+    };
+    if let Some(table) = &request.labels {
+        let bytes = STANDARD.decode(table).map_err(|_| Problem::about_field(Code::InvalidRules, "labels", "it is not Base64"))?;
+        file.add_labels(read_labels(&bytes).map_err(|error| unreadable("labels", &error))?);
+    }
+    Ok(file)
+}
+
+/// Nominees have no labels yet, so contradictions have to wait for them.
+fn flaw_in(bylaws: &Bylaws, contest: &Contest) -> Option<Flaw> {
+    if awaits_nominations(contest) { bylaws.check_applicable(contest).err() } else { bylaws.check(contest).err() }
+}
+
+/// Returns rules that fit no question, so that they can still be read back.
+fn as_written(file: RulesFile) -> Bylaws {
+    let mut bylaws = file.bylaws;
+    if let Some(MethodName::Further(method)) = file.method {
+        bylaws.method = Some(method);
+    }
+    bylaws
+}
