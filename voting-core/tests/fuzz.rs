@@ -270,7 +270,7 @@ fn files() -> Vec<Seed> {
 }
 
 /// Sample ballots in every text format.
-const BALLOTS: [(&str, &str); 13] = [
+const BALLOTS: [(&str, &str); 14] = [
     ("ranks", "ballot id,Precinct,1st choice,2nd choice,count\n1,P-1,Ada,Bob|Cyd,2\n2,P-1,overvote,N/A,1\nTotal,,,,3\n"),
     ("candidates", "ward,Ada,Bob\n1,1,2\n1,2,1\n2,,1.0\n"),
     ("form", "Timestamp,Ranks [Ada],Ranks [Bob]\n2026-01-05,1st,2nd\n2026-01-05,,1st\n"),
@@ -283,6 +283,7 @@ const BALLOTS: [(&str, &str); 13] = [
     ("abif", "=Ada:[Ada Lark]\n4:Ada/5>Bob/2\n3:Bob/5,Ada/3\n"),
     ("condorcet", "#/Candidates: Ada ; Bob\n#/Weight Allowed: true\ntag || Ada > Bob ^7 * 5\n/EMPTY_RANKING/ * 2\n"),
     ("numbered", "2,1,\n12,1,\n8,2,1,\n\"Candidate 1\",\"Ada\",\"Green\",\n\"Candidate 2\",\"Bob\",\"Blue\",\n\"Ward\",\n"),
+    ("debian", "Tally Sheet\n  Option 1--->: Ada\n/ Option 2-->: Bob\n|/\nV: 12 \tann\nV: -1 \tben\nV: 11 \tcat\n"),
     ("tally", "Ada Lark: 12\nBob Moor: 9\n"),
 ];
 

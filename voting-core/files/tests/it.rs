@@ -6,6 +6,7 @@ mod ballot_records;
 mod ballot_tables;
 mod ballot_texts;
 mod count_reports;
+mod debian_tallies;
 mod dependencies;
 mod irregular_marks;
 mod meanings;

@@ -296,9 +296,8 @@ fn an_elections_option_stays_one_in_its_exported_ballots() {
 
 #[test]
 fn formats_that_are_not_read_are_named() {
-    let debian = "Tally Sheet for the votes cast.\n\n  Option 1--->: Ada\n/ Option 2-->: Bob\n|/\nV: 12 \tann\nV: -1 \tben\n";
     let pabulib = "META\nkey;value\nbudget;900\nPROJECTS\nproject_id;cost\n1;400\n2;600\nVOTES\nvoter_id;vote\n7;1,2\n";
-    for (text, name) in [(debian, "Debian tally sheet"), (pabulib, "Pabulib"), ("<?xml version=\"1.0\"?>\n<EML/>\n", "XML")] {
+    for (text, name) in [(pabulib, "Pabulib"), ("<?xml version=\"1.0\"?>\n<EML/>\n", "XML")] {
         let error = refused(text, Schulze);
         assert_eq!((error.reason, error.what.contains(name)), (Reason::Unknown, true), "{error}");
     }

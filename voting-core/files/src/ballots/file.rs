@@ -154,6 +154,8 @@ pub enum Format {
     DominionExport,
     /// Cast vote records of Hart Verity.
     HartVerity,
+    /// A tally sheet of Debian's vote engine.
+    DebianTally,
 }
 
 impl Format {
@@ -179,6 +181,7 @@ impl Format {
             Self::CommonData => "cast vote records in the Common Data Format",
             Self::DominionExport => "cast vote records of Dominion's voting machines",
             Self::HartVerity => "cast vote records of Hart's voting machines",
+            Self::DebianTally => "Debian tally sheet",
         }
     }
 }

@@ -10,10 +10,6 @@ pub(super) fn refusal(head: &str) -> Option<ReadError> {
         text if text.starts_with(['{', '[']) => ("this is JSON, but not in a known ballot format", AS_TABLE),
         text if text.starts_with("<?xml") => ("this is XML, but not in a known ballot format", AS_TABLE),
         text if is_json_after_comments(text) => ("this is JSON with other text before it", "delete the lines around the JSON"),
-        text if is_debian_tally(text) => (
-            "this is a Debian tally sheet, a format that is not supported",
-            "convert it to CSV: a column for each option, and a row with the ranks of each `V:` line",
-        ),
         text if is_pabulib(text) => (
             "this is a participatory budget in the Pabulib format, which is not supported",
             "use a program that takes the projects' costs into account; to count only approvals, save the section VOTES as CSV",
@@ -28,16 +24,6 @@ fn is_json_after_comments(head: &str) -> bool {
     let is_remark = |line: &&str| line.is_empty() || ["//", "/*", "*", "#", "```"].iter().any(|mark| line.starts_with(mark));
     let mut signs = head.lines().map(str::trim).skip_while(is_remark).flat_map(str::chars).filter(|sign| !sign.is_whitespace());
     matches!((signs.next(), signs.next()), (Some('{'), Some('"')) | (Some('['), Some('{' | '[')))
-}
-
-/// Detects ballots such as `V: 2-13 voter`, with one character per option.
-fn is_debian_tally(head: &str) -> bool {
-    let is_rank = |c: char| c.is_ascii_digit() || c.is_ascii_uppercase() || c == '-';
-    let is_ballot = |line: &str| {
-        let mut words = line.split_whitespace();
-        words.next() == Some("V:") && words.next().is_some_and(|ranks| ranks.chars().all(is_rank)) && words.next().is_some()
-    };
-    head.lines().any(is_ballot)
 }
 
 /// Detects the section `META` with its heading `key;value`.
