@@ -61,6 +61,22 @@ impl<'a> Piles<'a> {
         self.votes.iter().copied()
     }
 
+    /// Returns the number of parcels on each pile. New ones go on top.
+    pub(super) fn heights(&self) -> impl Iterator<Item = usize> + '_ {
+        self.piles.iter().map(Vec::len)
+    }
+
+    /// Returns the number of ballots in a parcel.
+    pub(super) fn ballots(&self, parcel: Parcel) -> u64 {
+        self.profile.get(parcel.ranking).1
+    }
+
+    /// Whether a parcel has a later preference that is continuing.
+    pub(super) fn is_transferable(&self, parcel: Parcel) -> bool {
+        let (ranking, _) = self.profile.get(parcel.ranking);
+        ranking.iter().skip(usize::from(parcel.at) + 1).any(|option| self.continues[usize::from(*option)])
+    }
+
     /// Takes an option's whole pile, and its votes.
     pub(super) fn take(&mut self, option: u16) -> Vec<Parcel> {
         self.votes[usize::from(option)] = 0;

@@ -4,5 +4,6 @@
 mod ballot_box;
 mod bylaws;
 mod documents;
+mod ers97;
 mod own_methods;
 mod statutes;
