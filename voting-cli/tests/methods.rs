@@ -251,7 +251,7 @@ fn a_ballot_says_what_the_contest_asks_for() {
     let result = json(&Person::at(&network.url), &["elections", "results", &motion]);
     assert_eq!(elected(&result), [], "two of three are no quorum of 70 %");
     let refused = admin
-        .run(&["elections", "create", "--title", "x", "--open", "--candidate", "a", "--method", "borda", "--quorum", "5"])
+        .run(&["elections", "create", "--title", "x", "--open", "--candidate", "a", "--method", "borda", "--majority", "simple"])
         .exits(3);
     assert!(refused.stderr.contains("borda cannot require a majority or a quorum"), "{refused:?}");
     let too_many: Vec<_> = (0..=100).map(|number| format!("--candidate=c{number}")).collect();

@@ -32,7 +32,7 @@ async fn every_refusal_names_the_field_and_the_limit() {
         (json!({"options": [{"name": "Ada"}, {"name": "Ada"}]}), "contests[1].options", None),
         (json!({"max": 3}), "contests[1].max", Some(2)),
         (json!({"min": 2, "max": 1}), "contests[1].min", Some(1)),
-        (json!({"seats": 3}), "contests[1].seats", Some(2)),
+        (json!({"seats": 1001}), "contests[1].seats", Some(1000)),
         (json!({"method": "borda", "options": many}), "contests[1].options", Some(200)),
         (json!({"method": "instant-runoff", "seats": 2}), "contests[1].seats", Some(1)),
         (json!({"method": "dhondt", "max": 2}), "contests[1].max", Some(1)),

@@ -56,6 +56,7 @@ mod nominations;
 mod openapi;
 mod organisation;
 mod organisers;
+mod own_rules;
 mod own_secrets;
 mod paging;
 mod paper;

@@ -168,11 +168,12 @@ async fn any_colour_can_be_read_on_every_background_of_the_pages() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_backup_restores_profile_and_logo() {
+async fn a_backup_restores_profile_logo_and_saved_rules() {
     let gateway = Gateway::start().await;
     let (admin, folder) = (administrator(&gateway).await, tempfile::tempdir().unwrap());
     admin.set_organisation(&named("Rowing Club")).await.unwrap();
     admin.set_logo(photo("transparent.png")).await.unwrap();
+    let saved = admin.save_rules("Board", voting_api::RulesDocument::default()).await.unwrap();
     let plan = Plan { folder: folder.path().to_owned(), every: Duration::from_hours(1), keep: 1 };
     Schedule::new(plan).run_if_due(&gateway.state).await.unwrap().unwrap();
     let backup = std::fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
@@ -183,6 +184,10 @@ async fn a_backup_restores_profile_and_logo() {
     let restored = Client::new(format!("http://{}", other.address)).unwrap();
     assert_eq!(restored.organisation().await.unwrap(), admin.organisation().await.unwrap());
     assert_eq!(restored.logo().await.unwrap(), admin.logo().await.unwrap());
+    let credentials = json!({"email": "admin@example.com", "password": "adminpass"});
+    let (_, session) = gateway.ask_at(other.address, Method::POST, "/auth/login", None, Some(credentials)).await;
+    let restored = restored.with_token(session["access_token"].as_str().unwrap().to_owned());
+    assert_eq!(restored.saved_rules().await.unwrap(), [saved]);
     other.stop().await;
     gateway.stop().await;
 }

@@ -42,17 +42,6 @@ impl ResultAccount {
         judge(counted(rules, report, Some(outcome), roll))
     }
 
-    /// Like [`Self::of_count`], for a count under a contest's own rules.
-    #[must_use]
-    pub fn of_count_under(
-        (rules, bylaws): (&Contest, &Bylaws),
-        report: &ContestReport,
-        (outcome, findings): (&Outcome, &Findings),
-        roll: Roll,
-    ) -> Self {
-        judge(under(counted(rules, report, Some(outcome), roll), bylaws, Some((outcome, findings))))
-    }
-
     /// Works out the accounts that an older gateway omits. `rules` are the contests as they are counted.
     ///
     /// Such a result does not say who was represented, or whether the roll is larger than the entitled. It has invalid ballots only in

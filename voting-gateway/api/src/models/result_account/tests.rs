@@ -1,6 +1,7 @@
 use serde_json::json;
 use voting_core::Digest;
 use voting_core::ballot::Selection;
+use voting_core::count::bylaws::{BallotKind, Bylaws, Labelled, Lists};
 use voting_core::count::{CountMethodId, MajorityBase, RequiredMajority, Roll, Thresholds, Ties};
 use voting_core::election::{Contest, ElectionDefinition, Phase, Precedence};
 use voting_core::entry::AttendanceChange;
@@ -197,4 +198,16 @@ fn accounts_of_other_versions_are_tolerated() {
     assert_eq!(read(&json), 1);
     json["accounts"][0]["verdict"] = json!("later-verdict");
     assert_eq!((read(&json), read(&older)), (0, 0));
+}
+
+#[test]
+fn a_vote_by_name_shows_noes_and_lists() {
+    let (contest, mut bylaws) = (candidates(CountMethodId::Approval, 2, Thresholds::default()), Bylaws::default());
+    let answer = |bylaws: &Bylaws, cells: &[u16]| NamedAnswer::under(&contest, bylaws, &Selection::Marks(cells.to_vec()));
+    bylaws.ballot = BallotKind::YesNo;
+    assert_eq!(answer(&bylaws, &[2, 3]), NamedAnswer::Chose("Ada (-), Cyd (+)".to_owned()));
+    (bylaws.ballot, bylaws.lists) = (BallotKind::StrikeOuts, Some(Lists::default()));
+    bylaws.candidates =
+        [("Ada", "Red"), ("Bob", "Blue"), ("Cyd", "Blue")].map(|(name, list)| Labelled::new(name).with("list", list)).into();
+    assert_eq!(answer(&bylaws, &[2, 4]), NamedAnswer::Chose("Blue (Cyd)".to_owned()));
 }
