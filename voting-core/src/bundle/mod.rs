@@ -1,7 +1,7 @@
 //! Bundles: one election in a file that anyone can verify offline.
 //!
 //! ```text
-//!  "voting/bundle/v1"  to "voting/bundle/v7": the format version of the election
+//!  "voting/bundle/v1"  to "voting/bundle/v8": the format version of the election
 //!  frame 0  Opening   genesis, partition, election
 //!  frame 1  block     header, certificate, and what the block contains   ┐ one per block, consecutive
 //!  …                                                                     ┘
