@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::bylaws::{Labelled, TieDecision, TieStep};
 use crate::findings::{BrokenTie, OpenTie};
+use crate::ties::PickOne;
 use crate::{Lot, Round, Tie, TieBreak, TiePurpose};
 
 /// The chain of one contest, with what its steps compare. Contenders are options or lists, by index.
@@ -52,6 +53,12 @@ impl Narrowing {
     /// Like [`Self::by`], for a key that is lowest for the best. An exclusion picks the worst.
     fn by_rank<K: Ord>(&mut self, purpose: TiePurpose, rank: impl Fn(u16) -> K) {
         if purpose == TiePurpose::Exclusion { self.by(|contender| Reverse(rank(contender))) } else { self.by(rank) }
+    }
+}
+
+impl PickOne for Chain<'_> {
+    fn pick_one(&self, tied: &[u16], purpose: TiePurpose, earlier: &[Round]) -> Tie {
+        self.pick(tied, 1, purpose, earlier.len() as u32, earlier)
     }
 }
 

@@ -3,13 +3,18 @@
 use std::cmp::Reverse;
 
 use super::{CountMethodId, EarlierStages, Lot, RankedMethod, Round, Settings, Tie, TieBreak, TiePurpose};
-use crate::chain::Chain;
 
 /// Whether a tie is for the highest or the lowest position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Extreme {
     Highest,
     Lowest,
+}
+
+/// All that a method needs to know of the bylaws' chain for ties.
+pub(super) trait PickOne: std::fmt::Debug {
+    /// Breaks a tie in the round that follows the `earlier` ones. It may pick nobody.
+    fn pick_one(&self, tied: &[u16], purpose: TiePurpose, earlier: &[Round]) -> Tie;
 }
 
 /// The tie-break of last resort: an order drawn before the count if there is one, otherwise the lot.
@@ -19,7 +24,7 @@ pub(super) struct Draw<'a> {
     order: &'a [u16],
     earlier: EarlierStages,
     /// The chain of the bylaws. It replaces all the above, except where only the order of a table is at stake.
-    chain: Option<Chain<'a>>,
+    chain: Option<&'a dyn PickOne>,
 }
 
 impl<'a> Draw<'a> {
@@ -29,8 +34,8 @@ impl<'a> Draw<'a> {
     }
 
     /// Creates the draw for a count under bylaws.
-    pub(super) fn of_chain(settings: &'a Settings, chain: Chain<'a>) -> Self {
-        Self { chain: Some(chain), ..Self::new(settings, chain.lot) }
+    pub(super) fn of_chain(settings: &'a Settings, lot: Lot, chain: &'a dyn PickOne) -> Self {
+        Self { chain: Some(chain), ..Self::new(settings, lot) }
     }
 
     /// Creates the draw for a method that supports [`Settings::earlier_stages`].
@@ -79,7 +84,7 @@ pub(super) fn break_tie(
     tied.sort_unstable();
     let now = rounds.len().saturating_sub(1);
     if let Some(chain) = draw.chain.filter(|_| purpose != TiePurpose::Order) {
-        let tie = chain.pick(&tied, 1, purpose, now as u32, &rounds[..now]);
+        let tie = chain.pick_one(&tied, purpose, &rounds[..now]);
         // After a tie that nothing breaks, the method runs on to its end, and the rest is cut off.
         let picked = tie.picked.first().copied().unwrap_or(*first);
         ties.push(tie);

@@ -58,7 +58,9 @@ impl Pipeline<'_> {
                 .iter()
                 .any(|tie| tie.picked.len() == tie.options.len() && tie.options.contains(one) && tie.options.contains(next)),
         };
-        let has_support = |option: &u16| !profile.is_empty() && (self.contest.method != CountMethodId::Borda || total(option) > 0);
+        // Whoever is left alone in the count gets no points, however many rank them.
+        let needs_points = self.contest.method == CountMethodId::Borda && profile.standing.len() > 1;
+        let has_support = |option: &u16| !profile.is_empty() && (!needs_points || total(option) > 0);
         let mut levels = group(&outcome.order, is_one_level, |_| 0);
         if self.contest.method.compares_pairs() {
             victories = outcome.totals.iter().map(|total| total.units as u64).collect();
@@ -111,7 +113,8 @@ impl Pipeline<'_> {
         let (method, seats) = (self.contest.method, self.contest.seats);
         let reopen = self.contest.thresholds.reopen().filter(|reopen| has_copies(method) && profile.standing.contains(reopen));
         let copies = reopen.map(|reopen| profile.with_copies(reopen, seats));
-        let draw = Draw::of_chain(self.settings, Chain { copies_of: reopen.map(|reopen| (reopen, profile.options)), ..chain });
+        let chain = Chain { copies_of: reopen.map(|reopen| (reopen, profile.options)), ..chain };
+        let draw = Draw::of_chain(self.settings, self.lot, &chain);
         let mut outcome =
             transfer(method, self.bylaws.method == Some(FurtherMethod::Ers97), copies.as_ref().unwrap_or(profile), seats, draw);
         let failed = outcome.ties.iter().position(has_failed);
