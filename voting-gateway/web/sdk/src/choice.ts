@@ -2,13 +2,21 @@
 import { type CurrentContest, currentContests } from './api/elections.js';
 import { Problem } from './api/problem.js';
 import type { Contest, Election } from './api/types.js';
-import { checkSelection } from './audit/selection.js';
 import { absent } from './ballot/absent.js';
 import type { Selection } from './ballot/ballot.js';
+import { isPartyList } from './ballot/form.js';
+import { isYesNo, listIndexes, listNames, rulesOf } from './bylaws/cells.js';
+import { checkUnderRules } from './bylaws/check.js';
 
 /** The answer to one question. */
 export type Choice =
-  'blank' | { marks: string[] } | { ranking: string[][] } | { scores: Record<string, number> } | { motion: 'for' | 'against' };
+  | 'blank'
+  | { marks: string[] }
+  | { ranking: string[][] }
+  | { scores: Record<string, number> }
+  | { motion: 'for' | 'against' }
+  | { yes: string[]; no: string[] }
+  | { list: string; struck: string[] };
 
 export const Choice = {
   blank: 'blank' as const,
@@ -17,6 +25,10 @@ export const Choice = {
   /** Best first. Options in an inner array share a rank. */
   ranking: (ranks: (string | string[])[]): Choice => ({ ranking: ranks.map((rank) => [rank].flat()) }),
   scores: (scores: Record<string, number>): Choice => ({ scores }),
+  /** For a ballot with yes and no. The voter abstains on everyone else. */
+  yesNo: ({ yes = [], no = [] }: { yes?: string[]; no?: string[] }): Choice => ({ yes, no }),
+  /** Chooses a list. If the ballot has strike-outs, the voter may strike some of its people out. */
+  list: (name: string, struck: string[] = []): Choice => ({ list: name, struck }),
   /** These three answer a motion, whatever its options are called. */
   for: { motion: 'for' } as Choice,
   against: { motion: 'against' } as Choice,
@@ -47,13 +59,14 @@ export function selectionsOf(
   return currentContests(election).map((contest, at) => {
     if (!mayAnswer[at]) return absent();
     const selection = selectionOf(contest, left.shift() as Choice);
-    const fault = checkSelection(selection, contest);
+    const fault = checkUnderRules(selection, contest);
     if (fault) throw refusal(fault, `"${contest.title}" does not accept this choice: ${fault.replaceAll('_', ' ')}`);
     return selection;
   });
 }
 
-function selectionOf({ title, options, motion }: Contest, choice: Choice): Selection {
+function selectionOf(contest: Contest, choice: Choice): Selection {
+  const { title, options, motion, withdrawn } = contest;
   const indexOf = (name: string): number => {
     const index = options.findIndex((option) => option.name === name.normalize());
     if (index < 0) throw refusal('unknown_option', `"${title}" has no option "${name}"`);
@@ -69,6 +82,23 @@ function selectionOf({ title, options, motion }: Contest, choice: Choice): Selec
   if ('motion' in choice) {
     if (!motion) throw refusal('wrong_form', `"${title}" is not a motion`);
     return { marks: [choice.motion === 'for' ? 0 : 1] };
+  }
+  if ('yes' in choice) {
+    if (!isYesNo(rulesOf(contest))) throw refusal('wrong_form', `"${title}" does not ask for yes or no`);
+    const marks = [...indicesOf(choice.yes), ...indicesOf(choice.no).map((option) => options.length + option)];
+    return marks.length > 0 ? { marks } : 'blank';
+  }
+  if ('list' in choice) {
+    const hasStrikeOuts = rulesOf(contest).ballot === 'strike-outs';
+    if (!hasStrikeOuts && (choice.struck.length > 0 || !isPartyList(contest.method)))
+      throw refusal('wrong_form', `"${title}" has no lists${choice.struck.length > 0 ? ' with strike-outs' : ' to choose from'}`);
+    const [list, lists, struck] = [listNames(contest).indexOf(choice.list.normalize()), listIndexes(contest), indicesOf(choice.struck)];
+    if (list < 0) throw refusal('unknown_option', `"${title}" has no list "${choice.list}"`);
+    if (!hasStrikeOuts) return { marks: [list] };
+    const stranger = struck.find((option) => lists[option] !== list);
+    if (stranger !== undefined) throw refusal('unknown_option', `"${options[stranger]?.name}" is not on the list "${choice.list}"`);
+    const kept = [...options.keys()].filter((option) => lists[option] === list && !struck.includes(option) && !withdrawn.includes(option));
+    return { marks: [...kept, options.length + list] };
   }
   if ('marks' in choice) return { marks: indicesOf(choice.marks) };
   if ('ranking' in choice) return { ranking: choice.ranking.map(indicesOf) };

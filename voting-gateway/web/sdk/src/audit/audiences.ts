@@ -16,14 +16,17 @@ export const weightOf = (entitlement: Entitlement): bigint => entitlement & 0xff
 
 export const isIn = (entitlement: Entitlement, audience: number): boolean => (entitlement >> BigInt(32 + audience)) % 2n === 1n;
 
+/** Whose ballots a contest or a further sum has, and in which unit. */
+export type Weighing = Pick<Question, 'audience' | 'by_head'>;
+
 /** Returns a voter's weight in a contest, which is 0 if they may not answer it. */
-export function weightIn({ audience, by_head: isByHead }: Question, entitlement: Entitlement): bigint {
+export function weightIn({ audience, by_head: isByHead }: Weighing, entitlement: Entitlement): bigint {
   if (audience !== null && !isIn(entitlement, audience)) return 0n;
   return isByHead ? 1n : weightOf(entitlement);
 }
 
 /** Returns the headcount of those voters who may answer a question. */
-export function headcountIn(question: Question, entitlements: readonly Entitlement[]): Headcount {
+export function headcountIn(question: Weighing, entitlements: readonly Entitlement[]): Headcount {
   const weights = entitlements.map((entitlement) => weightIn(question, entitlement)).filter((weight) => weight > 0n);
   return { voters: BigInt(weights.length), weight: weights.reduce((sum, weight) => sum + weight, 0n) };
 }
@@ -47,12 +50,18 @@ export class Audiences {
   sizes: Headcount[];
   private readonly known: Headcount[];
   private readonly allKnown = nobody();
+  /** Struck voters who were not known. They have a place on the roll all the same. */
+  struckWithoutKey = 0n;
   /** The roll's size when the sizes were last declared. */
   private rollThen = 0n;
 
   constructor(readonly names: readonly string[]) {
     this.sizes = names.map(nobody);
     this.known = names.map(nobody);
+  }
+
+  get placesTaken(): bigint {
+    return this.allKnown.voters + this.struckWithoutKey;
   }
 
   isValid(entitlement: Entitlement): boolean {
@@ -70,7 +79,8 @@ export class Audiences {
 
   /** Checks that the known voters fit the roll and their audiences. */
   requireRoom({ voters, weight }: Roll, check: Check): void {
-    require(weight === null ? this.allKnown.voters <= voters : isWithin(this.allKnown, { voters, weight }), check, 'roll_full');
+    const known = { ...this.allKnown, voters: this.placesTaken };
+    require(weight === null ? known.voters <= voters : isWithin(known, { voters, weight }), check, 'roll_full');
     require(this.holdsKnown(this.sizes), check, 'audience_full');
   }
 

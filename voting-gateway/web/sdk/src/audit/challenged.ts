@@ -4,6 +4,7 @@ import { codeOfHash } from '../ballot/code.js';
 import type { DefinedContest } from '../ballot/definition.js';
 import type { TrustRoot } from '../ballot/finality.js';
 import { questionOf } from '../ballot/statutes.js';
+import type { Bylaws } from '../bylaws/types.js';
 import type { FetchBytes } from './board.js';
 import { chainOf } from './election.js';
 import { parseBundle, type OnProgress } from './everything.js';
@@ -21,7 +22,7 @@ export interface ChallengeRequest {
 export interface ChallengedBallot {
   genesis: string;
   title: string;
-  contests: (DefinedContest & { motion?: true })[];
+  contests: (DefinedContest & { motion?: true; rules?: Bylaws })[];
   /** The selections; or, if the ballot was not challenged, whether it was cast or is unknown. */
   held: Selection[] | 'cast' | 'unknown';
 }
@@ -37,6 +38,10 @@ export async function findChallengedBallot({ id, code, trusted }: ChallengeReque
   const { challenged, ballots, definition, terms } = await replayLedger(bundle, expected, (done, of) => onProgress({ check: 'ledger', done, of }));
   const [, found] = [...challenged].find(([hash]) => codeOfHash(hash) === code) ?? [];
   const isCast = [...ballots.keys()].some((hash) => codeOfHash(hash) === code);
-  const contests = (definition?.contests ?? []).map((contest, at) => (questionOf(terms, at).motion ? { ...contest, motion: true as const } : contest));
+  const contests = (definition?.contests ?? []).map((contest, at) => ({
+    ...contest,
+    ...(questionOf(terms, at).motion && { motion: true as const }),
+    ...(terms.bylaws && { rules: terms.bylaws[at] }),
+  }));
   return { genesis, title: definition?.title ?? '', contests, held: found ?? (isCast ? 'cast' : 'unknown') };
 }

@@ -1,11 +1,13 @@
 /**
- * Recomputes the winners of contests that are decided by sums and thresholds (docs/SPEC.md, sections 15 and 22.3). Only `voting verify`
- * recounts rankings and party lists.
+ * Recomputes the winners of contests that are decided by sums and thresholds (docs/SPEC.md, sections 15 and 22.3), and have no
+ * rules of their own. Only `voting verify` recounts rankings, and party lists without such rules.
  */
 import { encode, u16, unhex } from '../ballot/codec.js';
 import type { DefinedContest } from '../ballot/definition.js';
 import { usesScores } from '../ballot/form.js';
 import type { Question, RequiredMajority } from '../ballot/statutes.js';
+import { majorityOf } from '../bylaws/asked.js';
+import type { Findings } from '../bylaws/types.js';
 import type { Roll } from './audiences.js';
 import { digestOfParts } from './hashing.js';
 import type { ContestReport } from './report.js';
@@ -20,12 +22,21 @@ export interface Decision {
   vacant?: { option: number; seats: number };
   decidedByLot: number[];
   verdict: ContestReport['verdict'];
+  /** Under a contest's own rules: each option's seats, the standing options in the report's order, and what else the count found. */
+  seats?: number[];
+  order?: number[];
+  findings?: Findings;
 }
 
 /** The decision of a withheld contest. */
 export const UNDECIDED: Decision = { elected: new Set(), decidedByLot: [], verdict: null };
 
-export const seatsOf = ({ elected, vacant }: Decision, option: number): number => (!elected.has(option) ? 0 : option === vacant?.option ? vacant.seats : 1);
+export const seatsOf = ({ elected, vacant, seats }: Decision, option: number): number =>
+  seats?.[option] ?? (!elected.has(option) ? 0 : option === vacant?.option ? vacant.seats : 1);
+
+/** Returns an option's rank in the lots of a contest. The lowest wins. */
+export const lotOf = (seed: string, place: number, option: number): string =>
+  digestOfParts('voting/lot/v1', unhex(seed), encode(u16, place), encode(u16, option));
 
 /** Whether `decide` implements a method. For any other, the browser verifies the sums but not the winners. */
 export const isDecidedBySums = (method: string): boolean => ['plurality', 'approval', 'score'].includes(method);
@@ -34,7 +45,7 @@ export const isDecidedBySums = (method: string): boolean => ['plurality', 'appro
 const fractionCeil = (whole: bigint, of: bigint, parts: bigint): bigint => (whole * of + parts - 1n) / parts;
 
 /** Removes the votes for withdrawn options. In a single-mark contest, those ballots become blank. */
-function withoutWithdrawn({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
+export function withoutWithdrawn({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
   const emptied = !usesScores(method) && max === 1 ? withdrawn.reduce((sum, option) => sum + (sums.options[option] ?? 0n), 0n) : 0n;
   return { ...sums, options: sums.options.map((votes, option) => (withdrawn.includes(option) ? 0n : votes)), blank: sums.blank + emptied };
 }
@@ -61,9 +72,10 @@ export function decide(contest: AskedContest, all: Sums, roll: Roll, seed: strin
 }
 
 /** Returns the options in the order of the contest's report. */
-export function orderOf(contest: AskedContest, all: Sums, { elected }: Decision, seed: string, place: number): number[] {
+export function orderOf(contest: AskedContest, all: Sums, { elected, order }: Decision, seed: string, place: number): number[] {
+  if (order) return [...order, ...contest.withdrawn];
   const sums = withoutWithdrawn(contest, all);
-  const standing = [...sums.options.keys()].filter((option) => !contest.withdrawn.includes(option));
+  const standing = [...contest.options.keys()].filter((option) => !contest.withdrawn.includes(option));
   if (all.isWithheld || (contest.motion && elected.has(0))) return [...standing, ...contest.withdrawn];
   // An option that misses the thresholds keeps its position.
   const leading = mostVotes(contest, sums, seed, place).elected;
@@ -85,19 +97,10 @@ function mostVotes({ seats, withdrawn, thresholds, tie_order: order }: DefinedCo
   if (thresholds.ties === 'fail') return { elected: above, decidedByLot: [] };
   const tied = candidates.filter((option) => votes(option) === line);
   if (order) return { elected: [...above, ...tied.slice(0, seats - above.length)], decidedByLot: [] };
-  const rank = new Map(tied.map((option) => [option, digestOfParts('voting/lot/v1', unhex(seed), encode(u16, place), encode(u16, option))]));
+  const rank = new Map(tied.map((option) => [option, lotOf(seed, place, option)]));
   const drawn = [...tied].sort((one, other) => ((rank.get(one) ?? '') < (rank.get(other) ?? '') ? -1 : 1));
   return { elected: [...above, ...drawn.slice(0, seats - above.length)], decidedByLot: tied };
 }
-
-const MAJORITIES: Record<DefinedContest['thresholds']['majority'], RequiredMajority | null> = {
-  'most-votes': null,
-  simple: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'cast' },
-  'two-thirds': { numerator: 2, denominator: 3, comparison: 'at-least', base: 'cast' },
-  absolute: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'entitled' },
-};
-
-export const majorityOf = (contest: AskedContest): RequiredMajority | null => contest.required_majority ?? MAJORITIES[contest.thresholds.majority];
 
 export function votesNeeded({ numerator, denominator, comparison }: RequiredMajority, base: bigint): bigint {
   const [p, q] = [BigInt(numerator), BigInt(denominator)];

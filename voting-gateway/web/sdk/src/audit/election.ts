@@ -1,5 +1,5 @@
 /**
- * Replays one election's ledger entries through the state machine (docs/SPEC.md, sections 13, 21, 22 and 29). It skips the limits on a
+ * Replays one election's ledger entries through the state machine (docs/SPEC.md, sections 13, 21, 22 and 29 to 31). It skips the limits on a
  * definition's texts and numbers, which do not affect the count. `meeting.ts` and `vote.ts` extend it by sections 23 and 28.
  */
 import { isOver, type Phase } from '../api/phases.js';
@@ -12,6 +12,9 @@ import { summary, type Summary } from '../ballot/election.js';
 import { epoch as epochCodec, type Epoch } from '../ballot/genesis.js';
 import { questionOf } from '../ballot/statutes.js';
 import { isUsableKey } from '../ballot/strict.js';
+import { isLine } from '../ballot/text.js';
+import { asked } from '../bylaws/asked.js';
+import { checkUnderRules } from '../bylaws/check.js';
 import { ballotContext, ballotHash, contestsOf, electionHash, open, OpeningError, type Sealing } from '../sealing/index.js';
 import { sealedSelections } from '../sealing/ballot.js';
 import { Ceremony, CeremonyRefusal, type TrusteeKey } from '../sealing/ceremony/index.js';
@@ -19,19 +22,23 @@ import { SHORT_ATTEMPT } from '../sealing/ceremony/messages.js';
 import { type Charter, charterContext, hasMeetingTerms, NO_TERMS, type Terms } from '../sealing/charter.js';
 import type { PartialDecryption } from '../sealing/decrypt.js';
 import { MAX_TOTAL } from '../sealing/dlog.js';
-import { Audiences, type Entitlement, type Headcount, headcountIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
+import { Audiences, type Entitlement, type Headcount, headcountIn, isIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
 import { Corrections } from './corrections.js';
+import { type Determination, Determinations, type StrikeOrder, type TieOrder } from './determinations.js';
 import { type Act, type Certification, charterIn, type Entry, type PaperStep, type Restore, type RollExtension, type Withdrawal, type KeyReplacement, type TrusteeAct } from './entries.js';
 import { type Check, Fault, require } from './fault.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
 import { faultOf, Mixing } from './mixing.js';
 import { Paper, PaperContest } from './paper.js';
-import { type Answer, checkSelection } from './selection.js';
-import { acceptCharter, needsEqualWeights, requireMixable } from './terms.js';
+import type { Answer } from './selection.js';
+import { furtherOf, type TalliedSum, talliedSums } from './tallied.js';
+import { acceptCharter, needsEqualWeights, needsRollWeight, requireMixable } from './terms.js';
 
 const MAX_CHALLENGES = 20;
 const MAX_VOTERS_PER_ENTRY = 800;
 const MAX_REASON_BYTES = 1_000;
+const MAX_NAME_BYTES = 300;
+const MAX_STRUCK = 10_000;
 /** How often the key of a voter who was certified while voting was open can be replaced. */
 const MAX_REPLACEMENTS = 20;
 const CIPHERTEXT_PREFIX_DIGITS = 32;
@@ -78,7 +85,7 @@ export class ElectionReplay {
   /** Total weight of the roll; null if only its size was stated. */
   rollWeight: bigint | null = null;
   acts = 0;
-  /** Whether a restore may have lost another close, or a settlement in which paper wins, and a decryption after it. */
+  /** Whether a restore may have lost another close, a strike, or a settlement in which paper wins, and a decryption after it. */
   wasRestoredBeforeClose = false;
   certifications = 0;
   /** Digest of the report that the authorities have certified. */
@@ -92,11 +99,14 @@ export class ElectionReplay {
   parts: PartialDecryption[] = [];
   /** The mixes of a sealed election, once its ballots are fixed. */
   mixing: Mixing | null = null;
-  /** The contests that too few have answered for them to be decrypted. */
+  /** The contests, and then their further sums. */
+  tallied: TalliedSum[] = [];
+  /** Those of them that too few have answered for them to be decrypted. */
   readonly skipped = new Set<number>();
   paper: Paper | null = null;
   audiences = new Audiences([]);
   readonly corrections = new Corrections();
+  readonly determinations = new Determinations();
   /** The ceremony of a shared key. */
   protected shared: Ceremony | null = null;
   /** The entry hashes of mix steps. */
@@ -167,18 +177,28 @@ export class ElectionReplay {
     return this.paper?.isComplete === false;
   }
 
-  /** Returns the counted selections that answer a contest, ascending by pseudonym. */
-  answersTo(contest: number): Answer[] {
-    const question = questionOf(this.terms, contest);
+  /** Whether voters can still be struck after the close, so that nothing may be settled, mixed, decrypted or tallied. */
+  get awaitsFinalRoll(): boolean {
+    return this.phase === 'closed' && this.terms.striking === true && !this.determinations.isRollFinal;
+  }
+
+  /** Describes a contest, or a further sum. The methods that take an `index` know both. */
+  sumAt(index: number): TalliedSum {
+    return this.tallied[index] ?? { contest: index, audience: null, by_head: false, hasVotes: false };
+  }
+
+  /** Returns the counted selections in a sum, ascending by pseudonym. */
+  answersTo(index: number): Answer[] {
+    const sum = this.sumAt(index);
     return this.voted.sort(byPseudonym).flatMap(({ counted, entitlement }) => {
-      const [selection, weight] = [counted?.ballot.selections[contest], weightIn(question, entitlement)];
+      const [selection, weight] = [counted?.ballot.selections[sum.contest], weightIn(sum, entitlement)];
       return selection && weight > 0n ? { selection, weight } : [];
     });
   }
 
-  /** Returns a contest's turnout, without paper. */
-  turnoutOf(contest: number): Headcount {
-    return headcountIn(questionOf(this.terms, contest), this.voted.map(({ entitlement }) => entitlement));
+  /** Returns a sum's turnout, without paper. */
+  turnoutOf(index: number): Headcount {
+    return headcountIn(this.sumAt(index), this.voted.map(({ entitlement }) => entitlement));
   }
 
   /** Whether a contest has no result whatever its count. One whose paper is counted alone may turn out to have none either. */
@@ -206,9 +226,22 @@ export class ElectionReplay {
 
   /** Returns the roll against which a contest's majority and turnout quorum are measured. */
   rollOf(contest: number): Roll {
-    const { audience, by_head: isByHead } = questionOf(this.terms, contest);
-    const roll = this.audiences.sizes[audience ?? -1] ?? this.roll;
-    return isByHead ? { voters: roll.voters, weight: roll.voters } : roll;
+    return this.entitledIn(contest);
+  }
+
+  /** Returns those who may have a part in a sum, without the struck. */
+  entitledIn(index: number): Roll {
+    const { audience, by_head: isByHead } = this.sumAt(index);
+    const stated = this.audiences.sizes[audience ?? -1] ?? this.roll;
+    const struck = headcountIn({ audience, by_head: false }, [...this.determinations.struck.values()]);
+    const less = (all: bigint, some: bigint): bigint => (all > some ? all - some : 0n);
+    const voters = less(stated.voters, struck.voters);
+    return { voters, weight: isByHead ? voters : stated.weight === null ? null : less(stated.weight, struck.weight) };
+  }
+
+  /** Like {@link entitledIn}, but in a meeting's vote with the absent members too. */
+  membersIn(index: number): Roll {
+    return this.entitledIn(index);
   }
 
   /** The context that ballots must be bound to. */
@@ -308,6 +341,9 @@ export class ElectionReplay {
         require(this.shownPhase === 'scheduled' || this.shownPhase === 'open', 'life', 'wrong_phase');
         this.corrections.apply(act.correction, this.place?.time ?? 0n);
         break;
+      case 'determine':
+        this.determine(act.determination);
+        break;
       case 'advance':
         this.advance(act.to);
         break;
@@ -319,6 +355,7 @@ export class ElectionReplay {
       }
       case 'tally':
         require(this.phase === 'closed' && this.seed !== null, 'life', 'wrong_phase');
+        this.requireFinalRoll();
         require(!this.awaitsPaper, 'paper', 'paper_unfinished');
         [this.report, this.phase] = [act.report, 'tallied'];
         break;
@@ -331,9 +368,59 @@ export class ElectionReplay {
     }
   }
 
+  private determine(determination: Determination): void {
+    if (determination !== 'final roll' && 'contest' in determination) {
+      this.noteDecidedTie(determination);
+      return;
+    }
+    require(this.terms.striking === true, 'voters', 'striking_not_announced');
+    require(!this.determinations.isRollFinal, 'voters', 'roll_final');
+    require(this.phase === 'closed' || (this.phase === 'open' && determination !== 'final roll'), 'voters', 'wrong_phase');
+    if (determination !== 'final roll') this.strike(determination);
+    else {
+      this.determinations.isRollFinal = true;
+      if (!this.paper) this.fixBallots();
+    }
+  }
+
+  private strike({ voters, reason }: StrikeOrder): void {
+    const { struck, strikes } = this.determinations;
+    require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY && struck.size + voters.length <= MAX_STRUCK, 'voters', 'invalid_strike');
+    require(isLine(reason, MAX_REASON_BYTES), 'voters', 'invalid_reason');
+    const before = this.voted.length;
+    for (const { pseudonym, entitlement } of voters) {
+      const voter = this.members.get(pseudonym);
+      this.requireNotStruck(pseudonym, 'voters');
+      const fits = this.audiences.isValid(entitlement) && (voter?.entitlement ?? entitlement) === entitlement;
+      require(fits && !this.paper?.marks.has(pseudonym), 'voters', 'invalid_strike');
+      struck.set(pseudonym, entitlement);
+      if (voter) voter.counted = null;
+      else this.audiences.struckWithoutKey += 1n;
+    }
+    require(this.audiences.placesTaken <= this.rollSize, 'voters', 'roll_full');
+    strikes.push({ voters: voters.length, ballots: before - this.voted.length, reason });
+  }
+
+  /** Whether the count waits for this very decision is checked later, once the sums are verified. */
+  private noteDecidedTie({ contest, decision }: TieOrder): void {
+    require(isLine(decision.by, MAX_NAME_BYTES), 'life', 'invalid_reason');
+    const isDecrypted = this.parts.length >= (this.defined.sealing?.threshold ?? 0) || (this.decryptsNothing && this.paper?.countsAlone === true);
+    const isCounting = this.phase === 'closed' && this.seed !== null && !this.awaitsFinalRoll && !this.awaitsPaper && isDecrypted;
+    require(isCounting && this.terms.bylaws?.[contest]?.ties?.at(-1) === 'person', 'result', 'no_such_tie');
+    this.determinations.ties.push({ contest, decision, rules: this.rules ?? this.defined });
+  }
+
+  private requireNotStruck(pseudonym: string, check: Check, about?: About): void {
+    require(!this.determinations.struck.has(pseudonym), check, 'voter_struck', about);
+  }
+
+  requireFinalRoll(): void {
+    require(!this.awaitsFinalRoll, 'voters', 'roll_not_final');
+  }
+
   private restore({ until }: Restore): void {
     require(this.phase !== 'published' && this.phase !== 'cancelled', 'life', 'wrong_phase');
-    this.wasRestoredBeforeClose ||= !isOver(this.phase) || (this.phase === 'closed' && this.paper?.precedence === 'paper-wins');
+    this.wasRestoredBeforeClose ||= !isOver(this.phase) || (this.phase === 'closed' && (this.paper?.precedence === 'paper-wins' || this.terms.striking === true));
     if (until === null) return;
     require(this.phase === 'scheduled' || this.phase === 'open', 'life', 'wrong_phase');
     this.moveClose(until);
@@ -354,6 +441,7 @@ export class ElectionReplay {
   }
 
   protected requireRollFitsTerms(): void {
+    require(this.rollWeight !== null || !needsRollWeight(this.charter), 'life', 'roll_not_weighed');
     requireMixable(this.charter, this.rollSize, (this.rollWeight ?? this.rollSize) === this.rollSize && this.totalWeight() === BigInt(this.voters.size));
     this.requireLargeAudiences();
   }
@@ -374,11 +462,13 @@ export class ElectionReplay {
     require(paper !== null, 'paper', 'no_paper');
     const isMarking = typeof step !== 'string' && !('teller' in step);
     require(this.phase === 'closed' || (this.phase === 'open' && isMarking), 'paper', 'wrong_phase');
+    if (!isMarking) this.requireFinalRoll();
     if (step === 'settle') this.settle(paper);
     else if (step === 'settle alone') this.settleAlone(paper);
     else if ('teller' in step) paper.count(step.contest, step.teller, step.figures);
     else if ('unmark' in step) paper.unmark(step.unmark);
     else {
+      for (const { pseudonym } of step.mark) this.requireNotStruck(pseudonym, 'paper');
       paper.mark(step.mark);
       this.audiences.requireRoom(this.roll, 'paper');
     }
@@ -391,7 +481,7 @@ export class ElectionReplay {
     if (paper.precedence === 'paper-wins') for (const voter of twice) voter.counted = null;
     this.fixBallots();
     const { counted } = paper;
-    paper.contests = this.defined.contests.map((contest, at) => new PaperContest(contest, headcountIn(questionOf(this.terms, at), counted), this.isWithheld(at)));
+    paper.contests = this.defined.contests.map((contest, at) => new PaperContest(asked(contest, this.terms, at), headcountIn(this.sumAt(at), counted), this.isWithheld(at)));
   }
 
   /** Has the paper counted where the online ballots are too few to be decrypted (22.6). */
@@ -454,6 +544,7 @@ export class ElectionReplay {
     this.paper = paper && new Paper(paper, this.audiences, this.pseudonyms);
     [this.definition, this.phase, this.ceremony, this.closes] = [definition, 'draft', null, definition.end_date];
     [this.rules, this.terms, this.context] = [definition, charter.terms, charterContext(charter, this.chain)];
+    this.tallied = talliedSums(charter.terms, definition.contests.length);
     this.corrections.define(charter);
   }
 
@@ -475,20 +566,37 @@ export class ElectionReplay {
     if (to === 'closed') {
       require(!tooEarly(this.closes), 'life', 'too_early');
       this.closedAt = this.place?.height ?? null;
-      if (!this.paper) this.fixBallots();
+      if (!this.paper && !this.terms.striking) this.fixBallots();
     }
     this.phase = to;
   }
 
-  /** Decides which contests of a sealed election are skipped, and makes the first lists of the mixed ones. */
+  /** Decides which sums of a sealed election are skipped, and makes the first lists of the mixed ones. */
   private fixBallots(): void {
     const { sealing, contests } = this.defined;
     if (!sealing || !this.seal) return;
     for (const at of contests.keys()) {
-      if (questionOf(this.terms, at).audience !== null && this.turnoutOf(at).voters < sealing.min_ballots) this.skipped.add(at);
+      const hasTooFew = this.sumAt(at).audience === null ? this.hasSmallClass(at, sealing.min_ballots) : this.turnoutOf(at).voters < sealing.min_ballots;
+      if (hasTooFew) this.skipped.add(at);
+      // A further sum of no ballots is known without a decryption.
+      for (const index of furtherOf(this.tallied, at)) if (this.skipped.has(at) || this.turnoutOf(index).voters === 0n) this.skipped.add(index);
     }
     const answers = contests.map((_, at) => (this.skipped.has(at) ? null : this.answersTo(at)));
     this.mixing = new Mixing(this.seal.sealing, this.seal.trustees, sealing, this.voted.length, answers);
+  }
+
+  /**
+   * Whether a contest's sums, or differences between them, would be those of fewer than `least` ballots. Its voters are sorted by which
+   * of the audiences with a sum they are in, and every such class must be large enough, even that of those who are in none.
+   */
+  private hasSmallClass(contest: number, least: number): boolean {
+    const audiences = this.tallied.flatMap((sum) => (sum.contest === contest && sum.hasVotes ? (sum.audience ?? []) : []));
+    const classes = new Map<string, number>();
+    for (const { entitlement } of audiences.length > 0 ? this.voted : []) {
+      const own = audiences.filter((audience) => isIn(entitlement, audience)).join();
+      classes.set(own, (classes.get(own) ?? 0) + 1);
+    }
+    return [...classes.values()].some((ballots) => ballots < least);
   }
 
   /** Starts a ceremony. Its attempt number is the sequence number of the current act. */
@@ -528,11 +636,12 @@ export class ElectionReplay {
     require(registrar === named, 'voters', 'not_the_registrar');
     require(!this.frozen, 'voters', 'roll_frozen');
     require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY, 'voters', 'certification_size');
-    require(BigInt(this.voters.size + voters.length) <= this.rollSize, 'voters', 'roll_full');
+    require(BigInt(this.voters.size + voters.length) + this.audiences.struckWithoutKey <= this.rollSize, 'voters', 'roll_full');
     for (const { pseudonym, key, weight: entitlement } of voters) {
       require(of === 1 || partitionOf(pseudonym, of) === number, 'voters', 'other_partition');
       require(this.audiences.isValid(entitlement), 'voters', 'invalid_weight');
       require(isUsableKey(unhex(key)), 'voters', 'invalid_key');
+      this.requireNotStruck(pseudonym, 'voters');
       require(!this.hasPseudonym(pseudonym), 'voters', 'already_certified');
       require(!this.hasKey(key), 'voters', 'key_in_use');
       this.enrol(key, { pseudonym, entitlement, replaceable: this.replacementsNow(), counted: null });
@@ -569,6 +678,7 @@ export class ElectionReplay {
     require(this.replacementsNow() > 0, 'voters', 'wrong_phase');
     require(registrar === this.defined.registrar, 'voters', 'not_the_registrar');
     const voter = this.voterOf(from);
+    this.requireNotStruck(voter.pseudonym, 'voters');
     require(!this.hasVotedInPerson(voter) || this.defined.revote === 'last-counts', 'voters', 'already_voted');
     require(voter.replaceable > 0, 'voters', 'key_stays');
     require(isUsableKey(unhex(to)), 'voters', 'invalid_key');
@@ -609,6 +719,7 @@ export class ElectionReplay {
     require(this.phase === 'open', 'ballots', 'wrong_phase', about);
     require(ballot.context === this.ballotContext, 'ballots', 'wrong_context', about);
     const voter = this.admit(ballot, about);
+    this.requireNotStruck(voter.pseudonym, 'ballots', about);
     this.requireEntitled(voter, ballot, about);
     if (this.seal) {
       require(!this.challenged.has(hash), 'tests', 'ballot_voided', about);
@@ -617,7 +728,7 @@ export class ElectionReplay {
       require(ballot.selections.length === contests.length, 'ballots', 'wrong_contests', about);
       for (const [at, contest] of contests.entries()) {
         if (weightIn(questionOf(this.terms, at), voter.entitlement) === 0n) continue;
-        const refusal = checkSelection(ballot.selections[at] ?? 'blank', contest);
+        const refusal = checkUnderRules(ballot.selections[at] ?? 'blank', asked(contest, this.terms, at));
         require(refusal === null, 'ballots', refusal ?? '', about);
       }
     }
@@ -689,6 +800,7 @@ export class ElectionReplay {
     }
     const { mixing, place, parts } = this;
     require(!this.mixSteps.has(entryHash), 'mixes', 'duplicate_ballot', { trustee: number });
+    this.requireFinalRoll();
     require(this.phase !== 'closed' || !this.awaitsPaper, 'paper', 'paper_unfinished', { trustee: number });
     require(this.phase === 'closed' && mixing !== null && place !== null, 'decryption', 'wrong_phase', { trustee: number });
     if ('mix' in step) {

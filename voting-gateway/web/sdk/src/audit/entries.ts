@@ -13,6 +13,7 @@ import { partialDecryption, type PartialDecryption } from '../sealing/decrypt.js
 import { type MixStep, mixStep } from '../sealing/mix/messages.js';
 import type { Entitlement, Headcount } from './audiences.js';
 import { type Correction, correctionCodec, CORRECTIONS_FORMAT } from './corrections.js';
+import { type Determination, determinationCodec, DETERMINATIONS_FORMAT } from './determinations.js';
 import { type Proceeding, proceedingCodec, PROCEEDINGS_FORMAT } from './proceeding.js';
 
 export const phase: Codec<Phase> = names<Phase>(...PHASES);
@@ -37,7 +38,8 @@ export type Act =
   | { do: 'open vote'; vote: { charter: Charter; isAhead: boolean } }
   | { do: 'call vote' }
   | { do: 'proceed'; proceeding: Proceeding }
-  | { do: 'correct'; correction: Correction };
+  | { do: 'correct'; correction: Correction }
+  | { do: 'determine'; determination: Determination };
 
 export interface AttendanceStep {
   member: string;
@@ -168,12 +170,19 @@ const paperSteps: Codec<PaperStep>[] = [
 const variantOf = (step: PaperStep): number =>
   step === 'settle' ? 2 : step === 'settle alone' ? 4 : 'mark' in step ? 0 : 'unmark' in step ? 1 : 3;
 
-/** A proceeding and a correction are encoded as these steps, although they have nothing to do with paper. No other code sees that envelope. */
+/** A proceeding, a correction and a determination are encoded as these steps, although they have nothing to do with paper. No other code sees that envelope. */
 const PROCEEDING_STEP = 5;
 const CORRECTION_STEP = 6;
+const DETERMINATION_STEP = 7;
+const RECORD_STEPS: Partial<Record<Act['do'], number>> = { proceed: PROCEEDING_STEP, correct: CORRECTION_STEP, determine: DETERMINATION_STEP };
 const paperOrRecord: Codec<Act> = enumeration<Act>(
-  [...paperSteps.map((codec) => act('paper', 'step', codec)), act('proceed', 'proceeding', proceedingCodec), act('correct', 'correction', correctionCodec)],
-  (value) => (value.do === 'paper' ? variantOf(value.step) : value.do === 'proceed' ? PROCEEDING_STEP : CORRECTION_STEP),
+  [
+    ...paperSteps.map((codec) => act('paper', 'step', codec)),
+    act('proceed', 'proceeding', proceedingCodec),
+    act('correct', 'correction', correctionCodec),
+    act('determine', 'determination', determinationCodec),
+  ],
+  (value) => (value.do === 'paper' ? variantOf(value.step) : (RECORD_STEPS[value.do] ?? -1)),
 );
 
 const attendanceStep = struct<AttendanceStep>({
@@ -206,7 +215,7 @@ const anyAct: Codec<Act> = enumeration<Act>(
     act('open vote', 'vote', struct({ charter, isAhead: bool })),
     constant<Act>({ do: 'call vote' }),
   ],
-  (value) => ACTS.indexOf(value.do === 'proceed' || value.do === 'correct' ? 'paper' : value.do),
+  (value) => ACTS.indexOf(value.do === 'proceed' || value.do === 'correct' || value.do === 'determine' ? 'paper' : value.do),
 );
 
 const chain = fixed(32);
@@ -283,12 +292,13 @@ export function formatOfEntry(bytes: Uint8Array): Format | typeof PROCEEDINGS_FO
   const does = bytes[0] === KINDS.act && ACTS[bytes[ACT_VARIANT_AT] ?? -1];
   if (does === 'paper' && bytes[ACT_VARIANT_AT + 1] === PROCEEDING_STEP) return PROCEEDINGS_FORMAT;
   if (does === 'paper' && bytes[ACT_VARIANT_AT + 1] === CORRECTION_STEP) return CORRECTIONS_FORMAT;
+  if (does === 'paper' && bytes[ACT_VARIANT_AT + 1] === DETERMINATION_STEP) return DETERMINATIONS_FORMAT;
   if (does !== 'define with terms' && does !== 'open vote') return 1;
   try {
     const entry = decodeEntry(bytes);
     const defined = entry.kind === 'act' && charterIn(entry.content.act);
     // A vote's translations do not raise the version of its meeting's bundle.
-    if (defined && defined.terms.vote && !defined.terms.nominations) return 3;
+    if (defined && defined.terms.vote && formatOf(defined) < CORRECTIONS_FORMAT) return 3;
     return defined && formatOf(defined) > 2 ? formatOf(defined) : 2;
   } catch (error) {
     // The replay names the entry.

@@ -13,6 +13,7 @@ import { type Charter, charterDigest } from '../sealing/charter.js';
 import type { Aggregate } from '../sealing/tally.js';
 import { type FetchBytes, type Checkpoint, type Entries, readCheckpoint, readEntries, readHashes } from './board.js';
 import { type Bundle, readBundle } from './bundle.js';
+import { checkDecidedTies, decisionsOf } from './decisions.js';
 import type { ElectionReplay } from './election.js';
 import { type Check, Fault, require } from './fault.js';
 import { type History, historyOf } from './history.js';
@@ -20,12 +21,13 @@ import { ballotsIn, codeIn, replayLedger } from './ledger.js';
 import type { MeetingReplay } from './meeting.js';
 import { type Minuted, proceedingsSummary } from './minuted.js';
 import { type MixedContest, verifyMixes } from './mixes.js';
+import { type RuleOutcome, ruleOutcomes } from './outcomes.js';
 import { type AudienceSummary, type PaperSummary, statutesSummary } from './summary.js';
 import { trustedEpochs } from './trust.js';
-import { reportDigest } from './report.js';
-import { comparePublished, compareReport, type PublishedResult, reportOf } from './result.js';
+import { type Report, reportDigest } from './report.js';
+import { compareFindings, comparePublished, compareReport, type PublishedResult, reportOf } from './result.js';
 import { withheldIfDecisive } from './unopened.js';
-import { addUpSealed, decryptionOf, sumsOf } from './seals.js';
+import { addUpSealed, decryptionOf, sumsOf, tallyBy } from './seals.js';
 import { addUp, type Sums } from './selection.js';
 import { VoteReplay } from './vote.js';
 import { type AttendanceSummary, attendanceSummary, type VoteSummary, voteSummary } from './votes.js';
@@ -85,6 +87,10 @@ export interface LedgerSummary extends History {
   mixes: Omit<MixedContest, 'selections'>[];
   /** The questions that only some voters may answer, if there are any. */
   audiences?: AudienceSummary[];
+  /** The questions that have rules of their own, if there are any. A vote has them in its own summary. */
+  rules?: RuleOutcome[];
+  /** Present if voters may be struck: how many ballots that took out, and whether more can follow. */
+  struck?: { ballots: number; isFinal: boolean };
   /** What rests on the word of the office and its tellers, if the election has paper. */
   paper?: PaperSummary;
   /** Present in a meeting, a vote, and an election with proxies. */
@@ -98,7 +104,7 @@ export interface LedgerSummary extends History {
   tests: number;
   /** Number of valid partial decryptions. */
   parts: number;
-  /** Sums by contest and option, in the order of the definition; none before the authorities have certified the count. */
+  /** Sums by contest and cell, in the order of the definition; none before the authorities have certified the count. */
   totals: { options: number[]; blank: number; invalid?: number }[] | null;
   /** Whether the figures that the gateway shows were compared; before the result is public, not everyone may see them. */
   compared: boolean;
@@ -189,8 +195,9 @@ export async function verifyCopy(request: CopyRequest, fetchBytes: FetchBytes, o
 /** Verifies the count of an election, or those of a meeting's votes. */
 async function verifyCounts({ bundle, replay, definition }: ReplayedLedger, fetchBytes: FetchBytes, onProgress: OnProgress) {
   const step = (check: Check, done: number, of: number): Promise<void> => onProgress({ check, done, of });
-  const { sums, certified, parts, mixed, compared } = await verifyResult(replay, bundle, fetchBytes, step);
+  const { sums, certified, decisions, parts, mixed, compared } = await verifyResult(replay, bundle, fetchBytes, step);
   const isVote = replay instanceof VoteReplay;
+  const { strikes, isRollFinal } = replay.determinations;
   const votes: VoteSummary[] = [];
   for (const vote of isVote ? [] : replay.votes.values()) votes.push(voteSummary(vote, (await verifyResult(vote, bundle, fetchBytes, step)).certified));
   const ledger: LedgerSummary = {
@@ -205,6 +212,8 @@ async function verifyCounts({ bundle, replay, definition }: ReplayedLedger, fetc
     ...((isVote ? replay.meeting : replay).frozen && { isFrozen: true }),
     mixes: mixed.map(({ contest, rows, mixers }) => ({ contest, rows, mixers })),
     ...statutesSummary(replay),
+    ...(replay.terms.bylaws && !isVote && { rules: ruleOutcomes(replay, certified && { tally: certified, decisions }) }),
+    ...(replay.terms.striking && { struck: { ballots: strikes.reduce((sum, { ballots }) => sum + ballots, 0), isFinal: isRollFinal } }),
     ...attendanceSummary(isVote ? replay.meeting : replay, replay),
     ...(isVote ? { vote: voteSummary(replay, certified) } : replay.isMeeting && { votes, ...proceedingsSummary(replay) }),
     ...historyOf(replay, bundle.closing.report),
@@ -221,13 +230,16 @@ type Step = (check: Check, done: number, of: number) => Promise<void>;
 /** Verifies the count of a bundle's election or of one of its votes. `certified` is the tally, once the authorities have certified it. */
 export async function verifyResult(replay: ElectionReplay, { closing: { report } }: Bundle, fetchBytes: FetchBytes, step: Step) {
   const { defined: definition } = replay;
-  const { tally, ...recomputed } = await counted(replay, definition, step);
+  const { tally, ...recomputed } = await counted(replay, definition, step, report);
+  if (tally) checkDecidedTies(replay, tally);
   if (replay.report === null) {
     require(report === null, 'result', 'early_report');
-    return { ...recomputed, certified: null, compared: false };
+    return { ...recomputed, certified: null, decisions: [], compared: false };
   }
   await step('result', 0, 1);
   require(tally !== null, 'decryption', 'not_decrypted');
+  const decisions = decisionsOf(replay, tally, { report });
+  require(!decisions.some((decision) => decision?.findings?.open_tie), 'result', 'tie_open');
   if (replay instanceof VoteReplay) {
     const computed = reportOf(replay, tally);
     require(computed === null || reportDigest(computed) === replay.report, 'result', 'wrong_report', { detail: definition.title });
@@ -235,9 +247,13 @@ export async function verifyResult(replay: ElectionReplay, { closing: { report }
     require(report !== null, 'result', 'no_report');
     compareReport(report, replay, replay.rules ?? definition, tally);
   }
-  const published = await fetchBytes(`/elections/${replay.id}/results`);
-  if (published) comparePublished(parsePublished(published), replay, definition, tally);
-  return { ...recomputed, certified: tally, compared: published !== null };
+  const bytes = await fetchBytes(`/elections/${replay.id}/results`);
+  if (bytes) {
+    const published = parsePublished(bytes);
+    comparePublished(published, replay, definition, tally);
+    compareFindings(published, decisions);
+  }
+  return { ...recomputed, certified: tally, decisions, compared: bytes !== null };
 }
 
 function totalsOf({ options, blank, invalid }: Sums, unopened: bigint): NonNullable<LedgerSummary['totals']>[number] {
@@ -335,13 +351,13 @@ interface RecomputedTally {
   mixed: MixedContest[];
 }
 
-/** Verifies every proof of a replayed election, and computes its tally. */
-export async function counted(replay: ElectionReplay, definition: Definition, step: Step): Promise<RecomputedTally> {
+/** Verifies every proof of a replayed election, and computes its tally. `report` names the winners of its rankings. */
+export async function counted(replay: ElectionReplay, definition: Definition, step: Step, report: Report | null = null): Promise<RecomputedTally> {
   const { seal, paper } = replay;
-  const withPaper = (online: Sums[]): Sums[] => online.map((sums, at) => withheldIfDecisive(replay, paper?.contests?.[at]?.addTo(sums) ?? sums, at));
+  const withPaper = (online: Sums[]): Sums[] => withheldIfDecisive(replay, online.map((sums, at) => paper?.contests?.[at]?.addTo(sums) ?? sums), report);
   if (!definition.sealing) {
     await step('sums', 0, 1);
-    return { sums: null, tally: withPaper(definition.contests.map((contest, at) => addUp(contest, replay.answersTo(at)))), parts: 0, mixed: [] };
+    return { sums: null, tally: withPaper(tallyBy(definition, replay, (cells, index) => addUp(cells, replay.answersTo(index)))), parts: 0, mixed: [] };
   }
   if (!seal) return { sums: null, tally: null, parts: 0, mixed: [] };
   const sums = await addUpSealed(replay, seal, (done, of) => step('seals', done, of));

@@ -10,7 +10,7 @@ import type { Breach, Incident } from './watch.js';
 export interface History {
   /** In order. A meeting has those of its votes too, and a vote those of its meeting. */
   breaches?: Breach[];
-  /** Late voters, withdrawals and restores in order, and then the corrections, the lots and the nominations' hash. A vote has them in its own summary. */
+  /** Late voters, withdrawals, restores, strikes and decided ties in order, and then the corrections, the lots and the nominations' hash. A vote has them in its own summary. */
   incidents?: Incident[];
 }
 

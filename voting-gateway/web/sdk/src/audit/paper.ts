@@ -5,6 +5,7 @@ import type { DefinedContest } from '../ballot/definition.js';
 import { formOf, usesScores } from '../ballot/form.js';
 import type { Precedence } from '../ballot/statutes.js';
 import { distinctPart, isLine } from '../ballot/text.js';
+import { allBounds, cells, holds } from '../bylaws/cells.js';
 import type { Audiences, Entitlement, Headcount } from './audiences.js';
 import type { PaperFigures, PaperMark } from './entries.js';
 import { require } from './fault.js';
@@ -88,7 +89,7 @@ export class PaperContest {
 
   constructor(
     /** As defined, without later withdrawals. */
-    private readonly contest: DefinedContest,
+    private readonly contest: DefinedContest & { rules?: unknown },
     readonly turnout: Headcount,
     public isWithheld: boolean,
   ) {}
@@ -101,7 +102,8 @@ export class PaperContest {
     this.entered.delete(distinctPart(teller));
     require(isLine(teller, MAX_NAME_BYTES) && this.entered.size < MAX_TELLERS, 'paper', 'paper_teller');
     require(figures.valid + figures.blank + figures.invalid <= this.turnout.weight, 'paper', 'paper_exceeds');
-    require(arePossible(figures, this.contest), 'paper', 'paper_figures');
+    const meetBounds = allBounds(this.contest).every((bound) => holds(bound, figures.votes, figures.valid));
+    require(arePossible(figures, cells(this.contest)) && meetBounds, 'paper', 'paper_figures');
     const text = JSON.stringify(figures, (_, value) => (typeof value === 'bigint' ? String(value) : value));
     const other = [...this.entered.values()].find((earlier) => earlier.text === text);
     if (other) this.agreed = { tellers: [other.teller, teller], figures };
@@ -115,6 +117,7 @@ export class PaperContest {
     const ranked = rankings.map(({ ranking, weight }) => ({ selection: { ranking }, weight }));
     const options = votes.length > 0 ? votes : addUp(this.contest, ranked).options;
     return {
+      ...online,
       options: online.options.map((sum, option) => sum + (options[option] ?? 0n)),
       ballots: online.ballots + this.turnout.voters,
       weight: online.weight + this.turnout.weight,

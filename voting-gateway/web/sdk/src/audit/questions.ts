@@ -1,16 +1,17 @@
 /** Checks the term for questions (docs/SPEC.md, 22.1), except for the limits on texts and files, which do not affect the count. */
 import type { DefinedContest } from '../ballot/definition.js';
 import { hasThresholds, isPartyList, usesScores } from '../ballot/form.js';
-import { isPlain, type Question, type Quorum, type RequiredMajority, type Statutes } from '../ballot/statutes.js';
+import { groupsOf, isPlain, type Question, type Quorum, type RequiredMajority, type Statutes } from '../ballot/statutes.js';
 
 const MAX_AUDIENCES = 32;
 const MAX_DENOMINATOR = 10_000;
 /** A contest's thresholds can express these, and no rule has two encodings. */
 const IN_THRESHOLDS = ['more-than 1/2 cast', 'at-least 2/3 cast', 'more-than 1/2 entitled'];
 
-export function areAcceptable({ audiences, questions, quorum, vote }: Statutes, contests: readonly DefinedContest[]): boolean {
+export function areAcceptable({ audiences, questions, quorum, vote, bylaws = [] }: Statutes, contests: readonly DefinedContest[]): boolean {
   if (audiences.length + questions.length === 0) return true;
   const named = new Set(questions.flatMap(({ audience }) => audience ?? []));
+  const groups = bylaws.flatMap((rules) => groupsOf(rules));
   // A meeting counts its audiences for votes to come, and each vote has them all.
   const mayBeUnnamed = quorum !== undefined || vote !== undefined;
   return (
@@ -18,7 +19,7 @@ export function areAcceptable({ audiences, questions, quorum, vote }: Statutes, 
     (audiences.length > 0 || !questions.every(isPlain)) &&
     audiences.length <= MAX_AUDIENCES &&
     [...named].every((audience) => audience < audiences.length) &&
-    (mayBeUnnamed || named.size === audiences.length) &&
+    (mayBeUnnamed || audiences.every((name, audience) => named.has(audience) || groups.includes(name))) &&
     contests.every((contest, at) => fits(questions[at] as Question, contest))
   );
 }

@@ -1,8 +1,12 @@
 /** Compares the locally computed sums with the certified report and the published result. */
 import type { ElectionResult } from '../api/types.js';
 import type { Definition } from '../ballot/definition.js';
-import { hasStatutes, questionOf } from '../ballot/statutes.js';
-import { decide, type Decision, FORMER_QUORUM, isDecidedBySums, orderOf, seatsOf, UNDECIDED } from './decide.js';
+import { hasStatutes } from '../ballot/statutes.js';
+import { asked } from '../bylaws/asked.js';
+import { cells } from '../bylaws/cells.js';
+import type { Findings } from '../bylaws/types.js';
+import { type Decision, FORMER_QUORUM, orderOf, seatsOf } from './decide.js';
+import { decisionsOf } from './decisions.js';
 import type { ContestReport, Report } from './report.js';
 import { reportDigest } from './report.js';
 import type { ElectionReplay } from './election.js';
@@ -18,6 +22,7 @@ export function compareReport(report: Report, replay: ElectionReplay, definition
   const sameElection = report.election === definition.id && report.seed === replay.seed && report.contests.length === definition.contests.length;
   require(sameElection, 'result', 'other_election');
   const isFormer = !hasStatutes({ ...replay.terms, languages: undefined, nominations: undefined }) && report.contests.some(({ verdict }) => verdict?.quorum === FORMER_QUORUM);
+  const decisions = decisionsOf(replay, sums, { report, isFormer });
   for (const [at, { title, method, seats, options }] of definition.contests.entries()) {
     const [claimed, computed] = [report.contests[at], sums[at]];
     require(claimed !== undefined && computed !== undefined && claimed.title === title && claimed.method === method && claimed.seats === seats, 'result', 'other_contest');
@@ -28,34 +33,27 @@ export function compareReport(report: Report, replay: ElectionReplay, definition
     }
     const { ballots, weight, blank, overvotes } = claimed.counts;
     require(ballots === computed.ballots && weight === computed.weight && blank === computed.blank && overvotes === (computed.invalid ?? 0n), 'result', 'other_counts');
-    const decision = decisionOf(replay, computed, at, isFormer);
+    const decision = decisions[at];
     if (decision) compareDecision(claimed, decision);
   }
 }
 
-/** Decides a contest. Returns null if its method needs more than sums. */
-export function decisionOf(replay: ElectionReplay, sums: Sums, at: number, isFormer = false): Decision | null {
-  if (sums.isWithheld) return UNDECIDED;
-  const contest = replay.rules?.contests[at];
-  if (!contest || !isDecidedBySums(contest.method)) return null;
-  return decide({ ...contest, ...questionOf(replay.terms, at) }, sums, replay.rollOf(at), replay.seed ?? '', at, isFormer);
-}
-
 /** Computes a report, because a bundle has only the digests of its votes' reports. Returns null if a method needs more than sums. */
 export function reportOf(replay: ElectionReplay, tally: readonly Sums[]): Report | null {
-  const seed = replay.seed ?? '';
+  const [seed, decisions] = [replay.seed ?? '', decisionsOf(replay, tally)];
   const contests: ContestReport[] = [];
   for (const [at, sums] of tally.entries()) {
-    const [contest, decision] = [replay.rules?.contests[at], decisionOf(replay, sums, at)];
-    if (!contest || !decision) return null;
+    const [defined, decision] = [replay.rules?.contests[at], decisions[at]];
+    if (!defined || !decision) return null;
+    const contest = asked(defined, replay.terms, at);
     const { title, method, seats, withdrawn } = contest;
-    const options = orderOf({ ...contest, ...questionOf(replay.terms, at) }, sums, decision, seed, at).map((option) => {
+    const options = orderOf(contest, sums, decision, seed, at).map((option) => {
       const votes = sums.options[option] ?? 0n;
       const total = { units: sums.isWithheld || withdrawn.includes(option) ? 0n : votes, decimals: 0 };
       return { option, name: contest.options[option]?.name ?? '', votes, total, seats: seatsOf(decision, option) };
     });
     const { ballots, weight, blank, invalid: overvotes = 0n } = sums;
-    const counts = { ballots, weight, blank, undervotes: undervotesIn(contest, replay.answersTo(at)), overvotes, rankings: 0n };
+    const counts = { ballots, weight, blank, undervotes: undervotesIn(cells(contest), replay.answersTo(at)), overvotes, rankings: 0n };
     contests.push({ title, method, seats, options, counts, decidedByLot: decision.decidedByLot, verdict: decision.verdict });
   }
   return { election: replay.id, seed, contests };
@@ -85,13 +83,26 @@ export function comparePublished(published: PublishedResult, replay: ElectionRep
   }
 }
 
+/** Checks what the gateway publishes beyond the report under a contest's own rules: the no votes, and the people who are elected. */
+export function compareFindings({ accounts = [] }: PublishedResult, decisions: readonly (Decision | null)[]): void {
+  const seatedIn = ({ seated }: Findings): string => JSON.stringify(seated.map(({ who, seat, list }) => [who.name, seat ?? null, list ?? null]));
+  for (const account of accounts) {
+    const computed = decisions[account.contest]?.findings;
+    if (!computed) continue;
+    const { findings, options } = account as { findings?: unknown; options: { option: number; against?: number | null }[] };
+    const shown = findings as Findings | undefined;
+    const hasSameNoVotes = options.every(({ option, against }) => (against ?? computed.against[option]) === computed.against[option]);
+    require(hasSameNoVotes && (!shown || seatedIn(shown) === seatedIn(computed)), 'result', 'shown_report');
+  }
+}
+
 function compareShown(
   claimed: Record<'ballots' | 'weight' | 'blank', number> | undefined,
   votesOf: (option: number) => number | undefined,
   computed: Sums,
   names: readonly string[],
 ): void {
-  for (const [option, votes] of computed.options.entries()) {
+  for (const [option, votes] of computed.options.slice(0, names.length).entries()) {
     const shown = votesOf(option);
     require(shown !== undefined && BigInt(shown) === votes, 'result', 'shown_sum', { detail: `${names[option] ?? ''}: ${shown}, ${votes}` });
   }

@@ -1,7 +1,8 @@
 /** Verifies the proofs of sealed ballots, adds them up, and verifies the decryption. */
 import { codeOfHash } from '../ballot/code.js';
 import type { DefinedContest, Definition } from '../ballot/definition.js';
-import { questionOf } from '../ballot/statutes.js';
+import { asked } from '../bylaws/asked.js';
+import { cells } from '../bylaws/cells.js';
 import { BallotRefusal, verifyBatch } from '../sealing/index.js';
 import { combine, type Decryption, DecryptionError, verifyParts, PartialRefusal } from '../sealing/decrypt.js';
 import { Aggregate } from '../sealing/tally.js';
@@ -10,6 +11,7 @@ import type { ElectionReplay, ElectionKeys } from './election.js';
 import { Fault, require } from './fault.js';
 import type { MixedContest } from './mixes.js';
 import { addUp, type Sums } from './selection.js';
+import { furtherOf } from './tallied.js';
 
 /** Ballots per batch. Larger batches are hardly faster, and progress is reported between them. */
 const BATCH = 16;
@@ -26,7 +28,7 @@ export async function addUpSealed(replay: ElectionReplay, { sealing }: ElectionK
       const verdict = verdicts[place];
       if (verdict instanceof BallotRefusal) throw new Fault('seals', verdict.code, { ballot: codeOfHash(hash) });
       const entitlement = entitlements.get(hash);
-      if (verdict && entitlement) aggregate.add(verdict, weightOf(entitlement), (contest) => weightIn(questionOf(replay.terms, contest), entitlement));
+      if (verdict && entitlement) aggregate.add(verdict, weightOf(entitlement), (index) => weightIn(replay.sumAt(index), entitlement));
     }
     await onDone(Math.min(at + BATCH, all.length), all.length);
   }
@@ -47,8 +49,8 @@ export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: Elec
 }
 
 /** Converts decrypted totals and rankings to the form that open ballots give. */
-export function sumsOf({ contests }: Definition, replay: ElectionReplay, { totals }: Pick<Decryption, 'totals'>, mixed: readonly MixedContest[] = []): Sums[] {
-  return contests.map((contest, at) => {
+export function sumsOf(definition: Definition, replay: ElectionReplay, { totals }: Pick<Decryption, 'totals'>, mixed: readonly MixedContest[] = []): Sums[] {
+  return tallyBy(definition, replay, (contest, at) => {
     const mix = mixed.find((one) => one.contest === at);
     if (mix) return sumsOfRows(contest, mix);
     const { options } = contest;
@@ -58,6 +60,14 @@ export function sumsOf({ contests }: Definition, replay: ElectionReplay, { total
     return { options: all.slice(0, options.length), ballots, weight, blank: all[options.length] ?? 0n };
   });
 }
+
+/** Returns each contest's sums with its further ones. `sumAt` gets a contest's cells, and the index of the sum. */
+export const tallyBy = ({ contests }: Definition, replay: ElectionReplay, sumAt: (cells: DefinedContest, index: number) => Sums): Sums[] =>
+  contests.map((contest, at) => {
+    const own = cells(asked(contest, replay.terms, at));
+    const further = furtherOf(replay.tallied, at).map((index) => (replay.sumAt(index).hasVotes ? sumAt(own, index) : undefined));
+    return { ...sumAt(own, at), ...(further.length > 0 && { further }) };
+  });
 
 function sumsOfRows(contest: DefinedContest, { rows, selections }: MixedContest): Sums {
   require(selections !== null, 'decryption', 'mix_unfinished');

@@ -29,6 +29,7 @@ export function checkSelection(selection: BallotSelection, contest: DefinedConte
 
 /** The sums of a contest. */
 export interface Sums {
+  /** One for each cell. */
   options: bigint[];
   ballots: bigint;
   weight: bigint;
@@ -37,6 +38,8 @@ export interface Sums {
   invalid?: bigint;
   /** Whether so few answered that nothing was decrypted. */
   isWithheld?: boolean;
+  /** The further sums that the contest's own rules ask for. One that only counts who voted is undefined. */
+  further?: (Sums | undefined)[];
 }
 
 /** A selection, and its voter's weight in that contest. */

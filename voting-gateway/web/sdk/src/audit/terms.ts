@@ -1,8 +1,11 @@
-/** The rules that format versions 2 to 4 add for an election's charter and its roll (docs/SPEC.md, 21.1 to 21.4, 22 to 24). */
+/** The rules that format versions from 2 on add for an election's charter and its roll (docs/SPEC.md, 21.1 to 21.4, 22 to 24, 30 and 31). */
 import { formOf } from '../ballot/form.js';
 import { questionOf } from '../ballot/statutes.js';
+import { isApplicable } from '../bylaws/applicable.js';
+import { asked, hasRules } from '../bylaws/asked.js';
+import { baseOf, viewOf } from '../bylaws/views.js';
 import { Ceremony, CeremonyRefusal } from '../sealing/ceremony/index.js';
-import { type Charter, encodeCharter, formatOf, hasCeremony, hasKeyTerms, isMixed, MAX_CHARTER_BYTES } from '../sealing/charter.js';
+import { type Charter, encodeCharter, formatOf, hasCeremony, hasKeyTerms, hasMeetingTerms, isMixed, MAX_CHARTER_BYTES } from '../sealing/charter.js';
 import { MAX_HELD } from './attendance.js';
 import { require } from './fault.js';
 import { areAcceptable, isQuorum } from './questions.js';
@@ -20,7 +23,9 @@ export function acceptCharter(charter: Charter, hasTerms: boolean, chain: string
     (definition.sealing !== undefined || !hasKeyTerms(terms)) &&
     areAcceptable(terms, definition.contests) &&
     areMeetingTermsAcceptable(charter) &&
-    areLanguagesAcceptable(charter);
+    areLanguagesAcceptable(charter) &&
+    areBylawsAcceptable(charter) &&
+    !(terms.striking && hasMeetingTerms(terms));
   require(isAcceptable, 'life', 'invalid_definition');
   if (!terms.sharedKey) return null;
   require(hasCeremony(charter, chain, terms.sharedKey.setup), 'life', 'invalid_definition');
@@ -63,6 +68,24 @@ function areLanguagesAcceptable({ definition, terms: { languages } }: Charter): 
     translations.every((translation) => shapeOf(translation) === shapeOf(definition))
   );
 }
+
+function areBylawsAcceptable({ definition: { contests, sealing }, terms }: Charter): boolean {
+  if (!terms.bylaws) return true;
+  const ruled = contests.map((contest, at) => asked(contest, terms, at)).filter(hasRules);
+  const fitsElection = ({ method, audience, by_head: isByHead, rules: { conditions = [] } }: (typeof ruled)[number]): boolean =>
+    conditions.every(
+      (condition) =>
+        (condition.among === undefined || (terms.audiences.includes(condition.among) && audience === null)) &&
+        (terms.vote || (condition.measure !== 'attendance' && baseOf(condition) !== 'present')) &&
+        // Neither a pile of paper nor mixed rankings can be added up a second time.
+        !(viewOf(condition, isByHead)?.hasSums && (terms.paper || (sealing && formOf(method) === 'ranking'))),
+    );
+  return terms.bylaws.length === contests.length && ruled.length > 0 && !terms.quorum && ruled.every((one) => isApplicable(one) && fitsElection(one));
+}
+
+/** Whether a condition is a share of the roll, so that the roll must be weighed. */
+export const needsRollWeight = ({ terms: { bylaws = [] } }: Charter): boolean =>
+  bylaws.flatMap(({ conditions = [] }) => conditions.map(baseOf)).some((base) => base === 'entitled' || base === 'root-of-entitled');
 
 /** Whether everyone must weigh 1. A mix would lose the voters' weights, which only a question by head can do without. */
 export const needsEqualWeights = ({ definition: { sealing, contests }, terms }: Charter): boolean =>

@@ -20,7 +20,8 @@ import { type FetchBytes, keyId } from './board.js';
 import { type Bundle, writeBundle } from './bundle.js';
 import { chainOf } from './election.js';
 import { type Act, type Entry, entryCodec, signatureOf } from './entries.js';
-import { decide, seatsOf, UNDECIDED } from './decide.js';
+import { decide, seatsOf } from './decide.js';
+import { decisionsOf } from './decisions.js';
 import { type AuditRequest, counted } from './everything.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
 import { MeetingReplay } from './meeting.js';
@@ -252,13 +253,14 @@ export class World {
   async tally(): Promise<void> {
     const { tally: sums } = await counted(this.replay, this.definition, async () => undefined);
     if (!sums) throw new Error('not decrypted');
+    const decisions = decisionsOf(this.replay, sums);
     this.report = {
       election: this.definition.id,
       seed: this.replay.seed ?? '',
       contests: (this.replay.rules ?? this.definition).contests.map((contest, at) => {
         const { title, method, seats, options } = contest;
         const own = sums[at] ?? { options: [], ballots: 0n, weight: 0n, blank: 0n };
-        const decision = own.isWithheld ? UNDECIDED : decide({ ...contest, ...questionOf(this.terms, at) }, own, this.replay.rollOf(at), this.replay.seed ?? '', at);
+        const decision = decisions[at] ?? decide({ ...contest, ...questionOf(this.terms, at) }, own, this.replay.rollOf(at), this.replay.seed ?? '', at);
         const { decidedByLot, verdict } = decision;
         const lines = options.map(({ name }, option) => {
           const votes = own.options[option] ?? 0n;

@@ -3,11 +3,11 @@ import type { Phase } from '../api/phases.js';
 import type { BallotContent } from '../ballot/ballot.js';
 import { encode, equal } from '../ballot/codec.js';
 import { questionOf } from '../ballot/statutes.js';
+import { majorityOf } from '../bylaws/asked.js';
 import { ceremonyRecord } from '../sealing/ceremony/messages.js';
 import type { Charter } from '../sealing/charter.js';
 import { type Attendance, type Attendee, isMet, type QuorumCount } from './attendance.js';
 import { type Entitlement, type Headcount, headcountOf, isIn, type Roll, weightOf } from './audiences.js';
-import { majorityOf } from './decide.js';
 import { type About, ElectionReplay, type Voter } from './election.js';
 import type { Act, Entry, PaperStep } from './entries.js';
 import { require } from './fault.js';
@@ -76,9 +76,14 @@ export class VoteReplay extends ElectionReplay {
 
   override rollOf(contest: number): Roll {
     const [defined, question] = [this.defined.contests[contest], questionOf(this.terms, contest)];
-    if (!this.call || !defined || majorityOf({ ...defined, ...question })?.base !== 'entitled') return super.rollOf(contest);
-    const { voters, weight } = this.call.roll.audiences[question.audience ?? -1] ?? this.call.roll.all;
-    return { voters, weight: question.by_head ? voters : weight };
+    return defined && majorityOf({ ...defined, ...question })?.base === 'entitled' ? this.membersIn(contest) : super.rollOf(contest);
+  }
+
+  override membersIn(index: number): Roll {
+    if (!this.call) return super.membersIn(index);
+    const { audience, by_head: isByHead } = this.sumAt(index);
+    const { voters, weight } = this.call.roll.audiences[audience ?? -1] ?? this.call.roll.all;
+    return { voters, weight: isByHead ? voters : weight };
   }
 
   /** A vote is a draft until it opens. Its meeting's announcement makes it public. */
@@ -167,7 +172,7 @@ export class VoteReplay extends ElectionReplay {
     require(voters >= least, 'life', 'roll_below_min_ballots');
     require(!sealing || weight <= this.maxTotalWeight(), 'life', 'sealed_weight');
     requireMixable(this.charter, voters, weight === voters);
-    const areLargeEnough = this.terms.questions.every(
+    const areLargeEnough = this.tallied.every(
       ({ audience }) => audience === null || (audiences[audience]?.voters ?? 0n) >= least,
     );
     require(areLargeEnough, 'life', 'audience_too_small');
@@ -226,4 +231,4 @@ export class VoteReplay extends ElectionReplay {
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 const wordingOf = ({ definition: { title, contests }, terms }: Charter): string =>
-  JSON.stringify([title, contests, terms.questions, terms.languages]);
+  JSON.stringify([title, contests, terms.questions, terms.languages, terms.bylaws]);

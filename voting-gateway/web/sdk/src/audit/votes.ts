@@ -1,13 +1,15 @@
 /** What a verification says about attendance, proxies and the votes of a meeting (docs/SPEC.md, section 23). */
 import { questionOf } from '../ballot/statutes.js';
+import { isYesNo } from '../bylaws/cells.js';
 import { motionAmendedBy, motionAsAmendedIn } from './amended.js';
 import type { Headcount } from './audiences.js';
-import { seatsOf, UNDECIDED } from './decide.js';
+import { type Decision, seatsOf, UNDECIDED } from './decide.js';
+import { decisionsOf } from './decisions.js';
 import type { ElectionReplay } from './election.js';
 import { type History, incidentsOf } from './history.js';
+import { type RuleOutcome, ruleOutcomes } from './outcomes.js';
 import type { Ruling } from './proceeding.js';
 import { countByProxy } from './proxies.js';
-import { decisionOf } from './result.js';
 import type { Sums } from './selection.js';
 import { type PaperSummary, statutesSummary } from './summary.js';
 import type { Meeting, VoteReplay } from './vote.js';
@@ -30,10 +32,13 @@ export interface ContestOutcome {
   /** Present if every member had one vote, whatever their weight. */
   isByHead?: true;
   isWithheld: boolean;
-  options: { name: string; votes: number; seats: number }[];
+  /** `against` are the no votes, if the ballot has yes and no. */
+  options: { name: string; votes: number; against?: number; seats: number }[];
   blank: number;
-  /** Whether the seats were recomputed. Rankings and lists are not counted again. */
+  /** Whether the seats were recomputed. Rankings are not counted again, and lists only under rules of their own. */
   isDecided: boolean;
+  /** Present if the question has rules of its own. */
+  rules?: RuleOutcome;
   /** The chair's word, if a casting vote stands. It does not change the count. */
   castingVote?: Ruling;
 }
@@ -71,6 +76,8 @@ export function attendanceSummary(meeting: Meeting, replay: ElectionReplay): { a
 export function voteSummary(vote: VoteReplay, tally: readonly Sums[] | null): VoteSummary {
   const { id, phase, isPrepared, call, defined } = vote;
   const { paper } = statutesSummary(vote);
+  const decisions = tally ? decisionsOf(vote, tally) : [];
+  const ruled = ruleOutcomes(vote, tally && { tally, decisions });
   const [amends, asAmended] = [motionAmendedBy(vote.meeting, id), motionAsAmendedIn(vote)];
   return {
     id,
@@ -91,14 +98,14 @@ export function voteSummary(vote: VoteReplay, tally: readonly Sums[] | null): Vo
     voted: vote.voted.length,
     byProxy: countByProxy(vote),
     ...(paper && { paper }),
-    ...incidentsOf(vote, tally && { contests: tally.map((sums, at) => decisionOf(vote, sums, at) ?? UNDECIDED) }),
-    result: tally?.map((sums, at) => outcomeOf(vote, sums, at)) ?? null,
+    ...incidentsOf(vote, tally && { contests: decisions.map((decision) => decision ?? UNDECIDED) }),
+    result: tally?.map((sums, at) => outcomeOf(vote, sums, at, decisions[at] ?? null, ruled.find(({ contest }) => contest === at))) ?? null,
   };
 }
 
-function outcomeOf(vote: VoteReplay, sums: Sums, at: number): ContestOutcome {
+function outcomeOf(vote: VoteReplay, sums: Sums, at: number, decision: Decision | null, rules: RuleOutcome | undefined): ContestOutcome {
   const { title = '', options = [] } = vote.defined.contests[at] ?? {};
-  const decision = decisionOf(vote, sums, at);
+  const hasNoVotes = isYesNo(vote.terms.bylaws?.[at] ?? {});
   // No other decision can stand on a vote that was counted.
   const castingVote = vote.meeting.proceedings.decisionOn(vote.id, at)?.ruling;
   return {
@@ -110,10 +117,12 @@ function outcomeOf(vote: VoteReplay, sums: Sums, at: number): ContestOutcome {
     options: options.map(({ name }, option) => ({
       name,
       votes: Number(sums.options[option]),
+      ...(hasNoVotes && { against: Number(sums.options[options.length + option]) }),
       seats: decision ? seatsOf(decision, option) : 0,
     })),
     blank: Number(sums.blank),
     isDecided: decision !== null,
+    ...(rules && { rules }),
     ...(castingVote && { castingVote }),
   };
 }

@@ -1,14 +1,18 @@
-/** Notes what fails no check, but what a verifier must show: breaches, withdrawals, late voters and restores (docs/SPEC.md, 25). */
+/** Notes what fails no check, but what a verifier must show: breaches, withdrawals, late voters, restores and determinations (docs/SPEC.md, 25 and 31). */
 import { isOver } from '../api/phases.js';
 import { isAnswer } from '../ballot/answers.js';
 import type { BallotContent } from '../ballot/ballot.js';
 import type { DefinedContest } from '../ballot/definition.js';
 import { questionOf } from '../ballot/statutes.js';
+import { asked } from '../bylaws/asked.js';
+import { apportions, cells, listNames } from '../bylaws/cells.js';
+import type { TiePurpose } from '../bylaws/types.js';
 import { Ceremony } from '../sealing/ceremony/index.js';
 import type { Charter } from '../sealing/charter.js';
 import type { Attendance } from './attendance.js';
 import type { Headcount } from './audiences.js';
 import type { Corrected } from './corrections.js';
+import type { Determination, Strike } from './determinations.js';
 import type { About, ElectionReplay, Voter } from './election.js';
 import { type Act, charterIn, type Entry, type PaperFigures } from './entries.js';
 import { proxyOf } from './proxies.js';
@@ -35,6 +39,9 @@ export type Incident =
   | { kind: 'extension'; voters: number; reason: string }
   | { kind: 'restore'; mayHaveLostBallots: boolean }
   | { kind: 'lot'; title: string; names: string[] }
+  | ({ kind: 'strike' } & Strike)
+  /** A person has decided a tie. */
+  | { kind: 'tie'; title: string; among: string[]; picked: string[]; purpose: TiePurpose; by: string }
   | ({ kind: 'correction' } & Corrected)
   | { kind: 'nominations'; hash: string };
 
@@ -98,19 +105,38 @@ export class Watch {
       case 'restore':
         this.incidents.push({ kind: 'restore', mayHaveLostBallots: !act.from.waited && !isOver(replay.phase) });
         return null;
+      case 'determine':
+        this.noteDetermination(act.determination);
+        return null;
       case 'count audiences':
         return this.inSizes(act.sizes);
       case 'advance':
         return act.to === 'open' ? this.inWeights(() => false) : null;
       case 'paper': {
         const { step } = act;
-        return typeof step !== 'string' && 'teller' in step ? inFigures(step.figures, replay.defined.contests[step.contest]) : null;
+        if (typeof step === 'string' || !('teller' in step)) return null;
+        const contest = replay.defined.contests[step.contest];
+        return contest ? inFigures(step.figures, cells(asked(contest, replay.terms, step.contest))) : null;
       }
       case 'open vote':
         return inCharter(act.vote.charter) ?? this.inRepeat(act.vote.charter);
       default:
         return charterIn(act) && inCharter(replay.charter);
     }
+  }
+
+  private noteDetermination(determination: Determination): void {
+    const { defined, terms, determinations } = this.replay;
+    if (determination === 'final roll') return;
+    if ('voters' in determination) {
+      this.incidents.push(...determinations.strikes.slice(-1).map((strike) => ({ kind: 'strike' as const, ...strike })));
+      return;
+    }
+    const { contest: at, decision } = determination;
+    const contest = asked(defined.contests[at] as DefinedContest, terms, at);
+    const names = apportions(contest) ? listNames(contest) : contest.options.map(({ name }) => name);
+    const named = (some: number[]): string[] => some.map((one) => names[one] ?? '');
+    this.incidents.push({ kind: 'tie', title: contest.title, ...decision, among: named(decision.among), picked: named(decision.picked) });
   }
 
   private inWithdrawal(at: number, option: number, reason: string): Found | null {
@@ -136,9 +162,9 @@ export class Watch {
   private inRepeat(charter: Charter): Found | null {
     const earlier = this.meeting.votes.get(charter.terms.vote?.follows ?? '');
     if (!earlier) return null;
-    const asked = questionsOf(earlier.charter);
+    const before = questionsOf(earlier.charter);
     const isRepeat = questionsOf(charter).every((again) =>
-      asked.some(({ wording, options }) => wording === again.wording && again.options.every((one) => options.includes(one))),
+      before.some(({ wording, options }) => wording === again.wording && again.options.every((one) => options.includes(one))),
     );
     return isRepeat ? null : { rule: 'other_question' };
   }
@@ -153,8 +179,7 @@ function inCharter({ definition, terms }: Charter): Found | null {
   return isLate ? { rule: 'late_close' } : null;
 }
 
-function inFigures({ valid, blank, votes }: PaperFigures, contest: DefinedContest | undefined): Found | null {
-  if (!contest) return null;
+function inFigures({ valid, blank, votes }: PaperFigures, contest: DefinedContest): Found | null {
   const areImpossible =
     (blank > 0n && !contest.allow_blank) ||
     contest.withdrawn.some((option) => (votes[option] ?? 0n) > 0n) ||

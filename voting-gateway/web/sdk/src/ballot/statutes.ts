@@ -1,5 +1,10 @@
-/** The terms for questions, paper, proxies, meetings, languages and nominations (docs/SPEC.md, 22 to 24, 29.2). A ballot is bound to them. */
-import { bool, type Codec, enumeration, fixed, Malformed, names, opt, struct, text, u8, u16, u32, vec } from './codec.js';
+/**
+ * The terms for questions, paper, proxies, meetings, languages, nominations, own rules and striking (docs/SPEC.md, 22 to 24, 29 to 31).
+ * A ballot is bound to them.
+ */
+import { bylawsCodec } from '../bylaws/codec.js';
+import type { Bylaws } from '../bylaws/types.js';
+import { bool, type Codec, constant, enumeration, fixed, Malformed, names, opt, struct, text, u8, u16, u32, vec } from './codec.js';
 
 const COMPARISONS = ['more-than', 'at-least'] as const;
 const BASES = ['cast', 'with-abstentions', 'entitled', 'present'] as const;
@@ -92,6 +97,10 @@ export interface Statutes {
   readonly languages?: Languages;
   /** The salted hash of the nominations' record. */
   readonly nominations?: string;
+  /** Each contest's own rules, if any contest has some. */
+  readonly bylaws?: Bylaws[];
+  /** Announces that ineligible voters may be struck from the roll. */
+  readonly striking?: true;
 }
 
 export const NO_STATUTES: Statutes = { audiences: [], questions: [], paper: null };
@@ -114,10 +123,13 @@ export const isPlain = (question: Question): boolean =>
   Object.values(question).every((field) => field === null || field === false || field.length === 0);
 
 /** Whether each of the terms from `02` on is present. */
-const presence = ({ audiences, questions, paper, proxies, quorum, vote, languages, nominations }: Statutes): boolean[] =>
-  [audiences.length + questions.length, paper, proxies, quorum, vote, languages, nominations].map(Boolean);
+const presence = ({ audiences, questions, paper, proxies, quorum, vote, languages, nominations, bylaws, striking }: Statutes): boolean[] =>
+  [audiences.length + questions.length, paper, proxies, quorum, vote, languages, nominations, bylaws, striking].map(Boolean);
 
 export const hasStatutes = (statutes: Statutes): boolean => presence(statutes).includes(true);
+
+/** Returns the names of the audiences that conditions are about. */
+export const groupsOf = ({ conditions = [] }: Bylaws = {}): string[] => conditions.flatMap(({ among }) => among ?? []);
 
 /** A question as the API shows it: on the contest, without the fields that have their default. */
 export interface ShownQuestion {
@@ -129,6 +141,9 @@ export interface ShownQuestion {
   audience?: { name: string } | null;
   by_head?: boolean;
   presentations?: { option: number; photo?: string | null; statement?: string | null }[];
+  /** The contest's {@link Bylaws}, and the audiences that their conditions name. */
+  rules?: unknown;
+  groups?: unknown;
 }
 
 /** The terms as the API shows them: among the fields of the election. */
@@ -146,11 +161,12 @@ export interface ShownStatutes {
   /** A response has every field of these. */
   languages?: object;
   nominations_hash?: string | null;
+  striking?: boolean;
 }
 
 /**
  * Returns the terms that an election of the API shows. A context computed from them binds a ballot to what the voter saw. Gateways
- * give audiences distinct names, and number them in the order of their first questions.
+ * give audiences distinct names, and number them in the order in which questions, and then their conditions, first name them.
  *
  * Meetings and votes have terms that no ballot shows: the quorum, the meeting's audiences, and the vote that one follows. These come
  * from `signed`, the terms in the charter, if it is at hand.
@@ -159,7 +175,8 @@ export function statutesOf(election: ShownStatutes, signed?: Statutes): Statutes
   const { id, contests, paper = null, proxies, meeting, follows = null, nominations_hash: nominations } = election;
   const languages = election.languages as Languages | undefined;
   const unseen = meeting ? signed : undefined;
-  const named = [...new Set(contests.flatMap(({ audience }) => audience?.name ?? []))];
+  const bylaws = contests.map(({ rules }) => (rules ?? {}) as Bylaws);
+  const named = [...new Set(contests.flatMap(({ audience }, at) => [audience?.name ?? [], groupsOf(bylaws[at])].flat()))];
   const audiences = unseen?.audiences ?? (named.length > 0 ? (election.meeting_audiences ?? named) : []);
   const questions = contests.map(
     (shown): Question => ({
@@ -183,6 +200,8 @@ export function statutesOf(election: ShownStatutes, signed?: Statutes): Statutes
     paper,
     ...(languages && { languages }),
     ...(nominations && { nominations }),
+    ...(contests.some(({ rules }) => rules) && { bylaws }),
+    ...(election.striking && { striking: true as const }),
   };
   if (meeting && meeting !== id) return { ...asked, vote: { meeting, follows: unseen?.vote?.follows ?? follows } };
   return {
@@ -238,6 +257,8 @@ export function termsCodecWith<K extends object>({ codecs, none, present }: KeyT
     struct({ vote: struct<VoteOf>({ meeting: electionId, follows: opt(electionId) }) }),
     struct({ languages: struct<Languages>({ original: text, translations: vec(translation) }) }),
     struct({ nominations: hash }),
+    struct({ bylaws: vec(bylawsCodec) }),
+    constant({ striking: true }),
   ] as Codec<Term['fields']>[];
   const list = vec(
     enumeration<Term>(

@@ -9,7 +9,7 @@
 import { isPartyList } from '../ballot/form.js';
 import type { Bylaws, Labelled } from './types.js';
 
-/** What the cells depend on. The API's contest has it all. */
+/** What the cells depend on. The API's contest has it all. It must not be translated, because the rules know options by name. */
 export interface RuledContest {
   method: string;
   options: readonly { name: string }[];
@@ -26,12 +26,15 @@ export interface Bound {
   most: number;
 }
 
-export const rulesOf = ({ rules }: Pick<RuledContest, 'rules'>): Bylaws => (rules ?? {}) as Bylaws;
+export const rulesOf = ({ rules }: RuledContest): Bylaws => (rules ?? {}) as Bylaws;
 
 export const isYesNo = ({ ballot }: Bylaws): boolean => ballot === 'yes-no' || ballot === 'yes-no-by-share';
 
 /** Whether the options are people, and seats go to their lists. */
 export const isForPeopleOnLists = ({ ballot }: Bylaws): boolean => ballot === 'people' || ballot === 'strike-outs';
+
+/** Whether seats go to lists. */
+export const apportions = (contest: RuledContest): boolean => isPartyList(contest.method) || isForPeopleOnLists(rulesOf(contest));
 
 export const labelsOf = ({ candidates }: Bylaws, name: string): Labelled | undefined => candidates?.find((one) => one.name === name);
 

@@ -61,14 +61,16 @@ export const charterContext = (charter: Charter, chain: string): string =>
 export const isMixed = ({ sealing, contests }: Definition): boolean =>
   sealing !== undefined && contests.some(({ method }) => formOf(method) === 'ranking');
 
-export type Format = 1 | 2 | 3 | 4 | 7;
+export type Format = 1 | 2 | 3 | 4 | 7 | 8;
 
 /** Whether an election is a meeting or one of its votes, or has proxies. */
 export const hasMeetingTerms = ({ proxies, quorum, vote }: Terms): boolean => Boolean(proxies || quorum || vote);
 
 /** The version of the format that a charter needs. */
-export const formatOf = ({ definition, terms }: Charter): Format =>
-  terms.nominations ? 7 : terms.languages ? 4 : hasMeetingTerms(terms) ? 3 : hasTerms(terms) || isMixed(definition) ? 2 : 1;
+export function formatOf({ definition, terms }: Charter): Format {
+  if (terms.bylaws || terms.striking) return 8;
+  return terms.nominations ? 7 : terms.languages ? 4 : hasMeetingTerms(terms) ? 3 : hasTerms(terms) || isMixed(definition) ? 2 : 1;
+}
 
 /** Whether a ceremony is the one that makes, or made, the key of this charter's election on `chain`. */
 export function hasCeremony(charter: Charter, chain: string, setup: CeremonySetup): boolean {

@@ -1,9 +1,12 @@
-/** The values that a sealed contest encrypts, and the ranges that its proofs cover (docs/SPEC.md, 20.2 and 21.4). */
+/** The values that a sealed contest encrypts, and the ranges that its proofs cover (docs/SPEC.md, 20.2, 21.4 and 30). */
 import { METHODS } from '../api/counting.js';
 import type { Selection } from '../ballot/ballot.js';
 import type { DefinedContest } from '../ballot/definition.js';
 import { formOf, mayShareRanks, usesScores } from '../ballot/form.js';
-import { questionOf, type Statutes } from '../ballot/statutes.js';
+import type { Statutes } from '../ballot/statutes.js';
+import { type AskedContest, asked } from '../bylaws/asked.js';
+import { type Bound, bounds, cells, holds } from '../bylaws/cells.js';
+import { viewsOf } from '../bylaws/views.js';
 
 /** The rules of a sealed contest. Marks and scores are added up under encryption, and rankings are mixed. */
 export interface SealedContest {
@@ -12,7 +15,7 @@ export interface SealedContest {
   /** R: 1 for marks, and the last rank for a ranking. */
   max_value: number;
   min: number;
-  /** L: for scores, options times R. */
+  /** L: for scores, options times R, or the total of points if that is less. */
   max: number;
   allow_blank: boolean;
   /** Indices of withdrawn options. */
@@ -21,6 +24,10 @@ export interface SealedContest {
   equal_ranks?: boolean;
   /** Whether only some voters may answer. The others leave it absent. */
   has_audience?: boolean;
+  /** The bounds that a ballot proves after the limit. */
+  bounds?: Bound[];
+  /** For each further sum, whether it adds up the votes. */
+  further?: boolean[];
 }
 
 /** A point holds the ranks of this many options. */
@@ -42,11 +49,22 @@ export function contestOf({ method, options, min, max, max_score, allow_blank, w
 
 /** Returns the sealing rules of all contests, or null if one cannot be sealed. */
 export function contestsOf(contests: readonly DefinedContest[], statutes: Statutes): SealedContest[] | null {
-  const sealed = contests.flatMap((contest, at) => {
-    const rules = contestOf(contest);
-    return rules ? { ...rules, ...(questionOf(statutes, at).audience !== null && { has_audience: true }) } : [];
-  });
+  const sealed = contests.flatMap((contest, at) => underTerms(asked(contest, statutes, at)) ?? []);
   return sealed.length === contests.length ? sealed : null;
+}
+
+function underTerms(contest: AskedContest): SealedContest | null {
+  const { audience, by_head: isByHead, rules } = contest;
+  const [sealed, own, views] = [contestOf(cells(contest)), bounds(contest), viewsOf(rules, isByHead)];
+  return (
+    sealed && {
+      ...sealed,
+      max: Math.min(sealed.max, rules.total_points ?? sealed.max),
+      ...(audience !== null && { has_audience: true }),
+      ...(own.length > 0 && { bounds: own }),
+      ...(views.length > 0 && { further: views.map(({ hasSums }) => hasSums) }),
+    }
+  );
 }
 
 /** The inclusive bounds of a range proof. */
@@ -80,6 +98,12 @@ export function limitOf({ form, options, max_value, min, max, allow_blank }: Sea
   return allow_blank || min > 0 || max < options * max_value ? { low: min, high: max } : null;
 }
 
+/** Returns the cells of a bound, each with its sign. */
+export const termsOf = ({ plus, minus }: Bound): [cell: number, sign: number][] => [
+  ...plus.map((cell): [number, number] => [cell, 1]),
+  ...minus.map((cell): [number, number] => [cell, -1]),
+];
+
 /** The values that a selection encrypts, or each option's rank from 1; null if the contest does not accept it. */
 export function valuesOf(contest: SealedContest, selection: Selection): number[] | null {
   if (contest.form === 'ranking') return ranksOf(contest, selection);
@@ -103,7 +127,8 @@ export function valuesOf(contest: SealedContest, selection: Selection): number[]
     values[option] = value;
     before = option;
   }
-  return values;
+  const isWithin = values.reduce((sum, value) => sum + value, 0) <= contest.max;
+  return isWithin && (contest.bounds ?? []).every((bound) => holds(bound, values)) ? values : null;
 }
 
 function ranksOf(contest: SealedContest, selection: Selection): number[] | null {

@@ -1,5 +1,5 @@
 /**
- * Encrypts a ballot and proves it valid (docs/SPEC.md, 20.2 and 21.4). The prover matches voting-core: with s = v + c·r, all
+ * Encrypts a ballot and proves it valid (docs/SPEC.md, 20.2, 21.4 and 30). The prover matches voting-core: with s = v + c·r, all
  * commitments are multiples of G and K, a = sG and b = sK + c(m − j)G.
  */
 import { isAbsent } from '../ballot/absent.js';
@@ -8,13 +8,13 @@ import { codeOfHash } from '../ballot/code.js';
 import type { Branch, Ciphertext, SealedOption, SealedSelection } from '../ballot/sealed.js';
 import { littleEndian, ORDER } from '../ballot/sealed.js';
 import { ballotHash, type Opening } from './ballot.js';
-import { limitOf, limitWeight, maxValue, type Range, type SealedContest, valuesOf } from './contest.js';
+import { limitOf, limitWeight, maxValue, type Range, type SealedContest, termsOf, valuesOf } from './contest.js';
 import { keyOf, type Sealing } from './election.js';
 import { type Element, encodePoint, IDENTITY, modulo, Point, times, toScalar } from './group.js';
 import { ballotContext, proofHash } from './params.js';
 import { browserRandom } from './random.js';
 import { encodeRow } from './ranking.js';
-import { limitStatement, optionStatement, rankingStatement, type Statement } from './statements.js';
+import { boundStatement, limitStatement, optionStatement, rankingStatement, type Statement } from './statements.js';
 
 /** Why nothing was sealed. */
 export class SealError extends Error {
@@ -83,6 +83,17 @@ interface Witness {
   randomness: bigint;
 }
 
+/** Returns the witness of a weighted sum of ciphertexts. */
+function sumOf(witnesses: readonly Witness[], terms: readonly (readonly [place: number, weight: number])[]): Witness {
+  const sum = { value: 0, randomness: 0n };
+  for (const [place, weight] of terms) {
+    const { value = 0, randomness = 0n } = witnesses[place] ?? {};
+    sum.value += value * weight;
+    sum.randomness = modulo(sum.randomness + randomness * BigInt(weight));
+  }
+  return sum;
+}
+
 /** Seals ballots of one election. Reuse it: precomputing its tables takes longer than sealing a ballot. */
 export class Sealer {
   private readonly key: string;
@@ -136,7 +147,7 @@ export class Sealer {
   private sealContest(hash: string, contest: number, rules: SealedContest, values: readonly number[], draw: Draw) {
     const options: SealedOption[] = [];
     const opening: Opening[0] = [];
-    const sum: Witness = { value: 0, randomness: 0n };
+    const witnesses: Witness[] = [];
     for (const [place, value] of values.entries()) {
       const randomness = draw();
       const ciphertext = this.encrypt(times(Point.BASE, BigInt(value)), randomness);
@@ -144,14 +155,17 @@ export class Sealer {
       const statement = optionStatement(hash, contest, place, high, this.key, ciphertext);
       options.push({ ciphertext, range: this.prove({ value, randomness }, { low: 0, high }, statement, draw) });
       opening.push({ value, randomness: toScalar(randomness) });
-      const weight = limitWeight(rules, place);
-      sum.value += value * weight;
-      sum.randomness = modulo(sum.randomness + randomness * BigInt(weight));
+      witnesses.push({ value, randomness });
     }
     const range = limitOf(rules);
     const all = options.map(({ ciphertext }) => ciphertext);
-    const limit = range && this.prove(sum, range, limitStatement(hash, contest, range, this.key, all), draw);
-    const selection: SealedSelection = { options, limit };
+    const weights = values.map((_, place) => [place, limitWeight(rules, place)] as const);
+    const limit = range ? this.prove(sumOf(witnesses, weights), range, limitStatement(hash, contest, range, this.key, all), draw) : [];
+    for (const [index, bound] of (rules.bounds ?? []).entries()) {
+      const statement = boundStatement(hash, contest, index, bound, this.key, all);
+      limit.push(...this.prove(sumOf(witnesses, termsOf(bound)), { low: 0, high: bound.most }, statement, draw));
+    }
+    const selection: SealedSelection = { options, limit: limit.length > 0 ? limit : null };
     return { selection, opening };
   }
 

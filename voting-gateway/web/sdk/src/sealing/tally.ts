@@ -12,22 +12,28 @@ export type Pairs = readonly (readonly (readonly [Element, Element])[])[];
 export class Aggregate {
   ballots = 0n;
   weight = 0n;
-  /** A and B by contest and option. */
+  /** A and B by contest and option. The further sums (section 30) follow the last contest. */
   sums: [Element, Element][][];
+  /** The contest whose ciphertexts go into each of them. */
+  private readonly sources: number[];
 
   constructor(
     /** H_E. */
     readonly electionHash: string,
     contests: readonly SealedContest[],
-    /** The contests that too few have answered, which have no sums (22.2). */
+    /** The contests and further sums that too few have answered, which stay empty (22.2). */
     skipped: ReadonlySet<number> = new Set(),
   ) {
-    this.sums = contests.map((rules, at) => Array.from({ length: skipped.has(at) ? 0 : numSums(rules) }, () => [Point.ZERO, Point.ZERO]));
+    const own = contests.map((rules, contest) => ({ contest, length: numSums(rules) }));
+    const further = contests.flatMap((rules, contest) => (rules.further ?? []).map((hasVotes) => ({ contest, length: hasVotes ? numSums(rules) : 0 })));
+    const all = [...own, ...further];
+    this.sources = all.map(({ contest }) => contest);
+    this.sums = all.map(({ length }, at) => Array.from({ length: skipped.has(at) ? 0 : length }, () => [Point.ZERO, Point.ZERO]));
   }
 
   /**
    * Adds a verified ballot. The caller ensures that it is the voter's ballot that counts. `weightIn` gives the voter's weight in a
-   * contest, and 0 for one that is absent.
+   * contest or a further sum, and 0 for one in which they have no part.
    */
   add(pairs: Pairs, weight: bigint, weightIn = (_contest: number): bigint => weight): void {
     this.sums = this.sums.map((sums, contest) => {
@@ -35,7 +41,7 @@ export class Aggregate {
       if (factor === 0n) return sums;
       const weigh = (point: Element): Element => (factor === 1n ? point : timesPublic(point, factor));
       return sums.map(([a, b], option) => {
-        const pair = pairs[contest]?.[option];
+        const pair = pairs[this.sources[contest] ?? contest]?.[option];
         if (!pair) throw new RangeError('a ballot of another form');
         return [a.add(weigh(pair[0])), b.add(weigh(pair[1]))];
       });

@@ -1,14 +1,14 @@
-/** Verifying the proofs of a sealed ballot, with the codes of docs/SPEC.md, 20.2 and 21.4, in its order. */
+/** Verifying the proofs of a sealed ballot, with the codes of docs/SPEC.md, 20.2, 21.4 and 30, in its order. */
 import type { BallotContent } from '../ballot/ballot.js';
 import { type Branch, type Ciphertext, littleEndian, type SealedSelection } from '../ballot/sealed.js';
 import { sealedSelections } from './ballot.js';
-import { numCiphertexts, limitOf, limitWeight, maxValue, type SealedContest } from './contest.js';
+import { numCiphertexts, limitOf, limitWeight, maxValue, type SealedContest, termsOf } from './contest.js';
 import { keyOf, type Sealing } from './election.js';
 import { decodePoint, type Element, isIdentity, modulo, Point, timesPublic, toBigInt } from './group.js';
 import { sumOf, type Term } from './multiply.js';
 import { ballotContext, proofHash } from './params.js';
 import { browserRandom, type Random } from './random.js';
-import { limitStatement, optionStatement, rankingStatement, type Statement } from './statements.js';
+import { boundStatement, limitStatement, optionStatement, rankingStatement, type Statement } from './statements.js';
 import type { Pairs } from './tally.js';
 
 type BallotCode =
@@ -158,7 +158,8 @@ function checkForm(contest: number, rules: SealedContest, { options, limit }: Se
   for (const [place, { range }] of options.entries())
     if (range.length !== (rules.form === 'ranking' ? 1 : maxValue(rules, place) + 1)) throw new BallotRefusal('sealed_form', contest, place);
   const range = limitOf(rules);
-  if (limit?.length !== (range ? range.high - range.low + 1 : undefined)) throw new BallotRefusal('sealed_form', contest);
+  const branches = (rules.bounds ?? []).reduce((sum, { most }) => sum + most + 1, range ? range.high - range.low + 1 : 0);
+  if (limit?.length !== (branches || undefined)) throw new BallotRefusal('sealed_form', contest);
 }
 
 function decodeContest(
@@ -176,13 +177,20 @@ function decodeContest(
     const refusal = new BallotRefusal('sealed_range', contest, place);
     return { refusal, about: [[pair, 1n]], low: 0, branches: decodeProof(range, statement, refusal) };
   });
-  const range = limitOf(rules);
-  if (!range || !limit) return { pairs, proofs };
+  if (!limit) return { pairs, proofs };
   const all = options.map(({ ciphertext }) => ciphertext);
   const refusal = new BallotRefusal('sealed_limit', contest);
-  const branches = decodeProof(limit, limitStatement(hash, contest, range, key, all), refusal);
-  const about = pairs.map((pair, place) => [pair, BigInt(limitWeight(rules, place))] as const);
-  return { pairs, proofs: [...proofs, { refusal, about, low: range.low, branches }] };
+  // `checkForm` has made sure that there are as many branches as these proofs take.
+  const [range, left] = [limitOf(rules), [...limit]];
+  if (range) {
+    const branches = decodeProof(left.splice(0, range.high - range.low + 1), limitStatement(hash, contest, range, key, all), refusal);
+    proofs.push({ refusal, about: pairs.map((pair, place) => [pair, BigInt(limitWeight(rules, place))]), low: range.low, branches });
+  }
+  for (const [index, bound] of (rules.bounds ?? []).entries()) {
+    const branches = decodeProof(left.splice(0, bound.most + 1), boundStatement(hash, contest, index, bound, key, all), refusal);
+    proofs.push({ refusal, about: termsOf(bound).map(([cell, sign]) => [pairs[cell] as Pair, BigInt(sign)]), low: 0, branches });
+  }
+  return { pairs, proofs };
 }
 
 function decodeRanking(hash: string, key: string, contest: number, { options }: SealedSelection): DecodedContest {
@@ -233,7 +241,7 @@ function checkEach(key: Element, proofs: readonly DecodedProof[]): void {
 /** Rule 2: a = vG + cα and b = vK + c(β − jG) for every value j. */
 function checkEquations(key: Element, { refusal, about, low, branches }: DecodedProof): void {
   const [alpha, beta] = ([0, 1] as const).map((part) =>
-    about.reduce((sum, [pair, weight]) => sum.add(weight === 1n ? pair[part] : timesPublic(pair[part], weight)), Point.ZERO),
+    about.reduce((sum, [pair, weight]) => sum.add(weight === 1n ? pair[part] : timesPublic(pair[part], modulo(weight))), Point.ZERO),
   ) as Pair;
   for (const [at, { a, b, c, v }] of branches.entries()) {
     const shifted = beta.subtract(timesPublic(Point.BASE, BigInt(low + at)));
