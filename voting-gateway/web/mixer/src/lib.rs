@@ -12,9 +12,9 @@ use std::sync::Arc;
 
 use data_encoding::BASE64;
 use voting_core::crypto::HashRng;
-use voting_core::entry::{TrusteeAct, TrusteeStep};
+use voting_core::entry::{Determination, TrusteeAct, TrusteeStep};
 use voting_core::sealed::mix::MixStep;
-use voting_core::state::ElectionState;
+use voting_core::state::{Determined, ElectionState};
 use voting_core::verify::{Check, Options, one_by_one, verify_meeting};
 use voting_core::{Canonical, ChainId, Entry, Phase, SigningKey};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -57,6 +57,28 @@ pub struct Steps {
     pub decrypts: bool,
 }
 
+/// Voters who were struck from the roll together.
+#[derive(Clone)]
+#[wasm_bindgen(getter_with_clone)]
+pub struct Strike {
+    /// How many they are.
+    #[wasm_bindgen(readonly)]
+    pub voters: u32,
+    /// How many ballots that took out of the count.
+    #[wasm_bindgen(readonly)]
+    pub ballots: u32,
+    /// The public reason.
+    #[wasm_bindgen(readonly)]
+    pub reason: String,
+}
+
+impl Strike {
+    fn of(determined: &Determined) -> Option<Self> {
+        let Determination::Strike { voters, reason } = &determined.determination else { return None };
+        Some(Self { voters: voters.len() as u32, ballots: determined.ballots, reason: reason.clone() })
+    }
+}
+
 /// An election whose bundle has passed every check, and in which voting has ended.
 #[wasm_bindgen(getter_with_clone)]
 pub struct ClosedElection {
@@ -74,6 +96,9 @@ pub struct ClosedElection {
     /// Whether the ledger was restored to a phase before the close.
     #[wasm_bindgen(readonly, js_name = isRestored)]
     pub is_restored: bool,
+    /// The strikes from the roll, in order.
+    #[wasm_bindgen(readonly)]
+    pub strikes: Vec<Strike>,
 }
 
 #[wasm_bindgen]
@@ -93,6 +118,9 @@ impl ClosedElection {
         let (summary, state) = report.summary.zip(state).ok_or_else(|| Refusal::new("no_bundle", ""))?;
         let state = votes.into_iter().chain([state]).find(|state| state.charter().to_canonical() == charter);
         let state = state.ok_or_else(|| Refusal::new("other_definition", ""))?;
+        if state.awaits_final_roll() {
+            return Err(Refusal::new("roll_not_final", ""));
+        }
         let not_closed = || Refusal::new("older_bundle", state.phase());
         let is_over = !matches!(state.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
         let sealed = state.sealed().filter(|_| is_over).ok_or_else(not_closed)?;
@@ -102,6 +130,7 @@ impl ClosedElection {
             tests: sealed.challenged() as f64,
             ballots_hash: sealed.ballots_hash().ok_or_else(not_closed)?.to_string(),
             is_restored: state.restores_that_endanger_secrecy().count() > 0,
+            strikes: state.determinations().iter().filter_map(Strike::of).collect(),
             state,
         })
     }

@@ -15,6 +15,7 @@ import type { KeeperClient } from './client';
 import { DangerWarning } from './DangerWarning';
 import type { Activity, Review } from './duty';
 import { useTrusteeName } from './names';
+import { StruckNotice } from './StruckNotice';
 import type { CeremonyStatus } from './tasks';
 import { turnsQuery } from './turns';
 import { useShift } from './useShift';
@@ -76,10 +77,11 @@ function Decryption({ election, status, keeper, onReview }: DecryptCardProps & {
     );
   }
   if (sealing.decrypted) return <p>{t('enough')}</p>;
-  if (election.awaits_paper) {
+  const awaitsRoll = election.awaits === 'final-roll';
+  if (awaitsRoll || election.awaits_paper) {
     return (
       <Notice tone="info" title={t('notYet')}>
-        <p role="status">{t('paperFirst')}</p>
+        <p role="status">{t(awaitsRoll ? 'rollFirst' : 'paperFirst')}</p>
       </Notice>
     );
   }
@@ -109,6 +111,8 @@ function Work({ sealing, status, keeper, onReview, onRetry }: WorkProps) {
       return <p role="status">{t(`trustee.delays.${state.delay}`)}</p>;
     case 'asking':
       return <DangerWarning danger={state.danger} onAccept={state.accept} />;
+    case 'struck':
+      return <StruckNotice strikes={state.strikes} ballots={state.ballots} onAccept={state.accept} />;
     case 'tooFew':
       return <TooFew ballots={state.ballots} least={status.definition.sealing?.min_ballots ?? 0} />;
     case 'failed':

@@ -29,8 +29,8 @@ function run({ turns, refusals = [], review = {}, history = [], accepts = false,
     const onActivity = (activity: Activity): void => {
       if (activity.at === 'delayed') log.push(activity.delay);
       if (activity.at === 'tooFew') log.push('too few');
-      if (activity.at !== 'asking') return;
-      log.push(`ask ${activity.danger.kind}`);
+      if (activity.at !== 'asking' && activity.at !== 'struck') return;
+      log.push(`ask ${activity.at === 'struck' ? activity.at : activity.danger.kind}`);
       if (accepts) activity.accept();
       // A timer fires only after everything that does not wait for the answer.
       else setTimeout(() => resolve(log));
@@ -126,6 +126,13 @@ describe('the safeguards', () => {
   it('stop after a restore, and before a second set of ballots', async () => {
     expect(await run({ turns: ['decrypt'], review: { isRestored: true } })).toEqual(['verify', 'ask restored']);
     expect(await run({ turns: ['decrypt'], history: [EARLIER] })).toEqual(['verify', 'ask otherBallots']);
+  });
+
+  it('show who was struck before anything is mixed or decrypted, and hide no other danger behind that', async () => {
+    const review = { strikes: [{ voters: 2, ballots: 1, reason: 'Left the club' }] };
+    expect(await run({ turns: ['mix'], review })).toEqual(['verify', 'ask struck']);
+    const asked = await run({ turns: ['decrypt'], review, history: [EARLIER], accepts: true });
+    expect(asked).toEqual(['verify', 'ask struck', 'ask otherBallots', 'remember these', 'shares']);
   });
 
   it('ask once on a page, and not about ballots that were decrypted here before', async () => {

@@ -8,6 +8,7 @@
  * is only saves downloads: what gets signed follows from the verified bundle alone.
  */
 import { problemFrom } from 'voting-sdk/api/problem';
+import type { Strike } from 'voting-sdk/audit/determinations';
 import type { Decrypted, History } from './device';
 import { type Delay, deliver, type Line, PAUSE_MS, willPass } from './posting';
 
@@ -26,6 +27,8 @@ export interface Review {
   ballotsHash: string;
   /** Whether the ledger was restored to a phase before the close. */
   isRestored: boolean;
+  /** The strikes from the roll, in order. */
+  strikes?: Strike[];
 }
 
 export interface Steps {
@@ -56,6 +59,7 @@ export type Activity =
   | { at: 'working'; stage: Stage; done: number; of: number }
   | { at: 'delayed'; delay: Delay }
   | { at: 'asking'; danger: Danger; accept: () => void }
+  | { at: 'struck'; strikes: Strike[]; ballots: number; accept: () => void }
   | { at: 'tooFew'; ballots: number };
 
 export interface Assignment {
@@ -73,7 +77,7 @@ export interface Assignment {
 }
 
 export class Shift {
-  /** The sets of ballots whose dangers the trustee has accepted on this page. */
+  /** The sets of ballots whose strikes and dangers the trustee has accepted on this page. */
   private readonly accepted = new Set<string>();
 
   constructor(private readonly job: Assignment) {}
@@ -123,12 +127,12 @@ export class Shift {
     return entries.length > 0 ? 'sent' : 'nothing';
   }
 
-  private async askAboutDangers({ ballots, ballotsHash, isRestored }: Review, [before]: Decrypted[]): Promise<void> {
+  private async askAboutDangers({ ballots, ballotsHash, isRestored, strikes = [] }: Review, [before]: Decrypted[]): Promise<void> {
     if (this.accepted.has(ballotsHash)) return;
+    if (strikes.length > 0) await new Promise<void>((accept) => this.job.onActivity({ at: 'struck', strikes, ballots, accept }));
     // What this device knows for certain covers what a restore only makes possible.
     const danger: Danger | null = before ? { kind: 'otherBallots', before, ballots } : isRestored ? { kind: 'restored' } : null;
-    if (!danger) return;
-    await new Promise<void>((accept) => this.job.onActivity({ at: 'asking', danger, accept }));
+    if (danger) await new Promise<void>((accept) => this.job.onActivity({ at: 'asking', danger, accept }));
     this.accepted.add(ballotsHash);
   }
 

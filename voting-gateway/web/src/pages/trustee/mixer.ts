@@ -29,7 +29,9 @@ async function work(task: MixerTask): Promise<Review | Steps> {
   });
   election = new ClosedElection(task.bundle, task.genesis, task.charter, seed(), listener);
   const { ballots, tests, ballotsHash, isRestored } = election;
-  return { ballots, tests, ballotsHash, isRestored };
+  // Objects that live in WebAssembly cannot be posted to the page.
+  const strikes = election.strikes.map(({ voters, ballots: taken, reason }) => ({ voters, ballots: taken, reason }));
+  return { ballots, tests, ballotsHash, isRestored, strikes };
 }
 
 addEventListener('message', ({ data }: MessageEvent<MixerTask>) => {

@@ -222,6 +222,18 @@ describe('a decryption', () => {
     expect(await review()).toMatchObject({ ballots: 3 });
   });
 
+  it('waits for the final roll, and reports who was struck', async () => {
+    const world = await Object.assign(new World(), { terms: { ...NO_TERMS, striking: true } }).open();
+    await world.append(world.certification([4]), ...[1, 2, 3, 4].map((voter) => world.castEntry(voter, 0)));
+    await world.close();
+    await world.act({ do: 'determine', determination: { voters: [{ pseudonym: pseudonymOf(4), entitlement: 1n }], reason: 'Left' } });
+    const early = await trustee(world, 1);
+    await expect(early(asked(world))).rejects.toThrow('roll_not_final');
+    await expect(early(DECRYPT)).rejects.toThrow(InvalidCeremony);
+    await world.act({ do: 'determine', determination: 'final roll' });
+    expect(await (await trustee(world, 1))(asked(world))).toMatchObject({ ballots: 3, strikes: [{ voters: 1, ballots: 1, reason: 'Left' }] });
+  });
+
   it('is not made where the board or the ledger lies, and the ballot is named', async () => {
     const world = await closedWorld();
     const id = world.definition.id;

@@ -198,14 +198,15 @@ export class Keeper {
     const { replay, definition } = ledger ?? {};
     const { ceremony, seal } = replay ?? {};
     require(key !== null && replay?.phase === 'closed' && !!ceremony && !!definition?.sealing && !!seal, 'decryption', 'wrong_phase');
-    // Settling the paper can take ballots out of the sums, and two decryptions would reveal them.
+    // A strike or the settlement of the paper can take ballots out of the sums, and two decryptions would reveal them.
+    replay.requireFinalRoll();
     require(!replay.awaitsPaper, 'paper', 'paper_unfinished');
     const sums = await addUpSealed(replay, seal, (done, of) => this.onProgress({ check: 'seals', done, of }));
     const share = Dealer.ofKey(ceremony.setup, key).finish(ceremony);
     require(isValidShare(ceremony, share), 'seals', 'wrong_share');
     const { min_ballots: least } = definition.sealing;
     this.ready = { share, sums, least, seat: { chain: request.chain, ceremony, definition } };
-    const counts = { ballots: Number(sums.ballots), weight: Number(sums.weight), tests: replay.challenged.size };
+    const counts = { ballots: Number(sums.ballots), weight: Number(sums.weight), tests: replay.challenged.size, strikes: replay.determinations.strikes };
     return { ...counts, ballotsHash: sums.hash(), isRestored: replay.wasRestoredBeforeClose, genesis: board.genesis };
   }
 

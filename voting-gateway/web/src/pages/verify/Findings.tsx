@@ -7,6 +7,7 @@ import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import type { AuditSummary, CopySummary, LedgerSummary } from 'voting-sdk/audit/everything';
 import { formOf } from 'voting-sdk/ballot/form';
+import { cells } from 'voting-sdk/bylaws/cells';
 import { formatDecimal, formatNumber } from '../../ui/format';
 import { Icon } from '../../ui/Icon';
 import { Notice } from '../../ui/Notice';
@@ -17,6 +18,7 @@ import { WeakThreshold } from '../sealed/WeakThreshold';
 import { Breaches, Incidents } from './History';
 import { PaperFindings } from './PaperFindings';
 import { ProceedingFindings } from './ProceedingFindings';
+import { RuleFindings } from './RuleFindings';
 import type { PartnerCopy } from './verification';
 import { MeetingFindings, VoteFacts } from './VoteFindings';
 
@@ -60,13 +62,15 @@ export function Findings({ election, verified, seconds, copy }: FindingsProps) {
       </ul>
       {copy ? <p>{t('copy.operator', { home: copy.home })}</p> : <Operators />}
       {ledger && <p>{rollOf(ledger, copy, t)}</p>}
+      {ledger?.struck && !isCancelled(ledger.phase) && <p>{t(ledger.struck.isFinal ? 'rules.rollFinal' : 'rules.mayStrike')}</p>}
       <Incidents incidents={ledger?.incidents} />
       {ledger?.attendance && <p>{t('attendance', { ...ledger.attendance })}</p>}
       {ledger?.votes && <MeetingFindings votes={ledger.votes} scale={scale} hasBoards={!copy} />}
       {ledger?.proceedings && <ProceedingFindings proceedings={ledger.proceedings} />}
       {ledger?.vote && <VoteFacts vote={ledger.vote} scale={scale} />}
       {ledger?.paper && !isCancelled(ledger.phase) && <PaperFindings election={election} paper={ledger.paper} />}
-      {ledger?.totals && <Totals election={election} totals={ledger.totals} audiences={ledger.audiences} />}
+      {ledger?.rules && !isCancelled(ledger.phase) && <RuleFindings outcomes={ledger.rules} isCertified={ledger.totals !== null} />}
+      {ledger?.totals && <Totals election={election} totals={ledger.totals} withheld={withheldIn(ledger)} />}
       {ledger?.totals && <p className="small muted">{t('found.elected')}</p>}
       {ledger && scale.decimals > 0 && <p className="small muted">{t('units', { one: scale.one })}</p>}
       {ledger && election.weight_decimals_unknown && <p className="small muted">{t('unitsUnknown')}</p>}
@@ -116,7 +120,7 @@ function sentences({ contests, sealing }: Election, verified: FindingsProps['ver
     ...history,
     ledger.vote ? t('found.entitled') : t('found.voters', { count: voters }),
     t('found.ballots', { count: ballots }),
-    ...(ballots > 0 ? [t('found.counted', { count: counted, replaced: ballots - counted - (paper?.replaced ?? 0) })] : []),
+    ...(ballots > 0 ? [t('found.counted', { count: counted, replaced: ballots - counted - (paper?.replaced ?? 0) - (ledger.struck?.ballots ?? 0) })] : []),
     ...(ledger.attendance?.byProxy && !ledger.vote ? [t('found.byProxy', { count: ledger.attendance.byProxy })] : []),
     ...audiences.map(({ contest, isWithheld, ...counts }) => t(isWithheld ? 'found.withheld' : 'found.audience', { title: contests[contest]?.title ?? '', ...counts })),
     ...(sealed && ballots > 0 ? [t(isMixed ? 'found.sealsMixed' : 'found.seals')] : []),
@@ -131,12 +135,18 @@ function sentences({ contests, sealing }: Election, verified: FindingsProps['ver
   ];
 }
 
-function Totals({ election, totals, audiences }: { election: Election; totals: NonNullable<LedgerSummary['totals']> } & Pick<LedgerSummary, 'audiences'>) {
+/** Returns the questions that have no totals to show. */
+function withheldIn({ audiences = [], rules = [], vote }: LedgerSummary): number[] {
+  const ofVote = vote?.result?.flatMap((outcome) => outcome.rules ?? []) ?? [];
+  return [...audiences, ...rules, ...ofVote].flatMap(({ contest, isWithheld }) => (isWithheld ? contest : []));
+}
+
+function Totals({ election, totals, withheld }: { election: Election; totals: NonNullable<LedgerSummary['totals']>; withheld: number[] }) {
   const t = useTranslations('verify');
   const locale = useRegion();
   const answers = useTranslations('vote');
   const votes = (at: number, units = 0): string => formatDecimal(Scale.of(election, election.contests[at]).text(units), locale);
-  const decrypted = [...election.contests.entries()].filter(([at]) => !audiences?.some(({ contest, isWithheld }) => contest === at && isWithheld));
+  const decrypted = [...election.contests.entries()].filter(([at]) => !withheld.includes(at));
   return (
     <>
       {decrypted.map(([at, contest]) => (
@@ -153,7 +163,7 @@ function Totals({ election, totals, audiences }: { election: Election; totals: N
             </tr>
           </thead>
           <tbody>
-            {contest.options.map(({ name }, option) => (
+            {cells(contest, [t('rules.yes'), t('rules.no')]).options.map(({ name }, option) => (
               <tr key={option}>
                 <th scope="row">{contest.motion ? answerIn(answers, name) : name}</th>
                 <td className="number">{votes(at, totals[at]?.options[option])}</td>

@@ -26,9 +26,13 @@ export function Incidents({ incidents = [] }: { incidents?: Incident[] | undefin
   const locale = useLocale();
   const describe = (incident: Exclude<Incident, { kind: 'correction' | 'nominations' }>): string => {
     if (incident.kind === 'lot') return t('lot', { title: incident.title, names: formatList(incident.names, locale) });
+    if (incident.kind === 'tie') {
+      const { title, among, picked, purpose, by } = incident;
+      return t('tie', { title, among: formatList(among, locale), picked: formatList(picked, locale), purpose, by });
+    }
     return incident.kind === 'restore'
       ? t(incident.mayHaveLostBallots ? 'restoreWithLoss' : 'restore')
-      : t(incident.kind, incident);
+      : t(incident.kind, { ...incident });
   };
   return [...incidents.entries()].map(([place, incident]) => {
     if (incident.kind === 'correction') return <Correction key={place} {...incident} />;

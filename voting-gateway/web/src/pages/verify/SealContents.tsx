@@ -1,6 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import type { Selection } from 'voting-sdk/ballot';
+import { cells } from 'voting-sdk/bylaws/cells';
 import { Notice } from '../../ui/Notice';
 import { Held } from '../vote/sealed/Held';
 
@@ -13,6 +14,11 @@ interface SealContentsProps {
 /** What this device has found in a ballot that another one opened. */
 export function SealContents({ title, contests, held }: SealContentsProps) {
   const t = useTranslations('sealed');
+  // Each mark is named by itself, so that a ballot with yes and no, or with strike-outs, shows exactly what it held.
+  const marked = contests.map((contest) => {
+    const named = cells(contest, [t('check.yes'), t('check.no')]);
+    return named === contest ? contest : { ...named, rules: undefined };
+  });
   return (
     <>
       <Notice tone="success" title={t('check.holds')} urgent>
@@ -23,7 +29,7 @@ export function SealContents({ title, contests, held }: SealContentsProps) {
           {t('vote.testedBody')}
         </h2>
         <p className="muted">{title}</p>
-        <Held contests={contests} held={held} />
+        <Held contests={marked} held={held} />
       </section>
     </>
   );

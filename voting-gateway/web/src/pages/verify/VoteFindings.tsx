@@ -7,6 +7,7 @@ import { useVotes } from '../../ui/votes';
 import { answerIn } from '../elections/useTranslated';
 import { Incidents } from './History';
 import { useRulingText } from './ProceedingFindings';
+import { namesOf, RuleFacts } from './RuleFindings';
 
 /** A partner has no boards to link to. */
 export function MeetingFindings({ votes, scale, hasBoards = true }: { votes: VoteSummary[]; scale: Scale; hasBoards?: boolean }) {
@@ -69,17 +70,20 @@ export function VoteFacts({ vote, scale }: { vote: VoteSummary; scale: Scale }) 
 function Outcome({ outcome, scale, hasTitle }: { outcome: ContestOutcome; scale: Scale; hasTitle: boolean }) {
   const t = useTranslations('verify');
   const { votes: write } = useVotes(outcome.isByHead ? new Scale() : scale);
-  const { title, isMotion, isWithheld, isDecided, options, blank, castingVote } = outcome;
+  const { title, isMotion, isWithheld, isDecided, options, blank, castingVote, rules } = outcome;
   const rulingText = useRulingText();
   const answers = useTranslations('vote');
-  const elected = options.flatMap(({ name, seats }) => (seats > 0 ? name : []));
+  const people = rules?.recount?.elected;
+  const elected = people ? namesOf(people) : options.flatMap(({ name, seats }) => (seats > 0 ? name : [])).join(', ');
   const decision = (): string => {
     if (isWithheld) return t('votes.withheld');
     if (!isDecided) return t('votes.notRecounted');
     if (isMotion) return t(options[0]?.seats ? 'votes.carried' : 'votes.lost');
-    return elected.length > 0 ? t('votes.elected', { names: elected.join(', ') }) : t('votes.nobody');
+    return elected ? t('votes.elected', { names: elected }) : t('votes.nobody');
   };
   const named = isMotion ? options.map((option) => ({ ...option, name: answerIn(answers, option.name) })) : options;
+  const figure = ({ votes, against }: { votes: number; against?: number }): string =>
+    against === undefined ? write(votes) : t('rules.yesNo', { yes: write(votes), no: write(against) });
   const sums = [...named, ...(blank > 0 ? [{ name: t(isMotion ? 'abstentions' : 'blank'), votes: blank }] : [])];
   return (
     <>
@@ -87,7 +91,8 @@ function Outcome({ outcome, scale, hasTitle }: { outcome: ContestOutcome; scale:
         {hasTitle && `${title}: `}
         <strong>{decision()}</strong>
       </p>
-      {!isWithheld && <p>{sums.map(({ name, votes }) => `${name}: ${write(votes)}`).join(' · ')}</p>}
+      {!isWithheld && <p>{sums.map((sum) => `${sum.name}: ${figure(sum)}`).join(' · ')}</p>}
+      {rules && <RuleFacts outcome={rules} />}
       {castingVote && <p>{t('votes.castingVote', { ruling: rulingText(castingVote) })}</p>}
     </>
   );
