@@ -190,16 +190,11 @@ impl From<Option<Sentence>> for Argument {
 }
 
 impl Bylaws {
-    /// Reads the rules back. `contest` has its clauses, and `is_by_head` says whether it counts heads.
+    /// Reads the rules back. `contest` has its clauses, and `is_by_head` says whether it counts heads. A fixed number of
+    /// votes is read in the units in which weights are counted.
     #[must_use]
     pub fn sentences(&self, contest: &Contest, is_by_head: bool) -> Vec<Sentence> {
-        self.sentences_with_decimals(contest, 0, is_by_head)
-    }
-
-    /// Like [`Bylaws::sentences`], for weights with so many decimals: with 2, a bar of 2500 by weight reads as 25 votes.
-    #[must_use]
-    pub fn sentences_with_decimals(&self, contest: &Contest, decimals: u8, is_by_head: bool) -> Vec<Sentence> {
-        Context { bylaws: self, contest, decimals, is_by_head }.rules()
+        Context { bylaws: self, contest, decimals: 0, is_by_head }.rules()
     }
 }
 
@@ -232,12 +227,6 @@ impl Count {
     /// Returns the sentences that read its bylaws back, and those that explain its result. A count without bylaws has neither.
     #[must_use]
     pub fn sentences(&self) -> (Vec<Sentence>, Vec<Sentence>) {
-        self.sentences_with_decimals(0)
-    }
-
-    /// Like [`Count::sentences`], for weights with so many decimals.
-    #[must_use]
-    pub fn sentences_with_decimals(&self, decimals: u8) -> (Vec<Sentence>, Vec<Sentence>) {
         let contest = Contest {
             seats: self.seats,
             max_score: self.max_score.unwrap_or(0),
@@ -246,7 +235,7 @@ impl Count {
             ..Contest::new("", self.method, &self.candidates)
         };
         let (bylaws, is_by_head) = (&self.bylaws, self.ballots.heads.is_none());
-        let explained = self.findings.as_ref().map(|findings| findings.sentences(bylaws, &contest, decimals, is_by_head));
-        (bylaws.sentences_with_decimals(&contest, decimals, is_by_head), explained.unwrap_or_default())
+        let explained = self.findings.as_ref().map(|findings| findings.sentences(bylaws, &contest, 0, is_by_head));
+        (bylaws.sentences(&contest, is_by_head), explained.unwrap_or_default())
     }
 }

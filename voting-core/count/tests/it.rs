@@ -6,4 +6,5 @@ mod bylaws;
 mod documents;
 mod ers97;
 mod own_methods;
+mod sentences;
 mod statutes;

@@ -17,13 +17,7 @@ impl Context<'_> {
             }
             Measure::AboveDefault => self.with_default(Sentence::new("needs-above-default")).with("bar", self.bar(condition)),
         };
-        // The root of a weight depends on the unit in which it is taken.
-        let step = self.figure(1, condition);
-        let has_steps = condition.base() == Some(Base::RootOfEntitled) && step != Amount::whole(1);
-        self.about(demand, condition)
-            .and(has_steps.then(|| Sentence::new("root-in-steps").with("step", step)))
-            .and(self.scope("only", &condition.only))
-            .and(self.scope("except", &condition.except))
+        self.about(demand, condition).and(self.scope("only", &condition.only)).and(self.scope("except", &condition.except))
     }
 
     fn of_people(self, condition: &Condition, id: &str) -> Sentence {

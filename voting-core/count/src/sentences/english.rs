@@ -82,7 +82,6 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("needs-above-default", "{among}the votes that rank an option above “{default}” must come to {bar}{unit}."),
     ("needs-to-beat-default", "{among}more votes must rank an option above “{default}” than below it{unit}."),
     ("needs-more-for", "The motion also needs more votes for it than against it."),
-    ("root-in-steps", "For this, votes are counted in steps of {step}."),
     ("only", "This applies only to {names}."),
     ("except", "This does not apply to {names}."),
     ("those-labelled", "those labelled {tag}"),
