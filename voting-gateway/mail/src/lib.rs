@@ -20,6 +20,7 @@ mod logo;
 #[cfg(feature = "smtp")]
 pub mod oauth;
 mod postman;
+pub mod rule_words;
 #[cfg(feature = "smtp")]
 mod smtp;
 pub mod template;

@@ -30,10 +30,13 @@ pub mod proposals;
 mod remarks;
 pub mod roll;
 pub mod rulebook;
+pub mod striking;
 pub mod teams;
 mod text_changes;
 pub mod today;
 pub mod weights;
+
+pub use voting_gateway_mail::rule_words;
 
 use voting_api::codes;
 use voting_gateway_accounts::accounts;

@@ -108,6 +108,8 @@ mod tests {
         }
         // Only some languages have these.
         messages.retain(|id, _| *id != "language-translated-by" && !id.starts_with("format-zone-"));
+        // Their English is in `voting-count`, and `voting-gateway-mail` compares the others with it.
+        messages.retain(|id, _| !id.starts_with("sentence-"));
         messages
     }
 

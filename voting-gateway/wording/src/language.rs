@@ -53,6 +53,12 @@ impl Language {
         self.format(id, Values::Texts(&[]))
     }
 
+    /// Returns its translation of a phrase of `voting_count::sentences`. That crate has the English, so none stands in here.
+    #[must_use]
+    pub fn phrase(self, id: &str, values: &[(&str, &str)]) -> Option<String> {
+        self.own(&format!("sentence-{id}"), Values::Texts(values))
+    }
+
     /// Returns a message with its variables filled in. The values stay text, whatever they contain.
     #[must_use]
     pub fn say(self, id: &str, values: &[(&str, &str)]) -> String {

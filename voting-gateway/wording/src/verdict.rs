@@ -27,6 +27,11 @@ pub enum Verdict {
         /// Whether the options are answers, and not candidates.
         is_proposal: bool,
     },
+    /// Votes were cast, but the question's own rules let no option win.
+    NobodyQualified {
+        /// Whether the options are answers, and not candidates.
+        is_proposal: bool,
+    },
     /// The leading options are tied.
     Tied {
         /// Whether the options are answers, and not candidates.
@@ -70,6 +75,8 @@ impl Language {
             Verdict::NoVotes => "result-no-votes",
             Verdict::NoMajority { is_proposal: true } => "result-failed-no-majority",
             Verdict::NoMajority { is_proposal: false } => "result-no-majority",
+            Verdict::NobodyQualified { is_proposal: true } => "result-no-answer-qualified",
+            Verdict::NobodyQualified { is_proposal: false } => "result-nobody-qualified",
             Verdict::Tied { is_proposal: true } => "result-failed-tied",
             Verdict::Tied { is_proposal: false } => "result-tied",
             Verdict::Withheld { has_paper: true } => "result-withheld-beside-paper",

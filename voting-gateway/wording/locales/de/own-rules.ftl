@@ -1,0 +1,28 @@
+### What mails and minutes add for an organisation’s own rules, and for struck voters.
+
+## Methods that only own rules can choose
+
+result-method-ers97 = Übertragbare Einzelstimme (ERS97)
+result-method-debian = Condorcet (Schulze, nach den Regeln von Debian)
+result-method-largest-remainder = Listenwahl (größte Reste)
+result-method-yes-no = Ja oder Nein zu jeder Kandidatur
+
+## Verdicts and remarks
+
+result-nobody-qualified = Nach den Regeln dieser Frage ist niemand gewählt.
+result-no-answer-qualified = Nach den Regeln dieser Frage gewinnt keine Antwort.
+result-entitled-with-absent = Zu den Stimmberechtigten zählen in diesen Regeln auch die abwesenden Mitglieder.
+result-struck = Aus dem Wählerverzeichnis gestrichen: { $voters }. Diese Personen und ihre Stimmzettel sind in keiner Zahl enthalten. Angegebene Gründe: { $reasons }.
+result-struck-reason = „{ $reason }“ ({ $voters })
+result-struck-otherwise = andere Gründe ({ $voters })
+
+## Tables
+
+result-yes = Ja
+result-no = Nein
+mail-figures-yes-no = { $yes } Ja, { $no } Nein
+mail-figures-more-rules = Mehr zu den Regeln dieser Frage steht im Protokoll.
+minutes-table-person = Name
+minutes-table-list = Liste
+minutes-mark-substitute = Ersatzmitglied { $number }
+minutes-mark-passed-over = Nicht berücksichtigt

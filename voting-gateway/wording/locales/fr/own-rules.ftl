@@ -1,0 +1,28 @@
+### What mails and minutes add for an organisation’s own rules, and for struck voters.
+
+## Methods that only own rules can choose
+
+result-method-ers97 = Vote unique transférable (ERS97)
+result-method-debian = Condorcet (Schulze, règles de Debian)
+result-method-largest-remainder = Scrutin de liste (plus fort reste)
+result-method-yes-no = Oui ou non pour chaque candidature
+
+## Verdicts and remarks
+
+result-nobody-qualified = Personne n’est élu, en raison des règles de cette question.
+result-no-answer-qualified = Aucune réponse ne l’emporte, en raison des règles de cette question.
+result-entitled-with-absent = Dans ces règles, les inscrits comprennent les membres absents.
+result-struck = Personnes radiées de la liste électorale : { $voters }. Aucun chiffre ne tient compte d’elles ni de leurs bulletins. Motifs indiqués : { $reasons }.
+result-struck-reason = « { $reason } » ({ $voters })
+result-struck-otherwise = d’autres motifs ({ $voters })
+
+## Tables
+
+result-yes = Oui
+result-no = Non
+mail-figures-yes-no = { $yes } oui, { $no } non
+mail-figures-more-rules = Le procès-verbal en dit plus sur les règles de cette question.
+minutes-table-person = Nom
+minutes-table-list = Liste
+minutes-mark-substitute = Suppléant(e) { $number }
+minutes-mark-passed-over = Non retenu(e)

@@ -1,0 +1,227 @@
+### An organisation’s own rules, and what they led to. The English is in voting-core/count/src/sentences/english.rs.
+
+## Joints
+
+sentence-both = { $first } { $second }
+sentence-quoted = « { $text } »
+sentence-tag = « { $label } : { $value } »
+sentence-detailed = { $name } ({ $detail })
+sentence-more = { $number } autres
+sentence-among = { " " }dans le groupe « { $group } »
+sentence-by-weight = { " " }(en voix pondérées)
+sentence-by-heads = { " " }(une voix par personne)
+
+## Amounts
+
+sentence-people = { $number } personnes
+sentence-people-one = { $number } personne
+sentence-votes = { $number } voix
+sentence-votes-one = { $number } voix
+sentence-points = { $number } points
+sentence-points-one = { $number } point
+sentence-seats = { $number } sièges
+sentence-seats-one = { $number } siège
+sentence-at-least = au moins { $amount }
+sentence-more-than = plus de { $amount }
+sentence-half = la moitié
+sentence-a-third = 1/3
+sentence-two-thirds = deux tiers
+sentence-a-quarter = 1/4
+sentence-three-quarters = trois quarts
+sentence-share-of = { $share } { $base }
+sentence-root-of-people = { $factor } fois la racine carrée du nombre d’inscrits
+sentence-root-of-votes = { $factor } fois la racine carrée des voix de tous les inscrits
+
+## What a share is a share of
+
+sentence-of-entitled = des inscrits
+sentence-of-present = des membres présents, représentés ou ayant voté par anticipation
+sentence-of-votes-valid = des suffrages exprimés
+sentence-of-votes-with-abstentions = des voix, abstentions comprises
+sentence-of-votes-entitled = des voix de tous les inscrits
+sentence-of-votes-present = des voix des membres présents, représentés ou ayant voté par anticipation
+sentence-of-ballots-valid = des bulletins valables
+sentence-of-ballots-with-blank = des bulletins, blancs compris
+sentence-of-points-given = de tous les points attribués
+sentence-of-points-valid = des points possibles, hors bulletins blancs
+sentence-of-points-with-blank = des points possibles, bulletins blancs compris
+sentence-of-points-entitled = des points que tous les inscrits peuvent donner
+sentence-of-points-present = des points que peuvent donner les membres présents, représentés ou ayant voté par anticipation
+sentence-of-yes-and-no = du total de ses oui et de ses non
+sentence-of-above-and-below = des voix qui préfèrent l’une des deux
+sentence-of-list-average = de la moyenne de leur liste (arrondie à l’entier inférieur)
+sentence-of-list-ballots = des voix de leur liste
+
+## What is measured, and for whom
+
+sentence-noun-votes = voix
+sentence-noun-yes-votes = voix pour
+sentence-noun-points = points
+sentence-noun-first-preferences = premières préférences
+sentence-noun-above-default = voix devant « { $default } »
+sentence-the-motion = pour la motion
+sentence-a-list = par liste
+sentence-an-answer = par réponse
+sentence-a-candidate = par candidature
+
+## Rules: the ballot
+
+sentence-ballot-yes-no = On peut répondre oui ou non pour chaque candidature. Le plus grand nombre de oui l’emporte.
+sentence-ballot-yes-no-by-share = On peut répondre oui ou non pour chaque candidature. La plus forte part de oui parmi les oui et les non l’emporte.
+sentence-ballot-most-yes = Nombre maximal de oui par bulletin : { $number }.
+sentence-ballot-people = On vote pour des personnes, et chaque voix compte aussi pour leur liste.
+sentence-ballot-people-points = On donne des points à des personnes, et chaque point compte aussi pour leur liste.
+sentence-ballot-strike-outs = On choisit une liste, dont on peut rayer des noms.
+sentence-total-points = Chaque bulletin peut attribuer jusqu’à { $total } en tout, dont { $most } au plus par candidature.
+
+## Rules: conditions
+
+sentence-needs-turnout = Participation requise{ $among } : { $bar }{ $unit }.
+sentence-needs-turnout-figure = Participation requise{ $among } : { $bar }{ $unit }.
+sentence-needs-attendance = Présence requise{ $among }, procurations et votes anticipés compris : { $bar }{ $unit }.
+sentence-needs-attendance-figure = Présence requise{ $among }, procurations et votes anticipés compris : { $bar }{ $unit }.
+sentence-needs-valid = Suffrages exprimés requis{ $among } : { $bar }{ $unit }.
+sentence-needs = Seuil { $who }{ $among } : { $bar }{ $unit }.
+sentence-needs-figure = Seuil de { $noun } { $who }{ $among } : { $bar }{ $unit }.
+sentence-needs-more-yes = Seuil { $who }{ $among } : plus de oui que de non{ $unit }.
+sentence-needs-above-default = Voix requises{ $among } qui classent une option devant « { $default } » : { $bar }{ $unit }.
+sentence-needs-to-beat-default = Une option doit avoir{ $among } plus de voix qui la classent devant « { $default } » que derrière{ $unit }.
+sentence-needs-more-for = La motion doit en outre recueillir plus de voix pour que de voix contre.
+sentence-only = Cela ne vaut que pour { $names }.
+sentence-except = Cela ne vaut pas pour { $names }.
+sentence-those-labelled = les candidatures portant la mention { $tag }
+sentence-one-office = Toute personne élue à une question précédente du bulletin est écartée de celle-ci.
+
+## Rules: methods and lists
+
+sentence-method-ers97 = Le dépouillement suit le vote unique transférable, selon les règles de 1997 de l’Electoral Reform Society.
+sentence-method-debian = Les options sont comparées deux à deux par la méthode de Schulze, selon les règles de Debian.
+sentence-method-largest-remainder = Chaque liste obtient un siège par quotient entier, et les sièges restants vont aux plus forts restes.
+sentence-method-dhondt = Les sièges sont répartis entre les listes selon la méthode D’Hondt.
+sentence-method-sainte-lague = Les sièges sont répartis entre les listes selon la méthode de Sainte-Laguë.
+sentence-quota-hare = Le quotient est le nombre de voix divisé par le nombre de sièges (Hare).
+sentence-quota-droop = Le quotient est l’entier immédiatement supérieur aux voix divisées par le nombre de sièges augmenté de un (Droop).
+sentence-quota-hagenbach-bischoff = Le quotient est le nombre de voix divisé par le nombre de sièges augmenté de un, arrondi à l’entier le plus proche (Hagenbach-Bischoff).
+sentence-quota-without-dropped = Les voix des listes éliminées n’entrent pas dans ce calcul.
+sentence-list-average = Une liste concourt avec la moyenne des voix de ses membres.
+sentence-order-listed = Les sièges d’une liste sont attribués dans l’ordre de présentation.
+sentence-order-votes = Les sièges d’une liste vont à ses membres qui ont le plus de voix. À égalité, l’ordre de présentation décide.
+sentence-order-promote = Passent toutefois en tête, par ordre de voix, les personnes qui obtiennent { $bar }.
+sentence-order-demote = Passent toutefois en fin de liste, par ordre de voix, les personnes dont les ratures représentent { $bar }.
+sentence-exhausted-pass-on = Si une liste est épuisée, ses sièges restants vont aux listes suivantes.
+sentence-exhausted-vacant = Si une liste est épuisée, ses sièges restants demeurent vacants.
+
+## Rules: limits and seats
+
+sentence-at-most-alike = Au plus { $number } personnes élues peuvent avoir la même mention pour « { $label } ».
+sentence-no-two-alike = Deux personnes élues ne peuvent pas avoir la même mention pour « { $label } ».
+sentence-at-most-for = Les candidatures portant la mention { $tag } obtiennent au plus { $seats }.
+sentence-no-seat-for = Les candidatures portant la mention { $tag } n’obtiennent aucun siège.
+sentence-no-seat-for-any = Les candidatures ayant une mention pour « { $label } » n’obtiennent aucun siège.
+sentence-at-least-for = Les candidatures portant la mention { $tag } doivent obtenir au moins { $seats }.
+sentence-at-least-each = Pour « { $label } », chaque mention portée par une candidature doit obtenir au moins { $seats }.
+sentence-sitting-count = Les membres en exercice sont pris en compte : { $held }.
+sentence-minimum-on-lists = Pour cela, les titulaires des derniers sièges cèdent leur place, si possible à quelqu’un de leur propre liste.
+sentence-too-few-lapse = Si c’est impossible, ces sièges peuvent aller à d’autres.
+sentence-too-few-vacant = Si c’est impossible, ces sièges restent vacants.
+sentence-limits-move-up = Si l’élection d’une personne enfreint une limite, la suivante dans le classement final prend sa place.
+sentence-limits-recount = Si le résultat enfreint une limite, la dernière personne élue qui l’enfreint est écartée, et les bulletins sont recomptés.
+sentence-named-seats = Les personnes élues reçoivent les sièges dans cet ordre : { $names }.
+sentence-substitutes = Jusqu’à { $number } personnes classées ensuite deviennent suppléantes, dans l’ordre.
+sentence-substitutes-one = La première personne classée ensuite devient suppléante.
+sentence-substitutes-per-list = Sur chaque liste qui obtient un siège, les { $number } personnes suivantes deviennent suppléantes.
+sentence-substitutes-per-list-one = Sur chaque liste qui obtient un siège, la personne suivante devient suppléante.
+sentence-substitutes-whole-list = Sur chaque liste qui obtient un siège, les autres personnes deviennent suppléantes.
+sentence-allows-vacancies = S’il y a trop peu de candidatures, les sièges restants demeurent vacants.
+
+## Rules: ties
+
+sentence-ties-decided = Une égalité est départagée { $steps }.
+sentence-then = { $first }, puis { $next }
+sentence-ties-fail = Une égalité n’est pas départagée : aucun des ex æquo ne l’emporte, et le dépouillement s’arrête là.
+sentence-ties-then-fail = Si elle persiste, aucun des ex æquo ne l’emporte, et le dépouillement s’arrête là.
+sentence-motion-ties-fail = Une égalité des voix ne suffit pas à adopter la motion.
+sentence-motion-ties-person = En cas d’égalité, une personne tranche, et le dépouillement attend sa décision.
+sentence-by-earlier-rounds = par les voix des tours précédents (le plus récent d’abord)
+sentence-by-first-rounds = par les voix des tours précédents (à partir du premier)
+sentence-by-votes = par le nombre de voix
+sentence-by-first-preferences = par le nombre de premières préférences
+sentence-by-victories = par le nombre de duels gagnés
+sentence-by-lowest = par la mention « { $label } » (la plus basse ou la plus ancienne l’emporte)
+sentence-by-listed = par l’ordre de présentation
+sentence-by-lot = par tirage au sort
+sentence-by-person = par une personne, dont le dépouillement attend la décision
+sentence-by-drawn-order = selon l’ordre tiré au sort à l’avance
+
+## Results: conditions
+
+sentence-out-of = { $figure } sur { $base }
+sentence-out-of-votes = { $figure } voix sur { $base }
+sentence-out-of-possible-votes = { $figure } voix sur { $base } possibles
+sentence-turnout-was = La participation a été de { $figure }
+sentence-attendance-was = La présence a été de { $figure }
+sentence-valid-were = Le nombre de suffrages exprimés a été de { $figure }
+sentence-quorum-met = { $measured }{ $among }{ $unit }. Le quorum de { $needed } est atteint.
+sentence-quorum-missed = { $measured }{ $among }{ $unit }. Le quorum de { $needed } n’est pas atteint.
+sentence-no-quorum = Faute de quorum, aucune décision n’est prise.
+sentence-base-unknown = Une condition{ $among }{ $unit } est réputée non remplie, car le total des voix des inscrits est inconnu.
+sentence-for-the-motion = La motion a obtenu{ $among } { $votes }{ $unit } ; il en fallait { $needed }.
+sentence-for-the-motion-one = La motion a obtenu{ $among } { $votes }{ $unit } ; il en fallait { $needed }.
+sentence-threshold-was = { "\u00A0" }; le seuil était de { $needed }
+sentence-own-threshold = { $figure }, seuil : { $needed }
+sentence-dropped-out = Élimination faute d’assez de { $noun }{ $among }{ $unit } : { $names }{ $threshold }.
+sentence-had-enough = Assez de { $noun }{ $among }{ $unit } : { $names }{ $threshold }.
+sentence-none-dropped-out = Aucune élimination faute d’assez de { $noun }{ $among }{ $unit }{ $threshold }.
+
+## Results: seats
+
+sentence-left-out = Candidatures écartées en raison d’une élection à « { $question } » : { $names }.
+sentence-left-out-one = Candidature écartée en raison d’une élection à « { $question } » : { $names }.
+sentence-passed-over = { $names } n’obtiennent pas de siège, { $because }.
+sentence-passed-over-one = { $names } n’obtient pas de siège, { $because }.
+sentence-recounted = Les bulletins ont été recomptés sans { $names }, { $because }.
+sentence-because-held = car { $holders } occupent déjà les { $number } sièges permis pour { $group }
+sentence-because-held-one = car { $holders } occupe déjà le seul siège permis pour { $group }
+sentence-because-maximum = car la limite pour { $group } est de { $seats }
+sentence-because-no-seat = car aucun siège n’est permis pour { $group }
+sentence-because-minimum = en raison du minimum de { $seats } pour les candidatures portant la mention { $tag }
+sentence-sitting = des membres en exercice
+sentence-sitting-one = un membre en exercice
+sentence-shortfall = Il manque { $seats } pour atteindre le minimum des candidatures portant la mention { $tag }.
+sentence-shortfall-vacant = Ces sièges-là restent vacants.
+sentence-shortfall-lapsed = Aucun siège n’a été laissé vacant pour autant.
+sentence-quota-was = Le quotient était de { $quota }.
+sentence-quota-was-about = Le quotient était d’environ { $quota }.
+sentence-average = { $votes } en moyenne
+sentence-average-about = environ { $votes } en moyenne
+sentence-list-won = { $list } obtient { $seats } avec { $votes }.
+sentence-list-won-for = { $list } obtient { $seats } avec { $votes } : { $names }.
+sentence-list-unfilled = Reste à pourvoir : { $seats }.
+sentence-won-no-seat = Sans siège : { $names }.
+sentence-seats-go-to = Les sièges « { $seat } » reviennent à { $names }.
+sentence-seats-go-to-one = Le siège « { $seat } » revient à { $names }.
+sentence-substitutes-are = Suppléance{ $list }, dans l’ordre : { $names }.
+sentence-substitutes-are-one = Suppléance{ $list } : { $names }.
+sentence-for-list = { " " }pour { $list }
+sentence-left-vacant = Le dépouillement a laissé { $seats } à pourvoir.
+
+## Results: ties
+
+sentence-tied = Égalité entre { $names }{ $round }.
+sentence-in-round = { " " }au tour { $round }
+sentence-tie-narrowed = Les premiers critères de départage ont laissé { $names } à égalité.
+sentence-tie-narrowed-picked = Les premiers critères de départage ont désigné { $picked } et laissé { $names } à égalité.
+sentence-tie-election = L’égalité a été départagée { $by }, en faveur de { $picked }.
+sentence-tie-exclusion = L’égalité a été départagée { $by }. Élimination : { $picked }.
+sentence-tie-surplus = L’égalité a été départagée { $by }. Excédent transféré en premier : { $picked }.
+sentence-tie-failed = Les règles ne permettent pas de les départager : le dépouillement s’est arrêté là.
+sentence-motion-tied = La motion a recueilli autant de voix pour que de voix contre.
+sentence-tie-for-motion = L’égalité a été départagée { $by }, en faveur de la motion.
+sentence-tie-against-motion = L’égalité a été départagée { $by }, contre la motion.
+sentence-by-round = par les voix du tour { $round }
+sentence-by-decision = par une personne (« { $person } »)
+sentence-by-steps = selon les critères de départage
+sentence-open-election = Égalité entre { $names }. Le dépouillement attend qu’une personne en désigne { $number }.
+sentence-open-exclusion = Égalité entre { $names }. Le dépouillement attend qu’une personne décide de l’élimination.
+sentence-open-surplus = Égalité entre { $names }. Le dépouillement attend qu’une personne décide quel excédent est transféré en premier.
+sentence-open-motion = Le dépouillement attend qu’une personne tranche.
