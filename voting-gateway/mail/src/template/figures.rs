@@ -2,13 +2,14 @@
 
 use voting_api::{
     AnnouncedOutcome, DecidingFigure, MajorityAccount, MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict,
-    QuestionKind, ResultAccount, TieEnding, UnopenedEffectModel,
+    QuestionKind, ResultAccount, Scale, TieEnding, UnopenedEffectModel,
 };
 use voting_core::count::{BallotForm, CountMethodId};
 use voting_core::election::Contest;
 use voting_wording::{Base, Majority, Rule, Unopened, Verdict};
 
 use super::Language;
+use super::own_rules::{self, OwnRules};
 use crate::{one_line, tidy_lines};
 
 /// The result of one question, or a decision without ballots.
@@ -21,8 +22,12 @@ pub struct Figures {
     /// The headings of the names and of the numbers.
     pub(super) columns: [String; 2],
     pub(super) rows: Vec<Row>,
+    /// What the question's own rules did to the result.
+    pub(super) explanations: Vec<String>,
     pub(super) note: String,
     pub(super) rule: String,
+    /// Those rules, read back.
+    pub(super) own_rules: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,6 +54,9 @@ pub(super) struct Question<'a> {
     /// The contest in the reader's language.
     pub(super) texts: &'a Contest,
     pub(super) language: Language,
+    /// That of the roll.
+    pub(super) scale: Scale,
+    pub(super) is_in_meeting: bool,
     pub(super) casting: Option<&'a CastingVote>,
     pub(super) is_amendment: bool,
     pub(super) awaits_casting_vote: bool,
@@ -64,10 +72,13 @@ impl Question<'_> {
             DecidingFigure::Victories => "result-victories",
             _ => "result-votes",
         };
-        let (title, outcome, rule) = (one_line(&self.texts.title), self.outcome(&self.verdict()), self.rule());
+        let verdict = self.own().verdict().unwrap_or_else(|| self.verdict());
+        let (title, outcome, rule) = (one_line(&self.texts.title), self.outcome(&verdict), self.rule());
+        let (own_rules, explanations) = (self.own().rules(), self.own().explanations());
         let columns = [language.text("result-option"), language.text(unit)];
         if account.verdict == PlainVerdict::Withheld {
-            return Figures { title, outcome, columns, note: self.unopened().unwrap_or_default(), rule, ..Figures::default() };
+            let note = self.unopened().unwrap_or_default();
+            return Figures { title, outcome, columns, note, rule, own_rules, ..Figures::default() };
         }
         let mut rows = self.rows();
         let mut note = vec![language.say("mail-figures-ballots", &[("ballots", &language.number(account.ballots))])];
@@ -79,10 +90,12 @@ impl Question<'_> {
         let unfilled = account.unfilled_seats.saturating_sub(self.casting.map_or(0, |casting| casting.seats));
         note.extend(language.vacancies(account.vacant_seats, unfilled));
         note.extend(self.unopened());
-        note.extend(account.tied(TieEnding::Lot).next().map(|_| language.text("result-tie-lot")));
+        // Explanations have every tie.
+        let has_lot = explanations.is_empty() && account.tied(TieEnding::Lot).next().is_some();
+        note.extend(has_lot.then(|| language.text("result-tie-lot")));
         note.extend((rows.len() > max_rows).then(|| language.text("mail-figures-more")));
         rows.truncate(max_rows);
-        Figures { title, outcome, columns, rows, note: note.join(" "), rule, ..Figures::default() }
+        Figures { title, outcome, columns, rows, explanations, note: note.join(" "), rule, own_rules, ..Figures::default() }
     }
 
     /// Nothing here may hint at the figures: no order of finishing, and no reason why nobody has won.
@@ -95,7 +108,9 @@ impl Question<'_> {
         let verdict = match announced.outcome {
             AnnouncedOutcome::Carried => Verdict::Carried,
             AnnouncedOutcome::Rejected => Verdict::Rejected,
-            AnnouncedOutcome::Elected if self.account.kind == QuestionKind::Lists => Verdict::Seats(winners.collect()),
+            AnnouncedOutcome::Elected if self.account.kind == QuestionKind::Lists => {
+                self.own().announced_people().unwrap_or_else(|| Verdict::Seats(winners.collect()))
+            }
             AnnouncedOutcome::Elected => Verdict::Elected(winners.map(|(name, _)| name).collect()),
             AnnouncedOutcome::Answered => Verdict::Answered(winners.map(|(name, _)| name).collect()),
             AnnouncedOutcome::Undecided => self.verdict(),
@@ -106,8 +121,14 @@ impl Question<'_> {
             outcome: self.outcome(&verdict),
             note: caveat.into_iter().chain([language.text("result-outcome-only")]).collect::<Vec<_>>().join(" "),
             rule: self.rule(),
+            own_rules: self.own().rules(),
             ..Figures::default()
         }
+    }
+
+    fn own(&self) -> OwnRules<'_> {
+        let Self { account, texts: contest, scale, is_in_meeting, language, .. } = *self;
+        OwnRules { account, contest, scale, is_in_meeting, language: *language }
     }
 
     /// After a casting vote, "The motion fails" would be wrong. Only those whom the ballots have elected are still named.
@@ -132,7 +153,7 @@ impl Question<'_> {
 
     fn rule(&self) -> String {
         let (account, method) = (self.account, CountMethodId::from(self.account.method));
-        let mut rule = Rule::new(method.as_str(), account.seats);
+        let mut rule = Rule::new(own_rules::method(account), account.seats);
         rule.majority = account.majority.map(majority);
         rule.is_motion = self.is_motion();
         rule.has_points = method.form() == BallotForm::Scores;
@@ -153,7 +174,10 @@ impl Question<'_> {
 
     fn rows(&self) -> Vec<Row> {
         let row = |option: &OptionAccount| Row {
-            name: self.name(option),
+            name: option
+                .list
+                .as_ref()
+                .map_or_else(|| self.name(option), |list| format!("{} ({})", self.name(option), one_line(list))),
             votes: self.figure(option),
             has_won: option.mark == Some(OptionMark::Won),
         };
@@ -171,7 +195,11 @@ impl Question<'_> {
             return self.language.text("result-excluded");
         }
         let share = option.share.as_ref().map(|share| format!(" ({})", self.language.percent(share)));
-        self.language.decimal(&option.deciding) + &share.unwrap_or_default()
+        let votes = match option.against {
+            Some(no) => self.language.say("mail-figures-yes-no", &[("yes", &self.votes(option.votes)), ("no", &self.votes(no))]),
+            None => self.language.decimal(&option.deciding),
+        };
+        votes + &share.unwrap_or_default()
     }
 
     fn verdict(&self) -> Verdict {
@@ -227,15 +255,26 @@ mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
     use voting_core::count::Roll;
+    use voting_core::count::bylaws::Bylaws;
     use voting_core::election::ElectionDefinition;
     use voting_core::ranking::Ranking;
-    use voting_core::tally::ElectionTally;
+    use voting_core::tally::{ContestReport, ElectionTally};
     use voting_core::testing::definition;
+    use voting_count::{BallotBox, Rules};
 
     use super::*;
 
     fn question<'a>(account: &'a ResultAccount, texts: &'a Contest) -> Question<'a> {
-        Question { account, texts, language: Language::ENGLISH, casting: None, is_amendment: false, awaits_casting_vote: false }
+        Question {
+            account,
+            texts,
+            language: Language::ENGLISH,
+            scale: Scale::WHOLE,
+            is_in_meeting: false,
+            casting: None,
+            is_amendment: false,
+            awaits_casting_vote: false,
+        }
     }
 
     #[test]
@@ -269,6 +308,56 @@ mod tests {
         let figures = question(&account, &texts).outcome_only();
         assert_eq!((&*figures.outcome, figures.rows.len()), ("Elected: Ada and Cyd", 0));
         assert!(figures.note.starts_with("Only the outcome was announced."), "{figures:?}");
+    }
+
+    /// Counts ballots that mark these options, and returns the contest with its account.
+    fn under_rules(contest: Contest, rules: &str, ballots: &[(u64, &[u16])]) -> (Contest, ResultAccount) {
+        let bylaws: Bylaws = serde_json::from_str(rules).unwrap();
+        let definition = ElectionDefinition { contests: vec![contest.clone()], ..definition(1, &[]) };
+        let (mut tally, mut file) =
+            (ElectionTally::new(&definition), BallotBox::new(contest.options.iter().map(|option| option.name.clone())));
+        for (weight, marks) in ballots {
+            tally.add(&definition, &[Selection::Marks(marks.to_vec())], *weight).unwrap();
+            file.add_ranking(*weight, marks.iter().map(|mark| contest.options[usize::from(*mark)].name.as_str())).unwrap();
+        }
+        let count = file.count_under(&Rules { seats: Some(contest.seats), ..Rules::of(contest.method) }, &bylaws, &[]).unwrap();
+        let report = ContestReport::of(&contest, &tally.0[0], &count.outcome, count.verdict);
+        let found = (&count.outcome, count.findings.as_ref().unwrap());
+        let account = ResultAccount::of_count_under((&contest, &bylaws), &report, found, Roll { voters: 20, weight: None });
+        (contest, account)
+    }
+
+    #[test]
+    fn own_rules_are_read_back_and_explained_only_beside_figures() {
+        let (texts, account) = under_rules(
+            Contest { seats: 2, ..Contest::new("Board", CountMethodId::Approval, ["Cyd", "Bob", "Ada"]) },
+            r#"{"limits": [{"label": "employer", "at_most": 1}],
+                "named_seats": [{"name": "long term", "seats": 1}, {"name": "short term", "seats": 1}],
+                "candidates": [{"name": "Ada", "employer": "Acme"}, {"name": "Bob", "employer": "Acme"}]}"#,
+            &[(5, &[1, 2]), (2, &[0, 2])],
+        );
+        let figures = question(&account, &texts).figures(15);
+        assert_eq!(figures.outcome, "Elected: Ada (long term) and Cyd (short term)");
+        assert_eq!(figures.explanations[0], "Bob was passed over, because Ada already holds the only seat that Acme may have.");
+        assert_eq!(figures.own_rules[0], "No two winners may have the same employer.");
+
+        let held = question(&account, &texts).outcome_only();
+        assert_eq!((held.outcome.as_str(), held.explanations.len()), ("Elected: Cyd and Ada", 0));
+        assert_eq!(held.own_rules, figures.own_rules);
+    }
+
+    #[test]
+    fn lists_elect_their_people_by_the_method_that_counted() {
+        let (texts, account) = under_rules(
+            Contest { seats: 2, ..Contest::new("Council", CountMethodId::Dhondt, ["Red", "Blue"]) },
+            r#"{"method": "largest-remainder", "lists": {},
+                "candidates": [{"name": "Ada", "list": "Red"}, {"name": "Bob", "list": "Blue"}]}"#,
+            &[(4, &[0]), (6, &[1])],
+        );
+        let figures = question(&account, &texts).figures(15);
+        assert_eq!(figures.outcome, "Elected: Bob (Blue) and Ada (Red)");
+        assert_eq!(figures.rule, "Rule: Party lists (largest remainders) · Seats: 2");
+        assert_eq!(question(&account, &texts).outcome_only().outcome, "Elected: Ada and Bob");
     }
 
     #[test]

@@ -146,7 +146,9 @@ fn h3(text: &str) -> String {
     format!(r#"<h3 style="margin:0;font-size:17px;line-height:26px">{}</h3>"#, escaped(text))
 }
 
-fn table(Figures { title, wording, outcome, columns: [option, unit], rows, note, rule }: &Figures) -> String {
+fn table(
+    Figures { title, wording, outcome, columns: [option, unit], rows, explanations, note, rule, own_rules }: &Figures,
+) -> String {
     let line = |cell: &str, style: &str, name: &str, votes: &str| {
         let (style, name, votes) =
             (format!("padding:6px 0;border-bottom:1px solid #dddddd;{FONT};{style}"), escaped(name), escaped(votes));
@@ -166,7 +168,11 @@ fn table(Figures { title, wording, outcome, columns: [option, unit], rows, note,
         let head = line("th", SMALL, option, unit);
         content += &format!(r#"<table width="100%" cellpadding="0" cellspacing="0" border="0">{head}{body}</table>"#);
     }
-    let below: Vec<_> = [note, rule].into_iter().filter(|text| !text.is_empty()).map(|text| escaped(text)).collect();
+    if !explanations.is_empty() {
+        content += &format!(r#"<div style="padding-top:6px">{}</div>"#, lines(&explanations.join("\n")));
+    }
+    let below: Vec<_> =
+        [note, rule].into_iter().chain(own_rules).filter(|text| !text.is_empty()).map(|text| escaped(text)).collect();
     row(TEXT, &format!(r#"{content}<div style="{SMALL};padding-top:4px">{}</div>"#, below.join("<br>\n")))
 }
 

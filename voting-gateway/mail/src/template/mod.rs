@@ -15,6 +15,7 @@ mod language;
 mod notice;
 #[cfg(test)]
 mod notice_tests;
+pub mod own_rules;
 mod period;
 mod placeholders;
 mod plain;
@@ -32,7 +33,7 @@ pub(super) use html::{LOGO_PLACE, logo_row};
 pub use language::Language;
 pub use notice::{Extent, NoticeStyle, NoticeText};
 pub use period::{Period, Sitting};
-pub use results::{Caption, Results, marked_name};
+pub use results::{Caption, Results, as_shown, marked_name};
 pub use time::format_time;
 
 /// Longest subject in bytes.

@@ -26,10 +26,10 @@ fn block(block: &Block<'_>) -> String {
         Block::Item { title, spans } => format!("{title}\n{}", spelled(spans)),
         Block::Deadline(sentence) => sentence.clone(),
         Block::Button { link, label, .. } => format!("{label}:\n{link}"),
-        Block::Figures(Figures { title, wording, outcome, columns: [_, unit], rows, note, rule, .. }) => {
+        Block::Figures(Figures { title, wording, outcome, columns: [_, unit], rows, explanations, note, rule, own_rules }) => {
             let unit = (!rows.is_empty()).then(|| format!("{unit}:"));
             let rows = rows.iter().map(|row| format!("- {}: {}", row.name, row.votes));
-            let below = [note, rule].into_iter().filter(|line| !line.is_empty()).cloned();
+            let below = explanations.iter().chain([note, rule]).chain(own_rules).filter(|line| !line.is_empty()).cloned();
             let above = [title, wording, outcome].into_iter().filter(|line| !line.is_empty()).cloned();
             let lines: Vec<_> = above.chain(unit).chain(rows).chain(below).collect();
             lines.join("\n")

@@ -1,13 +1,13 @@
 //! Collects the results for one mail, and keeps them within its size.
 
 use voting_api::{ResultAccount, Scale};
-use voting_core::election::Phase;
+use voting_core::election::{Contest, Phase};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
-use super::Language;
 use super::figures::{CastingVote, Figures, Question};
 use super::html::size_of_text;
+use super::{Language, own_rules};
 use crate::{one_line, tidy_lines};
 
 /// The most rows for one question. The sentence above them names all winners.
@@ -18,6 +18,8 @@ const MAX_ROWS_IN_ALL: usize = 100;
 const MAX_WORDING_BYTES: usize = 25_000;
 /// The most for an amendment's. The final wordings matter more.
 const MAX_AMENDMENT_BYTES: usize = 1_500;
+/// The most HTML for all questions' own rules and their explanations.
+const MAX_RULES_BYTES: usize = 15_000;
 /// The most decisions without ballots. A meeting can record thousands.
 const MAX_DECLARED: usize = 200;
 
@@ -44,12 +46,21 @@ pub struct Results {
     all: Vec<Figures>,
     rows_left: usize,
     wording_bytes_left: usize,
+    rules_bytes_left: usize,
     declared: usize,
 }
 
 impl Results {
     pub const fn new(scale: Scale, language: Language) -> Self {
-        Self { scale, language, all: Vec::new(), rows_left: MAX_ROWS_IN_ALL, wording_bytes_left: MAX_WORDING_BYTES, declared: 0 }
+        Self {
+            scale,
+            language,
+            all: Vec::new(),
+            rows_left: MAX_ROWS_IN_ALL,
+            wording_bytes_left: MAX_WORDING_BYTES,
+            rules_bytes_left: MAX_RULES_BYTES,
+            declared: 0,
+        }
     }
 
     /// Adds the questions of an election that is published, or only their outcomes if it is held and the chair has announced them.
@@ -69,17 +80,26 @@ impl Results {
         for (account, texts) in ResultAccount::of_election(election, self.scale).iter().zip(&definition.contests) {
             let casting = casting.iter().find(|casting| casting.contest == account.contest);
             let Caption { is_amendment, awaits_casting_vote, .. } = caption;
-            let mut texts = texts.clone();
-            for (option, named) in (0..=u16::MAX).zip(&mut texts.options) {
-                named.name = marked_name(&named.name, Wording::Option { question: account.contest, option }, election, language);
-            }
-            let question = Question { account, texts: &texts, language, casting, is_amendment, awaits_casting_vote };
+            let (texts, is_in_meeting) = (as_shown(texts, account.contest, election, language), election.vote().is_some());
+            let question = Question {
+                account,
+                texts: &texts,
+                language,
+                scale: self.scale,
+                is_in_meeting,
+                casting,
+                is_amendment,
+                awaits_casting_vote,
+            };
             let mut figures = if is_published { question.figures(self.rows_left.min(MAX_ROWS)) } else { question.outcome_only() };
-            if election.vote().is_some() {
+            if is_in_meeting {
                 figures.title = heading(&definition.title, &texts.title, definition.contests.len());
             }
             self.rows_left -= figures.rows.len();
             self.push(figures, caption);
+        }
+        if let Some((struck, last)) = own_rules::struck(election, *language).zip(self.all[before..].last_mut()) {
+            last.note = format!("{} {struck}", last.note).trim_start().to_owned();
         }
         self.all.len() > before
     }
@@ -119,8 +139,31 @@ impl Results {
         if let Some(remark) = remark {
             figures.note = format!("{} {remark}", figures.note).trim_start().to_owned();
         }
+        let left_out = self.keep_within_room(&mut figures.explanations) + self.keep_within_room(&mut figures.own_rules);
+        figures.own_rules.extend((left_out > 0).then(|| self.language.text("mail-figures-more-rules")));
         self.all.push(figures);
     }
+
+    /// Keeps the first sentences for which there is room, and returns how many it has dropped.
+    fn keep_within_room(&mut self, sentences: &mut Vec<String>) -> usize {
+        let mut kept = 0;
+        for sentence in sentences.iter_mut() {
+            *sentence = one_line(sentence);
+            let Some(left) = self.rules_bytes_left.checked_sub(size_of_text(sentence) + "<br>\n".len()) else { break };
+            (self.rules_bytes_left, kept) = (left, kept + 1);
+        }
+        sentences.drain(kept..).count()
+    }
+}
+
+/// Returns a question as it is counted, but with its `texts` in the reader's language and with its corrections.
+pub fn as_shown(texts: &Contest, question: u16, election: &ElectionState, language: Language) -> Contest {
+    let counted = election.rules().contests.get(usize::from(question)).unwrap_or(texts);
+    let mut shown = Contest { title: texts.title.clone(), options: texts.options.clone(), ..counted.clone() };
+    for (option, named) in (0..=u16::MAX).zip(&mut shown.options) {
+        named.name = marked_name(&named.name, Wording::Option { question, option }, election, language);
+    }
+    shown
 }
 
 /// Returns an option's name with its newest correction. A translation stays as it is, because only the original is corrected.
@@ -146,6 +189,18 @@ mod tests {
     fn rounds_of_one_question_have_headings_of_their_own() {
         assert_eq!(heading("Vice-chair (round 2)", "Vice-chair", 1), "Vice-chair (round 2)");
         assert_eq!(heading("Discharge", "Treasurer", 2), "Discharge: Treasurer");
+    }
+
+    #[test]
+    fn rules_beyond_the_room_are_left_to_the_minutes() {
+        let (mut results, long) = (Results::new(Scale::WHOLE, Language::ENGLISH), "a".repeat(MAX_RULES_BYTES * 2 / 3));
+        results.push(
+            Figures { explanations: vec![long.clone()], own_rules: vec![long.clone()], ..Figures::default() },
+            Caption::default(),
+        );
+        let all = results.finish();
+        assert_eq!(all[0].explanations, [long]);
+        assert_eq!(all[0].own_rules, ["The minutes have more on the rules for this question."]);
     }
 
     #[test]

@@ -1,0 +1,131 @@
+//! Words what an organisation's own rules add to a result. Mails and minutes both use it, so that they cannot disagree.
+
+use voting_api::{OptionAccount, PlainVerdict, QuestionKind, ResultAccount, Scale};
+use voting_core::count::CountMethodId;
+use voting_core::count::bylaws::Base;
+use voting_core::election::Contest;
+use voting_core::entry::Determination;
+use voting_core::state::ElectionState;
+use voting_wording::{Language, Verdict};
+
+use crate::one_line;
+use crate::rule_words::in_language;
+
+/// The most reasons for striking voters that are quoted. Each strike may have its own, and the ledger has them all.
+const MAX_REASONS: usize = 10;
+
+/// One question of a result. If it has no rules of its own, there is nothing to say.
+#[derive(Clone, Copy)]
+pub struct OwnRules<'a> {
+    pub account: &'a ResultAccount,
+    /// The contest as it was counted, with the names that the reader sees.
+    pub contest: &'a Contest,
+    /// That of the roll. A question that is counted by head may still have a condition by weight.
+    pub scale: Scale,
+    pub is_in_meeting: bool,
+    pub language: Language,
+}
+
+impl OwnRules<'_> {
+    /// Reads the rules back. They are public even while the figures are not.
+    pub fn rules(&self) -> Vec<String> {
+        let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
+        let mut rules = in_language(&bylaws.sentences(self.contest, self.account.by_head), self.language);
+        // Elsewhere in a meeting's result, only those who take part are "entitled to vote".
+        let is_of_all =
+            bylaws.conditions.iter().any(|condition| matches!(condition.base(), Some(Base::Entitled | Base::RootOfEntitled)));
+        rules.extend((self.is_in_meeting && is_of_all).then(|| self.language.text("result-entitled-with-absent")));
+        rules
+    }
+
+    /// Explains the result with its figures and ties, so it is only for readers who may see those.
+    pub fn explanations(&self) -> Vec<String> {
+        let Some((bylaws, findings)) = self.account.bylaws().zip(self.account.findings()) else { return Vec::new() };
+        let mut sentences = findings.sentences(&bylaws, self.contest, self.scale.decimals(), self.account.by_head);
+        // The verdict and its vacancies say these already.
+        sentences.retain(|sentence| !matches!(sentence.id(), "left-vacant" | "no-quorum"));
+        in_language(&sentences, self.language)
+    }
+
+    /// Returns the verdict, if the rules change how it is stated. Winners have the name of their seat or of their list.
+    pub fn verdict(&self) -> Option<Verdict> {
+        let (account, findings) = (self.account, self.account.findings()?);
+        let with =
+            |name: &str, detail: Option<&String>| one_line(&detail.map_or(name.to_owned(), |detail| format!("{name} ({detail})")));
+        let names: Vec<String> = match account.verdict {
+            PlainVerdict::NobodyQualified => return Some(Verdict::NobodyQualified { is_proposal: account.kind.is_proposal() }),
+            PlainVerdict::Elected if account.kind == QuestionKind::Lists => {
+                findings.seated.iter().map(|seated| with(&seated.who.name, seated.list.as_ref())).collect()
+            }
+            PlainVerdict::Elected => {
+                account.winners().map(|winner| with(self.name(winner), winner.seat.as_ref().or(winner.list.as_ref()))).collect()
+            }
+            _ => Vec::new(),
+        };
+        (!names.is_empty()).then_some(Verdict::Elected(names))
+    }
+
+    /// Names the people to whom lists have given their seats, without the order in which they won.
+    pub fn announced_people(&self) -> Option<Verdict> {
+        let has_people = self.account.kind == QuestionKind::Lists && !self.account.findings()?.seated.is_empty();
+        has_people.then(|| Verdict::Elected(self.account.announced().winners.iter().map(|winner| one_line(&winner.name)).collect()))
+    }
+
+    fn name<'b>(&'b self, option: &'b OptionAccount) -> &'b str {
+        self.contest.options.get(usize::from(option.option)).map_or(option.name.as_str(), |shown| shown.name.as_str())
+    }
+}
+
+/// Returns the id under which the catalogues name the method that has really counted.
+pub fn method(account: &ResultAccount) -> &str {
+    match &account.counted_by {
+        Some(method) => method.name.as_str(),
+        None if account.bylaws().is_some_and(|bylaws| bylaws.ballot.is_yes_no()) => "yes-no",
+        None => CountMethodId::from(account.method).as_str(),
+    }
+}
+
+/// Says how many voters were struck from the roll and why, if any were.
+pub fn struck(election: &ElectionState, language: Language) -> Option<String> {
+    let strikes = election.determinations().iter().filter_map(|determined| match &determined.determination {
+        Determination::Strike { voters, reason } => Some((reason.as_str(), voters.len() as u64)),
+        _ => None,
+    });
+    struck_for(strikes, language)
+}
+
+fn struck_for<'a>(strikes: impl IntoIterator<Item = (&'a str, u64)>, language: Language) -> Option<String> {
+    let (mut quoted, mut otherwise, mut all) = (Vec::<(&str, u64)>::new(), 0_u64, 0_u64);
+    for (reason, voters) in strikes {
+        all += voters;
+        match quoted.iter().position(|(known, _)| *known == reason) {
+            Some(at) => quoted[at].1 += voters,
+            None if quoted.len() < MAX_REASONS => quoted.push((reason, voters)),
+            None => otherwise += voters,
+        }
+    }
+    let mut reasons = Vec::new();
+    for (reason, voters) in quoted {
+        reasons.push(language.say("result-struck-reason", &[("reason", &one_line(reason)), ("voters", &language.number(voters))]));
+    }
+    reasons.extend((otherwise > 0).then(|| language.say("result-struck-otherwise", &[("voters", &language.number(otherwise))])));
+    (all > 0).then(|| language.say("result-struck", &[("voters", &language.number(all)), ("reasons", &language.list(&reasons))]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strikes_are_added_up_by_their_reasons() {
+        assert_eq!(struck_for([], Language::ENGLISH), None);
+        assert_eq!(
+            struck_for([("Left", 2), ("Listed twice", 1), ("Left", 3)], Language::ENGLISH).unwrap(),
+            "Voters struck from the voter list: 6. No figure includes them or their ballots. \
+             Reasons given: “Left” (5) and “Listed twice” (1)."
+        );
+        let reasons: Vec<_> = (0..MAX_REASONS + 2).map(|number| number.to_string()).collect();
+        let many = struck_for(reasons.iter().map(|reason| (reason.as_str(), 1)), Language::ENGLISH).unwrap();
+        assert!(many.ends_with("“9” (1) and other reasons (2)."), "{many}");
+    }
+}
