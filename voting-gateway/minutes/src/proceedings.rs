@@ -2,6 +2,7 @@
 //! the secretary's own text. Any text may be empty, and is then left out.
 
 use crate::model::{Headcount, Quorum, Time};
+use crate::own_rules::OwnRules;
 
 /// The course of a meeting. By default its minutes have only its votes.
 #[derive(Debug, Clone, Default)]
@@ -147,9 +148,16 @@ pub struct Ballot {
     pub casting_votes: Vec<(usize, Declaration)>,
     /// Whether it has a tie that the chair may still decide.
     pub awaits_casting_vote: bool,
+    /// The index of each question that has rules of its own, and those rules. The minutes of an election take them from their first
+    /// such entry.
+    pub own_rules: Vec<(usize, OwnRules)>,
 }
 
 impl Ballot {
+    pub(crate) fn rules_of(&self, question: usize) -> &OwnRules {
+        self.own_rules.iter().find(|(at, _)| *at == question).map_or(OwnRules::none(), |(_, rules)| rules)
+    }
+
     pub(crate) fn casting_vote(&self, question: usize) -> Option<&Declaration> {
         self.casting_votes.iter().find(|(tied, _)| *tied == question).map(|(_, declaration)| declaration)
     }

@@ -1,6 +1,7 @@
 //! Reads the PDFs back with poppler-utils. `KEEP_MINUTES=FOLDER` keeps them, to look at.
 
 mod course;
+mod own_rules;
 mod scripts;
 
 use std::process::Command;

@@ -3,6 +3,7 @@
 use super::Words;
 use crate::document::{Column, Row, Table};
 use crate::model::{Choice, Kind, Question, Step, Unit};
+use crate::own_rules::{OwnRules, Standing};
 
 /// The characters, with two for each gap, that further columns may take. More would leave no room for the names.
 const MAX_DETAIL_CHARACTERS: usize = 44;
@@ -13,15 +14,20 @@ type Figures = (String, Vec<String>);
 
 impl Words {
     /// Returns the table, and the note that explains its further columns.
-    pub(super) fn figures(self, question: &Question) -> (Table, Option<String>) {
+    pub(super) fn figures(self, question: &Question, own: &OwnRules) -> (Table, Option<String>) {
         let (texts, options) = (self.texts, &question.options);
+        let against: Vec<_> = own.options.iter().filter_map(|standing| Some(self.weight(standing.against?))).collect();
+        let has_against = !against.is_empty() && against.len() == options.len();
         let unit = match question.rule.unit {
+            Unit::Votes if has_against => "result-yes",
             Unit::Votes => "result-votes",
             Unit::Points => "result-points",
             Unit::FirstPreferences => "result-first-preferences",
         };
         let mut figures = vec![column(question, texts.text(unit), |option| Some(self.weight(option.votes)))];
-        if question.share_of.is_some() {
+        figures.extend(has_against.then(|| (texts.text("result-no"), against)));
+        // A share of yes and no has a different base for each option.
+        if question.share_of.is_some() || (has_against && options.iter().any(|option| option.share.is_some())) {
             figures.push(column(question, texts.text("minutes-table-share"), |option| Some(texts.percent(option.share.as_ref()?))));
         }
         let (details, legend) = self.details(question);
@@ -34,12 +40,19 @@ impl Words {
         figures.extend(details);
 
         let is_motion = question.kind == Kind::Motion;
-        let marks: Vec<_> = options.iter().map(|option| self.mark(question.kind, option)).collect();
+        let standing = |at: usize| own.options.get(at).cloned().unwrap_or_default();
+        let marks: Vec<_> =
+            options.iter().enumerate().map(|(at, option)| self.mark(question.kind, option, &standing(at))).collect();
+        let has_lists = own.options.iter().any(|standing| standing.list.is_some());
         let has_marks = marks.iter().any(|mark| !mark.is_empty());
         let row = |(at, (option, mark)): (usize, (&Choice, String))| {
             let name = if is_numbered { self.numbered(at as u64 + 1, &option.name) } else { self.answer(question, &option.name) };
-            let cells =
-                [name].into_iter().chain(figures.iter().map(|(_, cells)| cells[at].clone())).chain(has_marks.then_some(mark));
+            let list = has_lists.then(|| standing(at).list.unwrap_or_default());
+            let cells = [name]
+                .into_iter()
+                .chain(list)
+                .chain(figures.iter().map(|(_, cells)| cells[at].clone()))
+                .chain(has_marks.then_some(mark));
             Row { cells: cells.collect(), is_strong: option.seats > 0 && !is_motion }
         };
         let mut rows: Vec<_> = options.iter().zip(marks).enumerate().map(row).collect();
@@ -48,9 +61,23 @@ impl Words {
         }
         let words = |key| Column { heading: texts.text(key), has_figures: false };
         let figures = figures.into_iter().map(|(heading, _)| Column { heading, has_figures: true });
-        let columns =
-            [words("result-option")].into_iter().chain(figures).chain(has_marks.then(|| words("minutes-table-outcome"))).collect();
+        let names = [words("result-option")].into_iter().chain(has_lists.then(|| words("minutes-table-list")));
+        let columns = names.chain(figures).chain(has_marks.then(|| words("minutes-table-outcome"))).collect();
         (Table { columns, rows }, legend)
+    }
+
+    /// Returns the table of the winners and substitutes on lists, if the options are only the lists.
+    pub(super) fn people(self, own: &OwnRules) -> Option<Table> {
+        let row = |(name, standing): &(String, Standing)| {
+            let mark = self.substitute(standing).unwrap_or_else(|| self.texts.text("minutes-mark-elected"));
+            Row {
+                cells: vec![name.clone(), standing.list.clone().unwrap_or_default(), mark],
+                is_strong: standing.substitute.is_none(),
+            }
+        };
+        let headings = ["minutes-table-person", "minutes-table-list", "minutes-table-outcome"];
+        let columns = headings.into_iter().map(|key| Column { heading: self.texts.text(key), has_figures: false });
+        (!own.people.is_empty()).then(|| Table { columns: columns.collect(), rows: own.people.iter().map(row).collect() })
     }
 
     /// Returns the columns of steps or pairs if they fit, and their legend.
@@ -97,15 +124,23 @@ impl Words {
         self.texts.say(key, &[("names", &self.names(question, options))])
     }
 
-    fn mark(self, kind: Kind, option: &Choice) -> String {
+    fn mark(self, kind: Kind, option: &Choice, standing: &Standing) -> String {
+        let passed_over = || standing.is_passed_over.then(|| self.texts.text("minutes-mark-passed-over"));
         match kind {
             _ if option.is_withdrawn => self.texts.text("result-withdrawn"),
-            Kind::Lists => self.texts.labelled("result-rule-seats", &self.texts.number(option.seats)),
+            Kind::Lists if !standing.is_passed_over => self.texts.labelled("result-rule-seats", &self.texts.number(option.seats)),
             Kind::Candidates if option.seats > 0 => {
-                self.texts.text(if option.reopens { "minutes-mark-vacant" } else { "minutes-mark-elected" })
+                let key = if option.reopens { "minutes-mark-vacant" } else { "minutes-mark-elected" };
+                standing.seat.as_ref().map_or_else(|| self.texts.text(key), |seat| self.texts.labelled(key, seat))
             }
-            Kind::Candidates | Kind::Answers | Kind::Motion => String::new(),
+            Kind::Candidates | Kind::Lists | Kind::Answers | Kind::Motion => {
+                self.substitute(standing).or_else(passed_over).unwrap_or_default()
+            }
         }
+    }
+
+    fn substitute(self, standing: &Standing) -> Option<String> {
+        standing.substitute.map(|number| self.texts.say("minutes-mark-substitute", &[("number", &self.texts.number(number))]))
     }
 }
 

@@ -19,8 +19,10 @@ impl Words {
             if announced.len() > 1 || question.title != vote.title {
                 blocks.push(Block::Text(Role::Subheading, question.title.clone()));
             }
-            blocks.extend(self.subject(question));
-            blocks.extend(self.conclusion(question, self.verdict(question.clone()), ballot.casting_vote(at)));
+            let own = ballot.rules_of(at);
+            let outcome = own.announced.clone().unwrap_or_else(|| self.verdict(question.clone()));
+            blocks.extend(self.subject(question, own));
+            blocks.extend(self.conclusion(question, outcome, ballot.casting_vote(at)));
         }
         blocks.push(self.paragraph(Role::Body, "result-outcome-only"));
         blocks

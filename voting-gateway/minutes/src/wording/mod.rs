@@ -16,7 +16,7 @@ use crate::document::{Block, Document, Role, Section};
 use crate::model::{Count, Election, Headcount, Incident, Minutes, Quorum, Secrecy, Subject, TieBreak, Time, Verification};
 use crate::particulars::Particulars;
 use crate::partner::Partner;
-use crate::proceedings::Entry;
+use crate::proceedings::{Ballot, Entry};
 use crate::units::Units;
 
 /// A label and its value.
@@ -41,11 +41,10 @@ pub(crate) fn document(minutes: &Minutes, particulars: &Particulars, texts: Lang
     let (body, hashes, chair) = match &minutes.subject {
         Subject::Election(election) => {
             opening.extend(words.election(election, partner));
-            (
-                words.questions(&election.count, &proceedings.entries),
-                words.hashes(&election.count),
-                "minutes-sign-returning-officer",
-            )
+            let ballot =
+                proceedings.entries.iter().find_map(|entry| if let Entry::Ballot(ballot) = entry { Some(ballot) } else { None });
+            let ballot = ballot.cloned().unwrap_or_default();
+            (words.questions(&election.count, &ballot), words.hashes(&election.count, &ballot), "minutes-sign-returning-officer")
         }
         Subject::Meeting(meeting) => {
             opening.extend(words.meeting(meeting, proceedings, partner));
@@ -120,13 +119,13 @@ impl Words {
         warning.into_iter().chain([Block::Facts(facts)]).collect()
     }
 
-    /// If the election is a vote of a meeting, `entries` has its casting votes.
-    fn questions(self, Count { questions, .. }: &Count, entries: &[Entry]) -> Vec<Section> {
-        let ballot = entries.iter().find_map(|entry| if let Entry::Ballot(ballot) = entry { Some(ballot) } else { None });
+    /// `ballot` has the questions' own rules, and their casting votes if the election is a vote of a meeting.
+    fn questions(self, Count { questions, .. }: &Count, ballot: &Ballot) -> Vec<Section> {
         let numbered = questions.iter().enumerate().map(|(at, question)| {
-            let (number, casting_vote) = (at as u64 + 1, ballot.and_then(|ballot| ballot.casting_vote(at)));
+            let (number, blocks) =
+                (at as u64 + 1, self.within(question).question(question, ballot.rules_of(at), ballot.casting_vote(at)));
             let title = if questions.len() > 1 { self.numbered(number, &question.title) } else { question.title.clone() };
-            [Block::Text(Role::Heading, title)].into_iter().chain(self.within(question).question(question, casting_vote)).collect()
+            [Block::Text(Role::Heading, title)].into_iter().chain(blocks).collect()
         });
         numbered.collect()
     }
@@ -214,8 +213,9 @@ impl Words {
         worded.collect()
     }
 
-    fn hashes(self, count: &Count) -> Vec<Fact> {
-        let has_lot = count.questions.iter().flat_map(|question| &question.ties).any(|tie| tie.by == TieBreak::Lot);
+    fn hashes(self, count: &Count, ballot: &Ballot) -> Vec<Fact> {
+        let has_lot = count.questions.iter().flat_map(|question| &question.ties).any(|tie| tie.by == TieBreak::Lot)
+            || ballot.own_rules.iter().any(|(_, own)| own.has_lot);
         let seed = has_lot.then(|| self.fact("minutes-verify-lot-seed", count.lot_seed.clone()));
         [self.fact("minutes-verify-report", count.report.clone())].into_iter().chain(seed).collect()
     }

@@ -5,17 +5,20 @@ use voting_wording::{self as wording, Verdict};
 use super::{Words, in_a_line};
 use crate::document::{Block, Role};
 use crate::model::{Base, Decision, Kind, Majority, Purpose, Question, Tie, TieBreak, Unit};
+use crate::own_rules::OwnRules;
 use crate::proceedings::Declaration;
 
 impl Words {
     /// Words a question, without its title.
-    pub(super) fn question(self, question: &Question, casting_vote: Option<&Declaration>) -> Vec<Block> {
-        let mut blocks = self.subject(question);
-        blocks.extend(self.conclusion(question, self.outcome(question), casting_vote));
+    pub(super) fn question(self, question: &Question, own: &OwnRules, casting_vote: Option<&Declaration>) -> Vec<Block> {
+        let mut blocks = self.subject(question, own);
+        blocks.extend(self.conclusion(question, own.outcome.clone().unwrap_or_else(|| self.outcome(question)), casting_vote));
         let mut notes = vec![self.participation(question)];
         if question.decision != Decision::Withheld {
-            let (table, legend) = self.figures(question);
+            let (table, legend) = self.figures(question, own);
             blocks.push(Block::Table(table));
+            blocks.extend(self.people(own).map(Block::Table));
+            blocks.extend(own.explanations.iter().map(|explanation| Block::Text(Role::Body, explanation.clone())));
             notes.extend(legend);
             let ties = question.ties.iter().filter(|tie| casting_vote.is_none() || tie.by != TieBreak::Nothing);
             notes.extend(ties.map(|tie| self.tie(question, tie)));
@@ -33,10 +36,11 @@ impl Words {
     }
 
     /// What was asked, and under which rule.
-    pub(super) fn subject(self, question: &Question) -> Vec<Block> {
+    pub(super) fn subject(self, question: &Question, own: &OwnRules) -> Vec<Block> {
         let mut blocks = vec![Block::Text(Role::Body, question.wording.clone())];
         blocks.extend(self.attachments(&question.attachments));
         blocks.push(Block::Text(Role::Lead, self.rule(question)));
+        blocks.extend(own.rules.iter().map(|rule| Block::Text(Role::Lead, rule.clone())));
         blocks
     }
 

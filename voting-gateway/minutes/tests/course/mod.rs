@@ -22,7 +22,7 @@ fn declared(outcome: &str) -> Declaration {
 }
 
 /// A vote whose motion has failed.
-fn vote(title: &str) -> Vote {
+pub(super) fn vote(title: &str) -> Vote {
     let mut question = motion();
     question.title = title.into();
     question.options[0].seats = 0;
@@ -86,13 +86,13 @@ fn annual_meeting(remark: &str) -> (Minutes, Particulars) {
     (minutes(Subject::Meeting(Meeting { votes: vec![vote("Five euros"), vote("Dues")], ..Meeting::default() })), particulars)
 }
 
-fn pdf_text(name: &str, (minutes, particulars): &(Minutes, Particulars), language: Language) -> String {
+pub(super) fn pdf_text(name: &str, (minutes, particulars): &(Minutes, Particulars), language: Language) -> String {
     let pdf = minutes.to_pdf_with(language, particulars).expect("a PDF");
     pages_of(&format!("{name}-{}", language.tag()), &pdf).concat().split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the file's language, and then a line with the style and the text of each paragraph.
-fn docx_text(docx: &[u8]) -> String {
+pub(super) fn docx_text(docx: &[u8]) -> String {
     let file = tempfile::NamedTempFile::new().expect("a file");
     std::fs::write(&file, docx).expect("room for it");
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/course/read_docx.py");

@@ -5,7 +5,7 @@ use voting_core::election::{Attachment, Phase};
 use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_minutes::proceedings::{Amendment, Declaration, Entry, Item, Note};
+use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, Note};
 use voting_minutes::{End, Meeting};
 
 use super::course::{Course, Passage, ballot};
@@ -144,14 +144,14 @@ impl Course<'_> {
     }
 
     /// Returns the casting votes on one vote, for minutes that have only that vote.
-    pub(super) fn casting_votes(&self, vote: &ElectionState) -> Entry {
+    pub(super) fn casting_votes(&self, vote: &ElectionState) -> Ballot {
         let mut entry = ballot(0);
         for decision in casting_votes(self.meeting, vote) {
             if let (Some(question), Some((_, declaration))) = (decision.contest, self.declaration(&decision)) {
                 entry.casting_votes.push((usize::from(question), declaration));
             }
         }
-        Entry::Ballot(entry)
+        entry
     }
 
     fn declaration(&self, decision: &DecisionModel) -> Option<(Position, Declaration)> {

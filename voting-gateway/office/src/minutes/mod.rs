@@ -4,6 +4,7 @@ mod attendance;
 mod course;
 mod item;
 mod meeting;
+mod own_rules;
 mod question;
 
 use chrono::{Datelike, TimeZone, Timelike};
@@ -14,12 +15,13 @@ use voting_core::election::{Phase, SecrecyLevel};
 use voting_core::state::{ElectionState, QuorumCount};
 use voting_core::time::Timestamp;
 use voting_gateway_mail::template;
+use voting_minutes::proceedings::Entry;
 use voting_minutes::{
     Count, Election, Headcount, Incident, Language, Logo, Minutes, Particulars, Partner, Quorum, Secrecy, Subject, Time, Units,
     Verification,
 };
 
-use self::course::Course;
+use self::course::{Course, ballot};
 use self::meeting::{RollCalls, in_order_of_call};
 use crate::codes::Code;
 use crate::elections::corrections::corrections;
@@ -108,6 +110,7 @@ impl Issuer<'_> {
         let state = self.ledgers.chains().of(election.id()).replica.state();
         let (corrected, words) = (corrections(&state, election.id()), template::Language::of(reader.language.tag()));
         particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words.unwrap_or_default(), reader.zone);
+        particulars.remarks.extend(template::own_rules::struck(election, reader.words()));
         if let Some(partner) = &self.partner {
             let worded = PartnerWords { state: &state, election, partner, language: words.unwrap_or_default(), zone: reader.zone };
             particulars.remarks.extend(worded.reservations(self.now));
@@ -115,10 +118,14 @@ impl Issuer<'_> {
             particulars.partner = Some(without_pass(partner));
         }
         if !election.is_meeting() {
-            if let Some(meeting) = election.meeting_id().and_then(|id| state.election(id)) {
-                let course = Course { reader, state: &state, meeting, called: Vec::new(), text: &personal.text };
-                particulars.proceedings.entries.push(course.casting_votes(election));
-            }
+            let mut entry = match election.meeting_id().and_then(|id| state.election(id)) {
+                Some(meeting) => {
+                    Course { reader, state: &state, meeting, called: Vec::new(), text: &personal.text }.casting_votes(election)
+                }
+                None => ballot(0),
+            };
+            entry.own_rules = own_rules::of(election, self.units.scale(), reader.words());
+            particulars.proceedings.entries.push(Entry::Ballot(entry));
             particulars.majorities_include_absent = includes_absent(election);
             return Ok((Subject::Election(reader.election(election)?), particulars));
         }
@@ -128,6 +135,13 @@ impl Issuer<'_> {
         let called = in_order_of_call(votes.iter()).into_iter().map(|(vote, call)| (vote.id(), call)).collect();
         let course = Course { reader, state: &state, meeting, called, text: &personal.text };
         particulars.proceedings = course.proceedings(&mut recorded);
+        for entry in &mut particulars.proceedings.entries {
+            if let Entry::Ballot(entry) = entry
+                && let Some(vote) = course.called.get(entry.vote).and_then(|(id, _)| state.election(*id))
+            {
+                entry.own_rules = own_rules::of(vote, self.units.scale(), reader.words());
+            }
+        }
         particulars.held = reader.held(&state, &votes);
         particulars.majorities_include_absent = votes.iter().any(|vote| includes_absent(vote));
         Ok((Subject::Meeting(recorded), particulars))
@@ -251,8 +265,10 @@ const fn quorum(count: QuorumCount) -> Quorum {
     Quorum { needed: headcount(count.needed), counted: headcount(count.counted) }
 }
 
+/// Those on the roll, without any who were struck from it.
 fn roll(election: &ElectionState) -> Headcount {
-    Headcount { people: election.roll_size(), votes: election.roll_weight().unwrap_or_else(|| election.roll_size()) }
+    let roll = election.roll();
+    Headcount { people: roll.voters, votes: roll.weight.unwrap_or(roll.voters) }
 }
 
 fn secrecy(election: &ElectionState) -> Secrecy {

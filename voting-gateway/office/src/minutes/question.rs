@@ -23,7 +23,7 @@ pub(super) fn of(
 ) -> Option<Question> {
     let place = usize::from(account.contest);
     let (texts, outcome, terms) = (texts.contests.get(place)?, election.outcomes().get(place)?, election.terms().question(place));
-    let (kind, rule) = (kind(account.kind), rule(account));
+    let (kind, rule) = (kind(account), rule(account));
     // The rounds of a list method only hand out one seat after the other.
     let rounds = if kind == Kind::Lists { &[][..] } else { outcome.rounds.as_slice() };
     let has_totals = rule.unit == Unit::FirstPreferences && account.figure != DecidingFigure::FirstPreferences;
@@ -69,7 +69,8 @@ pub(super) fn of(
         share_of: account.share_of,
         decision: decision(account.verdict),
         steps: rounds.iter().map(|round| step(&round.step, &order)).collect(),
-        ties: account.ties.iter().map(|one| tie(one, &order)).collect(),
+        // Under its own rules, a question's explanations have its ties.
+        ties: account.ties.iter().filter(|_| account.findings.is_none()).map(|one| tie(one, &order)).collect(),
     };
     if let Some(UnopenedBallots { ballots, effect: Some(effect), .. }) = account.unopened {
         let effect = match effect {
@@ -84,11 +85,13 @@ pub(super) fn of(
     Some(question)
 }
 
-const fn kind(kind: QuestionKind) -> Kind {
-    match kind {
+fn kind(account: &ResultAccount) -> Kind {
+    match account.kind {
         QuestionKind::Motion => Kind::Motion,
         QuestionKind::Lists => Kind::Lists,
         QuestionKind::Answers => Kind::Answers,
+        // The default option of a ranking, such as "None of the above", can win but is not elected.
+        _ if account.verdict == PlainVerdict::Answered => Kind::Answers,
         _ => Kind::Candidates,
     }
 }
@@ -96,7 +99,7 @@ const fn kind(kind: QuestionKind) -> Kind {
 fn rule(account: &ResultAccount) -> Rule {
     let method = CountMethodId::from(account.method);
     Rule {
-        method: method.as_str().to_owned(),
+        method: template::own_rules::method(account).to_owned(),
         unit: match method.form() {
             BallotForm::Marks => Unit::Votes,
             BallotForm::Scores => Unit::Points,
@@ -134,7 +137,7 @@ fn quorum(QuorumAccount { of, needed, cast, .. }: QuorumAccount) -> Quorum {
 const fn decision(verdict: PlainVerdict) -> Decision {
     match verdict {
         PlainVerdict::NoQuorum => Decision::NoQuorum,
-        PlainVerdict::NoMajority => Decision::NoMajority,
+        PlainVerdict::NoMajority | PlainVerdict::NobodyQualified => Decision::NoMajority,
         PlainVerdict::Tied => Decision::Tied,
         PlainVerdict::NoVotes => Decision::NoVotes,
         PlainVerdict::Withheld => Decision::Withheld,

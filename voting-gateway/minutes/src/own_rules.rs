@@ -1,0 +1,47 @@
+//! What an organisation's own rules add to a [`Question`](crate::Question), which cannot grow.
+
+/// The rules of one question, and what they did to its result. All sentences are in the minutes' language, and are printed as they are.
+///
+/// Of a [held vote](crate::HeldVote), only `rules` and `announced` are printed.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct OwnRules {
+    /// The rules, read back.
+    pub rules: Vec<String>,
+    /// Replaces the sentence on the outcome.
+    pub outcome: Option<String>,
+    /// Replaces that sentence while the figures are held back.
+    pub announced: Option<String>,
+    /// What the rules did to the result.
+    pub explanations: Vec<String>,
+    /// Whether the explanations have a tie that a lot decided, so that its seed is printed.
+    pub has_lot: bool,
+    /// One for each of the question's options, in their order.
+    pub options: Vec<Standing>,
+    /// The people to whom lists have given a seat or a place as a substitute, if the options are the lists.
+    pub people: Vec<(String, Standing)>,
+}
+
+/// What own rules say about an option or a person.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Standing {
+    /// The no votes, if the ballot has yes and no.
+    pub against: Option<u64>,
+    /// The name of the list.
+    pub list: Option<String>,
+    /// The name of the seat.
+    pub seat: Option<String>,
+    /// The number among the substitutes, from 1.
+    pub substitute: Option<u16>,
+    /// Whether a rule kept them from a seat, or out of the count.
+    pub is_passed_over: bool,
+}
+
+impl OwnRules {
+    /// Those of a question that has none.
+    pub(crate) fn none() -> &'static Self {
+        static NONE: std::sync::LazyLock<OwnRules> = std::sync::LazyLock::new(OwnRules::default);
+        &NONE
+    }
+}
