@@ -45,23 +45,17 @@ export interface Roll {
   weight: bigint | null;
 }
 
-/** The declared sizes of the audiences, and the voters who are known because they are certified or marked. */
+/** The declared sizes of the audiences, and the voters who are known because they are certified, marked or struck. */
 export class Audiences {
   sizes: Headcount[];
   private readonly known: Headcount[];
   private readonly allKnown = nobody();
-  /** Struck voters who were not known. They have a place on the roll all the same. */
-  struckWithoutKey = 0n;
   /** The roll's size when the sizes were last declared. */
   private rollThen = 0n;
 
   constructor(readonly names: readonly string[]) {
     this.sizes = names.map(nobody);
     this.known = names.map(nobody);
-  }
-
-  get placesTaken(): bigint {
-    return this.allKnown.voters + this.struckWithoutKey;
   }
 
   isValid(entitlement: Entitlement): boolean {
@@ -79,8 +73,7 @@ export class Audiences {
 
   /** Checks that the known voters fit the roll and their audiences. */
   requireRoom({ voters, weight }: Roll, check: Check): void {
-    const known = { ...this.allKnown, voters: this.placesTaken };
-    require(weight === null ? known.voters <= voters : isWithin(known, { voters, weight }), check, 'roll_full');
+    require(weight === null ? this.allKnown.voters <= voters : isWithin(this.allKnown, { voters, weight }), check, 'roll_full');
     require(this.holdsKnown(this.sizes), check, 'audience_full');
   }
 

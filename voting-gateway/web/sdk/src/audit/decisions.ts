@@ -83,12 +83,16 @@ function figuresOf(replay: ElectionReplay, index: number, contest: AskedContest,
   };
 }
 
-/** Checks that each decision of a person answered the first tie for which the count then waited, as far as sums can tell. */
-export function checkDecidedTies(replay: ElectionReplay, tally: readonly Sums[]): void {
+/**
+ * Checks, as far as sums can tell, that each decision of a person answered the first tie for which the count then waited, and that a
+ * certified count waits for no other.
+ */
+export function checkDecidedTies(replay: ElectionReplay, tally: readonly Sums[], report: Report | null = null): void {
   for (const [beforeTie, { contest, decision }] of replay.determinations.ties.entries()) {
     const decisions = decisionsOf(replay, tally, { beforeTie });
     const [own, isFirst] = [decisions[contest], decisions.slice(0, contest).every((earlier) => !earlier?.findings?.open_tie)];
     const open = own?.findings?.open_tie;
     require(isFirst && (own === null || (!!open && isDecidedBy(open, decision))), 'result', 'no_such_tie');
   }
+  require(replay.report === null || !decisionsOf(replay, tally, { report }).some((one) => one?.findings?.open_tie), 'result', 'tie_open');
 }

@@ -41,6 +41,8 @@ export interface Strike {
 export class Determinations {
   /** The entitlements of the struck voters, by pseudonym. */
   readonly struck = new Map<string, Entitlement>();
+  /** The entitlements of those who had no key. They have a place on the roll all the same. */
+  readonly withoutKey: Entitlement[] = [];
   readonly strikes: Strike[] = [];
   isRollFinal = false;
   /** Each with the definition as it stood then, because a later withdrawal may end the tie. */

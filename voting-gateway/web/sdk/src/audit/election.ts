@@ -22,7 +22,7 @@ import { SHORT_ATTEMPT } from '../sealing/ceremony/messages.js';
 import { type Charter, charterContext, hasMeetingTerms, NO_TERMS, type Terms } from '../sealing/charter.js';
 import type { PartialDecryption } from '../sealing/decrypt.js';
 import { MAX_TOTAL } from '../sealing/dlog.js';
-import { Audiences, type Entitlement, type Headcount, headcountIn, isIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
+import { Audiences, type Entitlement, type Headcount, headcountIn, headcountOf, isIn, MAX_WEIGHT, type Roll, weightIn, weightOf } from './audiences.js';
 import { Corrections } from './corrections.js';
 import { type Determination, Determinations, type StrikeOrder, type TieOrder } from './determinations.js';
 import { type Act, type Certification, charterIn, type Entry, type PaperStep, type Restore, type RollExtension, type Withdrawal, type KeyReplacement, type TrusteeAct } from './entries.js';
@@ -384,7 +384,7 @@ export class ElectionReplay {
   }
 
   private strike({ voters, reason }: StrikeOrder): void {
-    const { struck, strikes } = this.determinations;
+    const { struck, strikes, withoutKey } = this.determinations;
     require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY && struck.size + voters.length <= MAX_STRUCK, 'voters', 'invalid_strike');
     require(isLine(reason, MAX_REASON_BYTES), 'voters', 'invalid_reason');
     const before = this.voted.length;
@@ -395,9 +395,12 @@ export class ElectionReplay {
       require(fits && !this.paper?.marks.has(pseudonym), 'voters', 'invalid_strike');
       struck.set(pseudonym, entitlement);
       if (voter) voter.counted = null;
-      else this.audiences.struckWithoutKey += 1n;
+      else {
+        withoutKey.push(entitlement);
+        this.audiences.tally(entitlement, 1n);
+      }
     }
-    require(this.audiences.placesTaken <= this.rollSize, 'voters', 'roll_full');
+    this.audiences.requireRoom(this.roll, 'voters');
     strikes.push({ voters: voters.length, ballots: before - this.voted.length, reason });
   }
 
@@ -521,7 +524,8 @@ export class ElectionReplay {
 
   /** Whether the total weight exceeds the stated one, assuming weight 1 for each uncertified voter. */
   private isOutweighed(): boolean {
-    return this.rollWeight !== null && this.totalWeight() + this.rollSize - BigInt(this.voters.size) > this.rollWeight;
+    const struck = headcountOf(this.determinations.withoutKey);
+    return this.rollWeight !== null && this.totalWeight() + struck.weight + this.rollSize - BigInt(this.voters.size) - struck.voters > this.rollWeight;
   }
 
   private requireRollChangeable(): void {
@@ -636,7 +640,7 @@ export class ElectionReplay {
     require(registrar === named, 'voters', 'not_the_registrar');
     require(!this.frozen, 'voters', 'roll_frozen');
     require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY, 'voters', 'certification_size');
-    require(BigInt(this.voters.size + voters.length) + this.audiences.struckWithoutKey <= this.rollSize, 'voters', 'roll_full');
+    require(BigInt(this.voters.size + voters.length + this.determinations.withoutKey.length) <= this.rollSize, 'voters', 'roll_full');
     for (const { pseudonym, key, weight: entitlement } of voters) {
       require(of === 1 || partitionOf(pseudonym, of) === number, 'voters', 'other_partition');
       require(this.audiences.isValid(entitlement), 'voters', 'invalid_weight');

@@ -231,15 +231,13 @@ type Step = (check: Check, done: number, of: number) => Promise<void>;
 export async function verifyResult(replay: ElectionReplay, { closing: { report } }: Bundle, fetchBytes: FetchBytes, step: Step) {
   const { defined: definition } = replay;
   const { tally, ...recomputed } = await counted(replay, definition, step, report);
-  if (tally) checkDecidedTies(replay, tally);
+  if (tally) checkDecidedTies(replay, tally, report);
   if (replay.report === null) {
     require(report === null, 'result', 'early_report');
     return { ...recomputed, certified: null, decisions: [], compared: false };
   }
   await step('result', 0, 1);
   require(tally !== null, 'decryption', 'not_decrypted');
-  const decisions = decisionsOf(replay, tally, { report });
-  require(!decisions.some((decision) => decision?.findings?.open_tie), 'result', 'tie_open');
   if (replay instanceof VoteReplay) {
     const computed = reportOf(replay, tally);
     require(computed === null || reportDigest(computed) === replay.report, 'result', 'wrong_report', { detail: definition.title });
@@ -247,6 +245,7 @@ export async function verifyResult(replay: ElectionReplay, { closing: { report }
     require(report !== null, 'result', 'no_report');
     compareReport(report, replay, replay.rules ?? definition, tally);
   }
+  const decisions = decisionsOf(replay, tally, { report });
   const bytes = await fetchBytes(`/elections/${replay.id}/results`);
   if (bytes) {
     const published = parsePublished(bytes);

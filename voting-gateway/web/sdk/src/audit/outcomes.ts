@@ -1,7 +1,8 @@
 /** What a verification says about the contests that have rules of their own (docs/SPEC.md, section 30). */
+import type { Method } from '../api/types.js';
 import { type AskedContest, asked, hasRules } from '../bylaws/asked.js';
-import { isForPeopleOnLists, isYesNo } from '../bylaws/cells.js';
-import type { Findings, Seated } from '../bylaws/types.js';
+import { isForPeopleOnLists } from '../bylaws/cells.js';
+import type { Findings, FurtherMethod, Seated } from '../bylaws/types.js';
 import type { Decision } from './decide.js';
 import type { ElectionReplay } from './election.js';
 
@@ -9,7 +10,7 @@ export interface RuleOutcome {
   contest: number;
   title: string;
   /** The method that really counts, or the kind of ballot if it has yes and no. */
-  method: string;
+  method: Method | FurtherMethod | 'yes-no' | 'yes-no-by-share';
   /** Whether nothing was decrypted, or the sealed ballots could have changed what the paper decides. */
   isWithheld: boolean;
   /** Null unless the certified count was repeated here. */
@@ -35,7 +36,7 @@ export function ruleOutcomes(replay: ElectionReplay, counted: { tally: readonly 
     return {
       contest: at,
       title,
-      method: (isYesNo(rules) ? rules.ballot : rules.method) ?? method,
+      method: rules.ballot === 'yes-no' || rules.ballot === 'yes-no-by-share' ? rules.ballot : (rules.method ?? method),
       isWithheld: counted?.tally[at]?.isWithheld ?? replay.isWithheld(at),
       recount: findings ? recountOf(contest, findings) : null,
     };

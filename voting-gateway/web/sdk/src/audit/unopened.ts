@@ -31,7 +31,8 @@ function areDecisive(replay: ElectionReplay, tally: readonly Sums[], at: number,
     options: sums.options.map((votes, option) => (option === one ? votes + most : votes)),
     invalid: (sums.invalid ?? 0n) - unopened.weight,
   });
-  const standing = [...contest.options.keys()].filter((option) => !contest.withdrawn.includes(option));
+  // The cells for no and for lists follow those of the options.
+  const standing = [...sums.options.keys()].filter((option) => !contest.withdrawn.includes(option));
   const counted = seats(sums);
   return [null, ...standing].some((one) => seats(allFor(one)) !== counted);
 }

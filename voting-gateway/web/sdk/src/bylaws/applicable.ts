@@ -8,7 +8,8 @@ import { baseOf, isPerOption, needsBallots } from './views.js';
 
 const MAX_ITEMS = 16;
 const MAX_OPTIONS = 1_000;
-const MAX_OPTIONS_WITH_MINIMUM = 200;
+/** The most seats of a ranking, and the most options beside a minimum. */
+const MAX_RANKED_OPTIONS = 200;
 const MAX_TERM = 1_000_000;
 const CARRIERS = { ers97: 'wigm-stv', debian: 'schulze', 'largest-remainder': 'dhondt', dhondt: null, 'sainte-lague': null };
 
@@ -100,7 +101,7 @@ function fitLimits(contest: AskedContest): boolean {
     return limits.every(({ value, at_most: most }, at) => at === 0 && lists && value !== undefined && most === undefined);
   }
   const labels = new Set(limits.map(({ label }) => label));
-  return limits.every(({ at_least: least }) => !least) || (labels.size <= 2 && contest.options.length <= MAX_OPTIONS_WITH_MINIMUM);
+  return limits.every(({ at_least: least }) => !least) || (labels.size <= 2 && contest.options.length <= MAX_RANKED_OPTIONS);
 }
 
 function fitSeats(contest: AskedContest): boolean {
@@ -108,15 +109,17 @@ function fitSeats(contest: AskedContest): boolean {
   const hasPeople = !contest.motion && (lists !== undefined || !isPartyList(contest.method));
   const total = named?.reduce((sum, { seats }) => sum + seats, 0);
   return (
+    (formOf(contest.method) !== 'ranking' || contest.seats <= MAX_RANKED_OPTIONS) &&
     (!named || (named.every(({ seats }) => seats > 0) && total === contest.seats && !apportions(contest))) &&
     (hasPeople || !(hasOneOffice || substitutes || limits))
   );
 }
 
-function fitTies({ method, motion, thresholds, tie_order: order, rules: { ties = [] } }: AskedContest): boolean {
+function fitTies({ method, motion, thresholds, tie_order: order, rules }: AskedContest): boolean {
+  const { ties = [] } = rules;
   const [steps, last] = [ties.slice(0, -1), ties.at(-1)];
   const endsOpenly = last ? last === 'fail' || last === 'person' : thresholds.ties === 'fail';
-  if (method === 'ranked-pairs' && endsOpenly) return false;
+  if ((method === 'ranked-pairs' && endsOpenly) || (order && isForPeopleOnLists(rules))) return false;
   if (!last) return true;
   const mayLead = (step: TieStep): boolean => {
     if (step === 'earlier-stages' || step === 'first-stages') return transfersVotes(method);

@@ -7,7 +7,10 @@
  *   strike-outs   option i is on the chosen list, and not struck out   list i is chosen
  */
 import { isPartyList } from '../ballot/form.js';
+import { rulesOf } from './rulesOf.js';
 import type { Bylaws, Labelled } from './types.js';
+
+export { rulesOf };
 
 /** What the cells depend on. The API's contest has it all. It must not be translated, because the rules know options by name. */
 export interface RuledContest {
@@ -25,8 +28,6 @@ export interface Bound {
   minus: number[];
   most: number;
 }
-
-export const rulesOf = ({ rules }: RuledContest): Bylaws => (rules ?? {}) as Bylaws;
 
 export const isYesNo = ({ ballot }: Bylaws): boolean => ballot === 'yes-no' || ballot === 'yes-no-by-share';
 

@@ -1,13 +1,9 @@
 /** Shows how a question with rules of its own is counted, and what this browser's own count gave. */
 import { useLocale, useTranslations } from 'use-intl';
-import type { Method } from 'voting-sdk/api/types';
 import type { RuleOutcome } from 'voting-sdk/audit/outcomes';
 import type { Seated } from 'voting-sdk/bylaws/types';
 import { useMethodTitle } from '../../i18n/methods';
 import { formatList } from '../../ui/format';
-
-/** The methods and ballots that only such rules can choose. */
-const FURTHER = ['ers97', 'debian', 'largest-remainder', 'yes-no', 'yes-no-by-share'] as const;
 
 export function RuleFindings({ outcomes, isCertified }: { outcomes: RuleOutcome[]; isCertified: boolean }) {
   const t = useTranslations('verify');
@@ -34,12 +30,12 @@ export const namesOf = (elected: readonly Seated[]): string =>
 export function RuleFacts({ outcome: { method, recount } }: { outcome: RuleOutcome }) {
   const t = useTranslations('verify.rules');
   const [locale, titleOf] = [useLocale(), useMethodTitle()];
-  const further = FURTHER.find((name) => name === method);
+  const title = method === 'yes-no' || method === 'yes-no-by-share' ? t(`methods.${method}`) : titleOf(method);
   const { missesQuorum, lists = [], drawn = [] } = recount ?? {};
   return (
     <>
       <p>
-        {t('method', { method: further ? t(`methods.${further}`) : titleOf(method as Method) })} {recount && t('recounted')}
+        {t('method', { method: title })} {recount && t('recounted')}
       </p>
       {missesQuorum && <p>{t('inquorate')}</p>}
       {lists.length > 0 && <p>{lists.map((list) => t('seats', list)).join(' · ')}</p>}

@@ -4,7 +4,7 @@
  */
 import { isPartyList } from '../../ballot/form.js';
 import type { AskedContest } from '../asked.js';
-import { labelOf } from '../cells.js';
+import { labelOf, labelsOf } from '../cells.js';
 import type { Findings, Limit, Seated } from '../types.js';
 import type { Chain } from './chain.js';
 import { byVotes, type CountInput, compare, type Seating, sortedBy } from './input.js';
@@ -75,10 +75,11 @@ class Allocation {
     const counts = (person: Person | undefined): boolean => labelOf(person?.labels, label) === value;
     const first: NextOn = ({ waiting }) => waiting.findIndex(counts);
     let missing = Math.max(besideHeld(limit, value, limit.at_least) - this.seats.filter(({ holder }) => counts(holder)).length, 0);
-    let vacated = 0;
+    const keepsSeats = limit.if_too_few === 'vacant';
+    let vacant = this.contest.seats - this.seats.filter(({ holder }) => holder).length;
     for (const [at, seat] of [...this.seats.entries()].reverse()) {
       const { slate: own, holder } = seat;
-      if (!holder || missing === vacated || counts(holder)) continue;
+      if (!holder || missing === 0 || counts(holder)) continue;
       const slate = first(own) >= 0 ? own : this.nextLists(1, at, first)[0];
       if (this.chain.hasStopped) {
         seat.holder = undefined;
@@ -88,12 +89,12 @@ class Allocation {
         if (slate !== own) slate.won += 1n;
         [seat.slate, seat.holder] = [slate, slate.waiting.splice(first(slate), 1)[0]];
         missing -= 1;
-      } else if (limit.if_too_few === 'vacant') [seat.holder, vacated] = [undefined, vacated + 1];
+      } else if (keepsSeats && vacant < missing) [seat.holder, vacant] = [undefined, vacant + 1];
       else break;
       findings.passed_over.push({ who: holder.who, reason: { kind: 'minimum', limit: 0, value }, caused_recount: false });
       own.waiting.unshift(holder);
     }
-    if (missing > 0) findings.shortfalls.push({ limit: 0, value, missing, leaves_vacant: vacated > 0 });
+    if (missing > 0) findings.shortfalls.push({ limit: 0, value, missing, leaves_vacant: keepsSeats && vacant > 0 });
   }
 
   writeUp(findings: Findings): void {
@@ -126,7 +127,10 @@ class Allocation {
     const best = able.reduce((one, other) => (rank(other, one) > 0 ? other : one));
     const tied = able.filter((slate) => rank(slate, best) === 0);
     if (tied.length <= places) return sortedBy(tied, ({ votes }) => -votes);
-    const contenders = { votes: slates.map(({ votes }) => votes), labels: slates.map((slate) => slate.waiting[next(slate)]?.labels) };
+    // A list has the labels of its next person, or its own if it has no people.
+    const { rules } = this.contest;
+    const labels = slates.map((slate) => (rules.lists ? slate.waiting[next(slate)]?.labels : labelsOf(rules, slate.who.name)));
+    const contenders = { votes: slates.map(({ votes }) => votes), labels };
     const indexes = tied.map((slate) => slates.indexOf(slate));
     return this.chain.pick(indexes, places, round, contenders).flatMap((list) => slates[list] ?? []);
   }
