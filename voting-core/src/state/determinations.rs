@@ -21,8 +21,8 @@ pub struct Determined {
     pub determination: Determination,
     /// How many ballots it took out of the count.
     pub ballots: u32,
-    /// How many of the voters whom it struck had no key.
-    pub without_key: u32,
+    /// Those of the voters whom it struck who had no key.
+    pub without_key: Headcount,
     /// The key of the officer who signed it.
     pub officer: PublicKey,
     /// Its position in the ledger.
@@ -39,7 +39,7 @@ pub struct Determinations {
     headcount: Headcount,
     audiences: Vec<Headcount>,
     ballots: u64,
-    without_key: u64,
+    without_key: Headcount,
     is_roll_final: bool,
 }
 
@@ -59,7 +59,8 @@ impl Determinations {
         }
         self.is_roll_final |= determined.determination == Determination::FinalRoll;
         self.ballots += u64::from(determined.ballots);
-        self.without_key += u64::from(determined.without_key);
+        self.without_key.voters += determined.without_key.voters;
+        self.without_key.weight += determined.without_key.weight;
         self.all.push_back(determined);
     }
 
@@ -99,7 +100,7 @@ impl Determinations {
     }
 
     /// They have a place on the roll, but are not among the certified.
-    pub(super) const fn struck_without_key(&self) -> u64 {
+    pub(super) const fn struck_without_key(&self) -> Headcount {
         self.without_key
     }
 

@@ -3,7 +3,7 @@
 //! The contest is counted again as if they had all been cast in one way, and then in another. Only public figures go in, so the
 //! answer says nothing about the ballots.
 //!
-//! For marks and scores these trials are conclusive. Seats there depend on how two sums compare, or on how a sum compares with a
+//! For marks and scores without bylaws, these trials are conclusive. Seats there depend on how two sums compare, or on how a sum compares with a
 //! share of the base, and no ballot shifts such a comparison further than one of the trials does. A ranked count can turn on any
 //! preference, and there are too many rankings to try. So there a trial can only prove that the ballots mattered.
 
@@ -50,12 +50,14 @@ pub(crate) fn trials<'a>(
         }));
     }
     let most = weight.saturating_mul(contest.max_score.max(1).into());
-    let for_one = move |option: &u16| {
+    let for_one = move |option: u16| {
         let mut trial = for_nobody();
-        trial.options.get_mut(usize::from(*option)).into_iter().for_each(|votes| *votes = votes.saturating_add(most));
+        trial.options.get_mut(usize::from(option)).into_iter().for_each(|votes| *votes = votes.saturating_add(most));
         trial
     };
-    Box::new(std::iter::once(for_nobody()).chain(outcome.order.iter().map(for_one)))
+    // Under bylaws, the cells for no and for lists follow those of the options.
+    let cells = outcome.order.iter().copied().chain(contest.options.len() as u16..tally.options.len() as u16);
+    Box::new(std::iter::once(for_nobody()).chain(cells.map(for_one)))
 }
 
 /// Whether two counts decide the same. A motion is rejected whether *Against* wins or nobody does.

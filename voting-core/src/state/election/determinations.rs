@@ -6,9 +6,9 @@ use super::ElectionState;
 use crate::count::bylaws::{TieDecision, TieStep};
 use crate::count::findings::OpenTie;
 use crate::crypto::PublicKey;
-use crate::election::{MAX_TITLE_BYTES, Phase};
+use crate::election::{Headcount, MAX_TITLE_BYTES, Phase};
 use crate::entry::{Determination, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES, StruckVoter};
-use crate::ids::Pseudonym;
+use crate::ids::{Digest, Pseudonym};
 use crate::state::{DeterminationRefusal, Determinations, Determined, MAX_STRUCK, Position, Refusal};
 use crate::text::check_line;
 use crate::time::Timestamp;
@@ -30,9 +30,21 @@ impl ElectionState {
     /// takes as long as a count.
     #[must_use]
     pub fn open_tie(&self) -> Option<(u16, OpenTie)> {
+        self.open_tie_with(self.lot_seed?)
+    }
+
+    /// Like [`ElectionState::open_tie`], drawing lots from `seed`. That is the hash of the closing block, which the state learns only
+    /// from the next one.
+    #[must_use]
+    pub fn open_tie_with(&self, seed: Digest) -> Option<(u16, OpenTie)> {
+        self.count_tally(self.tally().filter(|_| self.may_have_open_tie())?, seed).open_tie()
+    }
+
+    /// Whether a count is due that may leave a tie to a person. Unlike [`ElectionState::open_tie`], this is quick.
+    #[must_use]
+    pub fn may_have_open_tie(&self) -> bool {
         let asks_a_person = self.terms.all_bylaws().iter().any(|bylaws| bylaws.ties.contains(&TieStep::Person));
-        let is_due = asks_a_person && self.phase == Phase::Closed && self.check_ballots_are_final().is_ok();
-        self.count_tally(self.tally().filter(|_| is_due)?, self.lot_seed?).open_tie()
+        asks_a_person && self.phase == Phase::Closed && self.tally().is_some() && self.check_ballots_are_final().is_ok()
     }
 
     /// Checks that nothing can change any more which ballots count.
@@ -55,11 +67,11 @@ impl ElectionState {
         determination: &Determination,
         (officer, position, timestamp): (PublicKey, Position, Timestamp),
     ) -> Result<(), Refusal> {
-        let (mut ballots, mut without_key) = (0, 0);
+        let (mut ballots, mut without_key) = (0, Headcount::default());
         match determination {
             Determination::Strike { voters, reason } => {
-                without_key = self.check_strike(voters, reason)?;
                 let mut after = self.clone();
+                (without_key, after.headcounts.known) = self.admit_struck(voters, reason)?;
                 ballots = after.take_out_ballots(voters)?;
                 *self = after;
             }
@@ -91,13 +103,19 @@ impl ElectionState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_strike(&self, voters: &[StruckVoter], reason: &str) -> Result<u32, Refusal> {
+        Ok(self.admit_struck(voters, reason)?.0.voters as u32)
+    }
+
+    /// Returns those who have no key, and each audience's known voters with them. They must fit the roll and their audiences, or a
+    /// strike could take more weight off the base of a majority than those who are missing can have.
+    fn admit_struck(&self, voters: &[StruckVoter], reason: &str) -> Result<(Headcount, Vec<Headcount>), Refusal> {
         self.check_may_strike(&[Phase::Open, Phase::Closed], "striking a voter")?;
         let total = self.determinations.struck().voters + voters.len() as u64;
         if !(1..=MAX_CERTIFIED_PER_ENTRY).contains(&voters.len()) || total > MAX_STRUCK {
             return Err(DeterminationRefusal::Size.into());
         }
         check_line(reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
-        let (mut seen, mut without_key) = (BTreeSet::new(), 0);
+        let (mut seen, mut newcomers, mut without_key) = (BTreeSet::new(), Vec::new(), Headcount::default());
         for &StruckVoter { pseudonym: voter, entitlement } in voters {
             let (stated, known) = (self.terms.entitlement(entitlement), self.entitlement_of(&voter));
             if self.determinations.is_struck(&voter) || !seen.insert(voter) {
@@ -109,11 +127,15 @@ impl ElectionState {
             if !self.terms.allow(stated) || known.is_some_and(|known| known != stated) {
                 return Err(DeterminationRefusal::Mismatch { voter }.into());
             }
-            without_key += u32::from(known.is_none());
+            if known.is_none() {
+                without_key.add_voter(stated.weight);
+                newcomers.push(stated);
+            }
         }
-        let on_paper = self.paper.as_ref().map_or(0, |paper| paper.without_key.voters);
-        let known = self.voters.len() + on_paper + self.determinations.struck_without_key() + u64::from(without_key);
-        if known > self.roll_size { Err(Refusal::RollFull { size: self.roll_size }) } else { Ok(without_key) }
+        let mut others = self.paper.as_ref().map(|paper| paper.without_key).unwrap_or_default();
+        newcomers.iter().for_each(|voter| others.add_voter(voter.weight));
+        self.check_room(Headcount { voters: self.voters.len(), weight: self.certified_weight }, others)?;
+        Ok((without_key, self.admit(newcomers.into_iter())?))
     }
 
     /// Returns how many ballots these voters had. It may leave the election half changed.

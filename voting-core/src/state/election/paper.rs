@@ -135,12 +135,12 @@ impl ElectionState {
         self.check_room(certified, without_key).map(|()| without_key)
     }
 
-    /// Checks that the roll has room for the certified voters and for the marked ones without a key.
-    fn check_room(&self, certified: Headcount, without_key: Headcount) -> Result<(), Refusal> {
-        let weight = certified.weight.saturating_add(without_key.weight);
+    /// Checks that the roll has room for the certified voters and for the marked and the struck ones without a key.
+    pub(super) fn check_room(&self, certified: Headcount, without_key: Headcount) -> Result<(), Refusal> {
+        let struck = self.determinations.struck_without_key();
+        let weight = certified.weight.saturating_add(without_key.weight).saturating_add(struck.weight);
         let roll = Headcount { voters: self.roll_size, weight: self.roll_weight.unwrap_or(u64::MAX) };
-        let fits = Headcount { voters: certified.voters + without_key.voters + self.determinations.struck_without_key(), weight }
-            .is_within(roll);
+        let fits = Headcount { voters: certified.voters + without_key.voters + struck.voters, weight }.is_within(roll);
         if fits { Ok(()) } else { Err(Refusal::RollFull { size: self.roll_size }) }
     }
 

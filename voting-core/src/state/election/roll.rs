@@ -112,7 +112,8 @@ impl ElectionState {
         if actual == 0 || actual > MAX_CERTIFIED_PER_ENTRY {
             return Err(Refusal::CertificationSize { actual, max: MAX_CERTIFIED_PER_ENTRY });
         }
-        if self.voters.len() + self.determinations.struck_without_key() + actual as u64 > self.roll_size {
+        let struck = self.determinations.struck_without_key();
+        if self.voters.len() + struck.voters + actual as u64 > self.roll_size {
             return Err(Refusal::RollFull { size: self.roll_size });
         }
         let replaceable = self.key_replacements();
@@ -136,7 +137,8 @@ impl ElectionState {
             }
             weight = weight.saturating_add(entitlement.weight);
         }
-        let least = weight.saturating_add(self.roll_size - self.voters.len() - actual as u64);
+        let least =
+            weight.saturating_add(struck.weight).saturating_add(self.roll_size - self.voters.len() - struck.voters - actual as u64);
         if let Some(declared) = self.roll_weight
             && least > declared
         {

@@ -86,7 +86,8 @@ impl ElectionState {
         }
         let asks_the_same = (&self.definition.title, &self.definition.contests)
             == (&charter.definition.title, &charter.definition.contests)
-            && (self.terms.questions(), self.terms.languages()) == (charter.terms.questions(), charter.terms.languages());
+            && (self.terms.questions(), self.terms.languages()) == (charter.terms.questions(), charter.terms.languages())
+            && self.terms.all_bylaws() == charter.terms.all_bylaws();
         let stays_prepared = asks_the_same && self.vote.as_ref().is_some_and(VoteState::is_prepared);
         Ok(Some(VoteState { is_prepared: meeting.phase < Phase::Open || stays_prepared, ..VoteState::default() }))
     }
