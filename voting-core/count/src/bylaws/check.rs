@@ -197,6 +197,9 @@ impl Bylaws {
     }
 
     fn check_seats(&self, contest: &Contest) -> Result<(), Flaw> {
+        // "Re-open nominations" has a copy for each seat, so vacancies must not make a count larger than candidates can.
+        let fits = contest.method.form() != BallotForm::Ranking || usize::from(contest.seats) <= MAX_RANKED_OPTIONS;
+        Flaw::unless(fits, "seats", "a ranking can fill at most 200 seats")?;
         for (at, named) in self.named_seats.iter().enumerate() {
             text(&format!("named_seats[{at}].name"), &named.name)?;
             Flaw::unless(named.seats > 0, &format!("named_seats[{at}].seats"), "a name needs at least one seat")?;
@@ -224,6 +227,8 @@ impl Bylaws {
             "ties",
             "ranked pairs needs a lot between equal victories, so its ties cannot fail or wait for a person",
         )?;
+        let reason = "an order of people cannot break a tie between their lists; use the step `listed` instead";
+        Flaw::unless(!has_order || !self.ballot.is_for_people_on_lists(), "ties", reason)?;
         let Some((last, steps)) = self.ties.split_last() else { return Ok(()) };
         Flaw::unless(last.is_final(), "ties", "the last step for ties must settle them all: `lot`, `listed`, `person` or `fail`")?;
         Flaw::unless(

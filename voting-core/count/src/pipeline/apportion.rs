@@ -51,7 +51,7 @@ impl Pipeline<'_> {
         }
         let rounds = if self.contest.method.is_list_method() { allocation.rounds() } else { Vec::new() };
         if let Some(limit) = self.bylaws.limits.first().filter(|_| !allocation.seats.is_empty() && !chain.has_stopped()) {
-            allocation.meet_minimum(limit, findings);
+            allocation.meet_minimum(limit, self.contest.seats, findings);
         }
         if let Rule::Quota(votes, seats) = rule {
             findings.quota = (!allocation.seats.is_empty()).then(|| cut_off(votes, seats));
@@ -139,7 +139,8 @@ impl<'a> Allocation<'a> {
             return lists;
         }
         let votes: Vec<u64> = self.slates.iter().map(|slate| slate.votes).collect();
-        let labels: Vec<_> = self.slates.iter().map(|slate| Some(slate.waiting.get(next(slate)?)?.labels)).collect();
+        let labels: Vec<_> =
+            self.slates.iter().map(|slate| slate.labels.or_else(|| Some(slate.waiting.get(next(slate)?)?.labels))).collect();
         let tie =
             Chain { votes: &votes, labels: &labels, ..self.chain }.pick(&lists, places, TiePurpose::Election, round as u32, &[]);
         self.ties.push(tie.clone());
@@ -155,16 +156,17 @@ impl<'a> Allocation<'a> {
 
     /// Replaces the holders of the weakest seats, as section 15 of the election order for German works councils does: from their own
     /// list, or else from the list with the highest unused claim that has somebody suitable.
-    fn meet_minimum(&mut self, limit: &Limit, findings: &mut Findings) {
+    fn meet_minimum(&mut self, limit: &Limit, seats: u16, findings: &mut Findings) {
         let value = limit.value.clone().unwrap_or_default();
         let counts = |person: &Person<'_>| person.labels.get(&limit.label) == Some(&value);
         let first = |slate: &Slate<'_>| slate.waiting.iter().position(counts);
         let met = self.seats.iter().filter_map(|(_, holder)| holder.as_ref()).filter(|holder| counts(holder)).count();
         let mut missing = limit.at_least.saturating_sub(limit.held_by(&value)).saturating_sub(met as u16);
-        let mut vacated = 0;
+        let keeps_seats = limit.if_too_few == IfTooFew::Vacant;
+        let mut vacant = seats - self.seats.iter().filter(|(_, holder)| holder.is_some()).count() as u16;
         for at in (0..self.seats.len()).rev() {
             let (own, Some(holder)) = self.seats[at].clone() else { continue };
-            if missing == vacated || counts(&holder) {
+            if missing == 0 || counts(&holder) {
                 continue;
             }
             let has_own = first(&self.slates[usize::from(own)]).is_some();
@@ -176,7 +178,7 @@ impl<'a> Allocation<'a> {
                     self.slates[usize::from(list)].won -= u16::from(has_own);
                     missing -= 1;
                 }
-                None if limit.if_too_few == IfTooFew::Vacant => (self.seats[at].1, vacated) = (None, vacated + 1),
+                None if keeps_seats && vacant < missing => (self.seats[at].1, vacant) = (None, vacant + 1),
                 None => break,
             }
             let reason = Reason::Minimum { limit: 0, value: value.clone() };
@@ -184,7 +186,12 @@ impl<'a> Allocation<'a> {
             self.slates[usize::from(own)].waiting.insert(0, holder);
         }
         if missing > 0 {
-            findings.shortfalls.push(Shortfall { limit: 0, value: value.clone(), missing, leaves_vacant: vacated > 0 });
+            findings.shortfalls.push(Shortfall {
+                limit: 0,
+                value: value.clone(),
+                missing,
+                leaves_vacant: keeps_seats && vacant > 0,
+            });
         }
     }
 

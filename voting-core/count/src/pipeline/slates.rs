@@ -9,6 +9,8 @@ use crate::findings::{Findings, Who};
 /// A list as it competes.
 pub(super) struct Slate<'a> {
     pub(super) who: Who,
+    /// Its own labels, if it has no people.
+    pub(super) labels: Option<&'a Labelled>,
     /// Its own marks, or else its people's votes.
     pub(super) votes: u64,
     /// What it competes with, as a numerator and a denominator.
@@ -68,7 +70,8 @@ impl<'a> Pipeline<'a> {
                 barred.is_none()
             });
             let competes = is_quorate && strength.0 > 0 && dropped.iter().all(|passed| passed.who != who);
-            Slate { who, votes, strength, waiting, competes, won: 0 }
+            let labels = self.bylaws.labels_of(&who.name).filter(|_| self.bylaws.lists.is_none());
+            Slate { who, labels, votes, strength, waiting, competes, won: 0 }
         };
         self.list_votes(self.figures).into_iter().map(slate).collect()
     }
