@@ -33,6 +33,7 @@ export interface Sections {
   nominations: typeof import('../locales/en/nominations.json');
   notice: typeof import('../locales/en/notice.json');
   organisation: typeof import('../locales/en/organisation.json');
+  ownRules: typeof import('../locales/en/ownRules.json');
   paper: typeof import('../locales/en/paper.json');
   partner: typeof import('../locales/en/partner.json');
   partners: typeof import('../locales/en/partners.json');

@@ -24,9 +24,11 @@ interface BallotWordsProps {
   below?: (field: string) => ReactNode;
   /** Says who may answer a question. A draft has a rule for that, where an election has only a group's name. */
   termsOf?: (place: number) => ReactNode;
+  /** Reads a question's own rules back. */
+  rulesOf?: (place: number) => ReactNode;
 }
 
-export function BallotWords({ ballot, onChange, below, termsOf }: BallotWordsProps) {
+export function BallotWords({ ballot, onChange, below, termsOf, rulesOf }: BallotWordsProps) {
   const t = useTranslations('admin.words');
   const { title, description, languages } = ballot;
   const contests = currentContests({ withdrawals: [], ...ballot });
@@ -54,14 +56,24 @@ export function BallotWords({ ballot, onChange, below, termsOf }: BallotWordsPro
         </dl>
         {contests.map((contest, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a question is known by its place.
-          <QuestionWords key={place} contest={contest} place={place} terms={termsOf?.(place)} />
+          <QuestionWords key={place} contest={contest} place={place} terms={termsOf?.(place)} rules={rulesOf?.(place)} />
         ))}
       </div>
     </WordsContext>
   );
 }
 
-function QuestionWords({ contest, place, terms }: { contest: CurrentContest; place: number; terms: ReactNode }) {
+function QuestionWords({
+  contest,
+  place,
+  terms,
+  rules,
+}: {
+  contest: CurrentContest;
+  place: number;
+  terms: ReactNode;
+  rules: ReactNode;
+}) {
   const t = useTranslations('admin');
   const noun = useNoun(nounOf(contest));
   const heading = useId();
@@ -96,9 +108,14 @@ function QuestionWords({ contest, place, terms }: { contest: CurrentContest; pla
             {who}
           </Row>
         )}
-        <Row {...at(contest.seats > 1 ? 'seats' : 'rules')} label={t('words.instructions')}>
+        <Row {...at(contest.seats > 1 ? 'seats' : 'counting')} label={t('words.instructions')}>
           <Instructions contest={contest} />
         </Row>
+        {rules && (
+          <Row {...at('rules')} label={t('statutes.ownRules')}>
+            {rules}
+          </Row>
+        )}
         {/* The answers to a motion are always the same. */}
         <Row {...(motion ? {} : at('options'))} label={noun('title')}>
           <Choices contest={contest} place={place} />

@@ -21,6 +21,7 @@ import type { StoredElection } from './audience';
 import { isSecrecyLimit, STEPS, type Step } from './checklist';
 import { isChangeable } from './draft';
 import { IssueList } from './IssueList';
+import { ElectorateContext } from './rules/electorate';
 import { getStoredElection } from './service';
 import { LeaveGuard } from './LeaveGuard';
 import { ConflictDialog } from './ConflictDialog';
@@ -178,7 +179,11 @@ function Editor({ election, template, office, partner }: EditorProps) {
       {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} current={step} onFix={goToFix} />}
       {template && <LostAudiences template={template} />}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
-      {step === 'questions' && <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />}
+      {step === 'questions' && (
+        <ElectorateContext value={{ id: election?.id ?? null, hasRoll: (state.saved?.roll_size ?? 0) > 0, named: [], isFixed: false }}>
+          <QuestionsStep state={state} opened={opened} isSeen={seen.has('questions')} onGo={(to, field) => void go(to, field)} />
+        </ElectorateContext>
+      )}
       {step === 'dates' && <DatesStep state={state} />}
       {step === 'voters' && <VotersStep id={election?.id ?? null} state={state} list={list} onList={setList} onGo={(to) => void go(to)} />}
       {step === 'rules' && <RulesStep state={state} />}

@@ -8,15 +8,15 @@ import type { AudienceDraft } from './model';
 
 export type Audience = Schemas['ContestAudience'];
 
-/** An election with the rules of its audiences. Only such a one may be saved again, or the rules would be lost. */
-export type StoredElection = Election & { audiences?: Audience[] };
+/** An election with the rules of its audiences, and of the groups that conditions name. Only such a one may be saved again, or the rules would be lost. */
+export type StoredElection = Election & { audiences?: Audience[]; ruleGroups?: Audience[] };
 
 export const EVERYONE: AudienceDraft = { name: '', groups: [], except: [] };
 
 export const isRestricted = ({ groups, except }: AudienceDraft): boolean => groups.length + except.length > 0;
 
-export const hasAudiences = ({ contests }: { contests: readonly Pick<Contest, 'audience'>[] }): boolean =>
-  contests.some(({ audience }) => audience);
+export const hasAudiences = ({ contests }: { contests: readonly Pick<Contest, 'audience' | 'groups'>[] }): boolean =>
+  contests.some(({ audience, groups }) => audience || groups?.length);
 
 /** Returns each column that has chosen groups, with their values. */
 export function byColumn(groups: readonly MemberGroup[]): [string, string[]][] {
@@ -42,6 +42,17 @@ export function audienceToApi(audience: AudienceDraft): NewContest['audience'] {
   return { name: name.trim() || undefined, groups: groups.map(({ column, value }) => ({ column, value })), except };
 }
 
+export const groupsFrom = ({ ruleGroups = [] }: Pick<StoredElection, 'ruleGroups'>, place: number): AudienceDraft[] =>
+  ruleGroups.filter(({ contest }) => contest === place).map(({ name, groups, except }) => ({ name, groups, except }));
+
+/** A group without members of its own goes by its name, as a meeting's groups do. */
+export const groupToApi = (group: AudienceDraft): NonNullable<NewContest['audience']> => ({
+  groups: [],
+  except: [],
+  ...audienceToApi(group),
+  name: group.name,
+});
+
 /** Whether two audiences have the same voters, whatever they are called. */
 export function isSameRule(a: AudienceDraft, b: AudienceDraft): boolean {
   const ruleOf = ({ groups, except }: AudienceDraft): string =>
@@ -60,5 +71,10 @@ export function withGone(columns: readonly GroupColumn[], chosen: readonly Membe
 }
 
 /** Whether two versions have the same rules. The election's context does not cover them. */
-export const hasSameAudiences = (a: StoredElection, b: StoredElection): boolean =>
-  a.contests.every((_, place) => isSameRule(audienceFrom(a, place), audienceFrom(b, place)));
+export function hasSameAudiences(a: StoredElection, b: StoredElection): boolean {
+  const allOf = (election: StoredElection, place: number): AudienceDraft[] => [
+    audienceFrom(election, place),
+    ...groupsFrom(election, place),
+  ];
+  return a.contests.every((_, place) => allOf(a, place).every((one, at) => isSameRule(one, allOf(b, place)[at] ?? EVERYONE)));
+}

@@ -6,10 +6,12 @@ import { contestOf, optionsOf, placesOf } from './draft';
 import { contestField } from './fieldPath';
 import { asShown } from './kinds';
 import { fillsSeats, MAX_DENOMINATOR, requiredOf } from './majority';
-import { maxOptions, maxSeats, supportedRules } from './methods';
+import { MAX_SEATS, maxOptions, supportedRules } from './methods';
 import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
 import { type Noun, nounOf } from './nouns';
+import { hasPeople } from './rules/document';
+import { groupsOf } from './rules/groups';
 import { ballotExcesses, rollExcesses, type RollFacts, type SecrecyLimit } from './sealable';
 import { awaitedOf, minBallotsOf, trusteeIssues, type TrusteeIssue } from './trustees';
 
@@ -36,6 +38,8 @@ export type IssueCode =
   | 'longAttachment'
   | 'longAudience'
   | 'sameAudience'
+  | 'ruleGroup'
+  | 'strikingProxies'
   | 'fraction'
   | 'limits'
   | 'seats'
@@ -115,18 +119,17 @@ function contestIssues(draft: QuestionDraft): FieldIssue[] {
   const twice = distinct.findIndex((name, place) => distinct.indexOf(name) < place);
   if (twice >= 0) add('sameOption', `options[${twice}].name`, names[twice]);
   // Saving drops an option without a name, and would take these along.
-  const nameless = draft.options.findIndex(({ name, photo, statement, isReopen }) => name.trim() === '' && (isReopen || photo !== null || statement !== null));
+  const nameless = draft.options.findIndex(({ name, photo, statement, isReopen, people }) => name.trim() === '' && (isReopen || (hasPeople(draft) && people?.length) || photo !== null || statement !== null));
   if (nameless >= 0 && !contest.motion) found.push({ code: 'optionName', field: 'options', item: nameless + 1 });
   found.push(...textIssues(draft));
   if (candidates.length === 0 && !draft.isNominated) return found;
   const places = placesOf(draft);
   const most = draft.max === null && contest.max === 0 ? places : contest.max;
   if (!isWhole(contest.min, 1, most) || !isWhole(most, 1, places)) add('limits', 'max', places);
-  const seats = maxSeats(contest.method, places);
-  if (!isWhole(contest.seats, 1, seats)) add('seats', 'seats', seats);
+  if (!isWhole(contest.seats, 1, MAX_SEATS)) add('seats', 'seats', MAX_SEATS);
   if (usesScores(contest.method) && !isWhole(contest.max_score, 1, 100)) add('score', 'max_score');
   if (!isWhole(contest.thresholds.quorum_percent, 0, 100)) add('quorum', 'quorum_percent');
-  if (!supportedRules(contest.method).thresholds) return found;
+  if (!supportedRules(contest.method, draft.rules).thresholds) return found;
   const required = requiredOf(draft);
   if (required === null && draft.majority === 'other') add('fraction', 'required_majority.numerator', MAX_DENOMINATOR);
   if (required === null || found.length > 0) return found;
@@ -144,10 +147,13 @@ function audienceNameIssues({ audience }: QuestionDraft, earlier: readonly Quest
   return isTaken ? [{ code: 'sameAudience', field, value: name }] : [];
 }
 
+const groupIssues = (draft: QuestionDraft): FieldIssue[] =>
+  groupsOf(draft).flatMap((group, place) => (isRestricted(group) ? [] : [{ code: 'ruleGroup', field: `groups[${place}]`, value: group.name }]));
+
 function questionIssues(draft: QuestionDraft, place: number, all: readonly QuestionDraft[]): Issue[] {
   const at = (step: Step, issue: FieldIssue): Issue => ({ ...issue, step, question: place + 1, field: contestField(place, issue.field) });
   return [
-    ...contestIssues(draft).map((issue) => at('questions', issue)),
+    ...[...contestIssues(draft), ...groupIssues(draft)].map((issue) => at('questions', issue)),
     ...audienceNameIssues(draft, all.slice(0, place)).map((issue) => at('voters', issue)),
   ];
 }
@@ -168,6 +174,7 @@ export function draftIssues(draft: Draft, now: number): Issue[] {
     if (Date.parse(opens) >= Date.parse(closes)) add('dates', 'order', 'end_date');
     else if (draft.timing === 'fixed' && Date.parse(closes) <= now) add('dates', 'past', 'end_date');
   }
+  if (draft.striking && draft.proxies) add('rules', 'strikingProxies', 'striking');
   // A ballot's size means nothing while its numbers are wrong.
   const hasSize = !found.some(({ code }) => code === 'limits' || code === 'score');
   const all = [...found, ...secrecyIssues(draft).filter(({ code }) => hasSize || code !== 'secretLarge')];

@@ -3,6 +3,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { newKey } from 'voting-sdk/api/repeatable';
 import type { Election, NewElection } from 'voting-sdk/api/types';
 import { createElection } from '../../services/elections';
+import { replacing } from './draft';
 import { replaceElection } from './service';
 
 /** The statuses after which repeating the request is pointless: it is invalid, or its draft was deleted. */
@@ -19,6 +20,8 @@ export function draftCreator(): (body: NewElection) => Promise<Election> {
       if (FINAL_STATUSES.includes(problemFrom(error).status)) first = null;
       throw error;
     });
-    return JSON.stringify(body) === JSON.stringify(sent.body) ? created : replaceElection(created.id, body, created.context);
+    return JSON.stringify(body) === JSON.stringify(sent.body)
+      ? created
+      : replaceElection(created.id, replacing(created, body), created.context);
   };
 }

@@ -87,7 +87,9 @@ describe('a draft', () => {
     expect(contest.min).toBe(takes.limits ? 2 : 1);
     expect(contest.max_score).toBe(takes.maxScore ? 9 : 0);
     expect(contest.thresholds).toEqual({
-      ...(takes.thresholds ? { majority: 'simple', quorum_percent: 50, quorum_of: 'weight' } : { majority: 'most-votes', quorum_percent: 0, quorum_of: 'voters' }),
+      majority: takes.thresholds ? 'simple' : 'most-votes',
+      quorum_percent: 50,
+      quorum_of: 'weight',
       ties: takes.ties ? 'fail' : 'lot',
     });
   });
@@ -216,7 +218,7 @@ describe('the checklist', () => {
     ['limits', { method: 'approval', min: 3, max: 2 }],
     ['limits', { method: 'approval', max: 4 }],
     ['limits', { method: 'approval', max: 1.5 }],
-    ['seats', { seats: 4 }],
+    ['seats', { seats: 1_001 }],
     ['seats', { seats: 0 }],
     ['score', { method: 'score', maxScore: 101 }],
     ['quorum', { quorum: 101 }],

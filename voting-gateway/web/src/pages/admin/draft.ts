@@ -9,13 +9,18 @@ import { isDraft } from 'voting-sdk/api/phases';
 import { SERVER_TRUSTEE } from 'voting-sdk/api/secrecy';
 import type { Contest, Election, Method, NewContest, NewElection, TieRule } from 'voting-sdk/api/types';
 import { isPartyList, usesScores } from 'voting-sdk/ballot/form';
+import { isForPeopleOnLists, rulesOf } from 'voting-sdk/bylaws/cells';
 import { isMotion, defaultTies } from '../elections/answers';
 import { hasTrustees } from '../sealed/sealing';
-import { audienceFrom, audienceToApi, EVERYONE, type StoredElection } from './audience';
+import { audienceFrom, audienceToApi, EVERYONE, groupsFrom, groupToApi, type StoredElection } from './audience';
+import { newKey } from './keys';
 import { kindOf, RULES, usualMax } from './kinds';
 import { majorityFrom, majorityToApi, USUAL_FRACTION } from './majority';
 import { maxOptions, supportedRules } from './methods';
 import type { AudienceDraft, Draft, Kind, OptionDraft, QuestionDraft } from './model';
+import { countBy, type Further } from './rules/counting';
+import { adopted, documentOf } from './rules/document';
+import { groupsOf } from './rules/groups';
 import { applicableSettings, settingsFrom, settingsToApi } from './settings';
 import { atWall, exactly, NEVER, utcOf } from './moment';
 import { languagesFrom, languagesToApi } from './translations';
@@ -25,16 +30,13 @@ import { toWall } from './zones';
 /** Contest fields that stay optional, because some methods refuse them. */
 type Settings = 'unranked' | 'earlier_stages' | 'tie_order' | 'required_majority';
 /** Contest fields that are undefined, and so not sent, unless the question uses them. */
-type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | 'by_head' | 'nominated' | 'audience';
+type Extras = 'motion' | 'text' | 'attachments' | 'reopen' | 'presentations' | 'by_head' | 'nominated' | 'audience' | 'rules' | 'groups';
 /**
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save. Only `members_only` keeps its value, and has its own route.
  */
-type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'partner' | 'sealing' | 'paper' | 'proxies' | 'languages'>> & Pick<NewElection, 'partner' | 'sealing' | 'paper' | 'proxies' | 'languages'>;
+type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'members_only' | 'partner' | 'sealing' | 'paper' | 'proxies' | 'striking' | 'languages'>> & Pick<NewElection, 'partner' | 'sealing' | 'paper' | 'proxies' | 'striking' | 'languages'>;
 type ContestRequest = Required<Omit<NewContest, Settings | Extras>> & Pick<NewContest, Settings> & { [Field in Extras]: NewContest[Field] };
-
-let keys = 0;
-const newKey = (): string => `k${++keys}`;
 
 export const newOption = (): OptionDraft => ({ key: newKey(), name: '', description: '', withdrawn: false, isReopen: false, photo: null, statement: null });
 
@@ -62,6 +64,8 @@ export const newQuestion = (): QuestionDraft => ({
   ties: null,
   settings: {},
   order: 'listed',
+  rules: {},
+  groups: [],
 });
 
 /** Returns a copy with keys of its own. */
@@ -78,6 +82,9 @@ export const isWritten = ({ name, description, photo, statement }: OptionDraft):
 export const optionsOf = ({ kind, options, answers, isNominated }: Pick<QuestionDraft, 'kind' | 'options' | 'answers' | 'isNominated'>): OptionDraft[] =>
   (kind !== 'formalMotion' ? options : isNominated ? [] : answers).filter(({ name }) => name.trim() !== '');
 
+/** Whether a question has rules of its own. */
+export const hasRules = (question: QuestionDraft): boolean => documentOf(question, optionsOf(question)) !== undefined;
+
 /** Returns how many options a question has, or can come to have through nominations. */
 export const placesOf = (question: QuestionDraft): number => (question.isNominated ? maxOptions(question.method) : optionsOf(question).length);
 
@@ -92,14 +99,16 @@ export function withReopen(options: readonly OptionDraft[], name: string | null)
 }
 
 /** Chooses a count method directly. */
-export function asMethod(question: QuestionDraft, method: Method): QuestionDraft {
+export function asMethod(question: QuestionDraft, chosen: Method | Further): QuestionDraft {
+  const { method, rules } = countBy(question, chosen);
   const isNominated = question.isNominated && isForPeople(question) && !isPartyList(method);
-  return { ...question, kind: null, method, isNominated, options: supportedRules(method).reopen ? question.options : withReopen(question.options, null) };
+  return { ...question, kind: null, method, rules, isNominated, options: supportedRules(method, rules).reopen ? question.options : withReopen(question.options, null) };
 }
 
 /** Applies a preset. A motion gets `answers` as its options, unless the user has typed others. */
 export function asKind(question: QuestionDraft, kind: Kind, answers: readonly string[]): QuestionDraft {
-  const preset = { ...asMethod(question, RULES[kind].method), ...RULES[kind], kind };
+  const plain = isForPeopleOnLists(question.rules) ? asMethod(question, 'plurality') : question;
+  const preset = { ...asMethod(plain, RULES[kind].method), ...RULES[kind], kind };
   preset.isNominated &&= isForPeople(preset);
   const named = (names: readonly string[]): OptionDraft[] => names.map((name) => ({ ...newOption(), name }));
   if (kind === 'formalMotion') return { ...preset, answers: named(answers) };
@@ -131,6 +140,7 @@ export function newDraft(zone: string, now: number, office?: DefaultTrustees, pa
     ...sealingDraft(office),
     paper: null,
     proxies: null,
+    striking: false,
     languages: null,
   };
 }
@@ -144,17 +154,18 @@ function optionsFrom({ options, withdrawn, reopen, presentations }: Contest): Op
   });
 }
 
-function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft {
+function questionFrom(contest: Contest, audience: AudienceDraft, groups: AudienceDraft[]): QuestionDraft {
   const { method, options, seats, thresholds } = contest;
   const kind = kindOf(contest);
   const isNominated = contest.nominated ?? false;
+  const own = adopted(rulesOf(contest), method, optionsFrom(contest));
   return {
     key: newKey(),
     title: contest.title,
     kind,
     method,
-    options: contest.motion ? [newOption(), newOption()] : optionsFrom(contest),
-    answers: contest.motion ? optionsFrom(contest) : [],
+    options: contest.motion ? [newOption(), newOption()] : own.options,
+    answers: contest.motion ? own.options : [],
     text: contest.text ?? '',
     attachments: contest.attachments ?? [],
     audience,
@@ -172,6 +183,8 @@ function questionFrom(contest: Contest, audience: AudienceDraft): QuestionDraft 
     ties: contest.tie_order ? 'listed' : thresholds.ties === 'lot' ? nullIfDefault(thresholds.ties, defaultTies(options.map(({ name }) => name))) : thresholds.ties,
     settings: settingsFrom(contest),
     order: contest.order,
+    rules: own.rules,
+    groups,
   };
 }
 
@@ -185,7 +198,7 @@ export function draftFrom(election: StoredElection, zone: string, office?: Defau
   return {
     title: election.title,
     description: election.description,
-    questions: election.contests.map((contest, place) => questionFrom(contest, audienceFrom(election, place))),
+    questions: election.contests.map((contest, place) => questionFrom(contest, audienceFrom(election, place), groupsFrom(election, place))),
     opens: election.start_date === NO_START ? NEVER : exactly(election.start_date),
     closes: election.end_date === NO_END ? NEVER : exactly(election.end_date),
     zone,
@@ -195,6 +208,7 @@ export function draftFrom(election: StoredElection, zone: string, office?: Defau
     ...secrecyFrom(election, office),
     paper: election.paper ?? null,
     proxies: election.proxies ?? null,
+    striking: election.striking ?? false,
     languages: languagesFrom(election),
   };
 }
@@ -243,8 +257,9 @@ export const canShuffle = ({ kind, options }: Pick<QuestionDraft, 'kind' | 'opti
 
 const unlessEmpty = <T>(list: T[]): T[] | undefined => (list.length > 0 ? list : undefined);
 
-function extrasOf(question: QuestionDraft): Omit<Pick<ContestRequest, Extras>, 'audience'> {
+function extrasOf(question: QuestionDraft): Omit<Pick<ContestRequest, Extras>, 'audience' | 'groups'> {
   const options = optionsOf(question);
+  const rules = documentOf(question, options);
   const reopen = options.findIndex(({ isReopen }) => isReopen);
   const presentations = options.flatMap(({ photo, statement }, option) =>
     photo === null && statement === null ? [] : [{ option, photo: photo ?? undefined, statement: statement ?? undefined }],
@@ -257,18 +272,20 @@ function extrasOf(question: QuestionDraft): Omit<Pick<ContestRequest, Extras>, '
     presentations: unlessEmpty(presentations),
     by_head: question.isByHead || undefined,
     nominated: question.isNominated || undefined,
+    rules: rules && { ...rules },
   };
 }
 
-/** Converts a question to a contest, but for its audience: applies defaults, and drops the rules that its method does not support. */
-export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contest, 'audience'> {
+/** Converts a question to a contest, but for its audience and groups: applies defaults, and drops the rules that its method does not support. */
+export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contest, 'audience' | 'groups'> {
   const { method } = question;
-  const takes = supportedRules(method);
+  const takes = supportedRules(method, question.rules);
   const options = optionsOf(question).map(({ name, description, withdrawn }) => ({ name: name.trim(), description: description.trim(), withdrawn }));
   const required = majorityToApi(takes.thresholds ? question : { ...question, majority: 'most-votes' });
-  const quorum = takes.thresholds ? (question.quorum ?? 0) : 0;
-  const quorumOf = takes.thresholds ? question.quorumOf : 'voters';
-  const tied = tiesOf(question);
+  const quorum = question.quorum ?? 0;
+  const quorumOf = takes.thresholds || quorum > 0 ? question.quorumOf : 'voters';
+  // Steps for ties take the place of the question's rule.
+  const tied = !question.rules.ties?.length ? tiesOf(question) : question.kind === 'formalMotion' ? 'fail' : 'lot';
   const ties = tied === 'fail' && takes.ties ? 'fail' : 'lot';
   return {
     title: question.title.trim(),
@@ -296,7 +313,7 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
 /** Returns all that the API is told of a question. */
 export function requestOf(question: QuestionDraft): ContestRequest {
   const { thresholds: _, ...contest } = contestOf(question);
-  return { ...contest, audience: audienceToApi(question.audience) };
+  return { ...contest, audience: audienceToApi(question.audience), groups: unlessEmpty(groupsOf(question).map(groupToApi)) };
 }
 
 /** Returns the caps in one spelling, so that equal drafts give equal requests. */
@@ -316,9 +333,21 @@ export function toApi(draft: Draft): ElectionRequest {
     ...secrecyOf(draft),
     paper: draft.paper ?? undefined,
     proxies: proxiesOf(draft),
+    striking: draft.striking || undefined,
     languages: languagesToApi(draft.languages, texts),
   };
 }
+
+/** Says that questions have no rules, where the gateway would not take silence for that: if they replace some that had. */
+export const replacingContests = (earlier: Pick<Election, 'contests'> | undefined, contests: NewContest[]): NewContest[] =>
+  earlier?.contests.some(({ rules }) => rules) ? contests.map((contest) => ({ ...contest, rules: contest.rules ?? {} })) : contests;
+
+/** Returns the request that replaces a stored draft. One that omits `striking` would leave it on. */
+export const replacing = (earlier: Election, request: NewElection): NewElection => ({
+  ...request,
+  contests: request.contests && replacingContests(earlier, request.contests),
+  striking: request.striking ?? (earlier.striking ? false : undefined),
+});
 
 /** Returns what voters would read if the draft were announced. */
 export function ballotOf(draft: Draft): Pick<Election, 'title' | 'description' | 'contests' | 'languages'> {

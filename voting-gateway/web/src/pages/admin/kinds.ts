@@ -45,8 +45,9 @@ export const asShown = <C extends Contest>(contest: C): C =>
   contest.max > 0 ? contest : { ...contest, max: Math.max(contest.options.length, contest.min + 1) };
 
 /** Returns the preset that matches a stored contest, or null. */
-export function kindOf({ method, seats, min, max, options, motion }: Pick<Contest, 'method' | 'seats' | 'min' | 'max' | 'options' | 'motion'>): Kind | null {
+export function kindOf({ method, seats, min, max, options, motion, rules }: Pick<Contest, 'method' | 'seats' | 'min' | 'max' | 'options' | 'motion' | 'rules'>): Kind | null {
   if (motion) return 'formalMotion';
+  if (rules?.method ?? rules?.ballot) return null;
   const names = options.map(({ name }) => name);
   if (method === 'sainte-lague') return 'lists';
   if (method === RANKED_BY.post) return isMotion(names) ? null : 'post';

@@ -15,6 +15,7 @@ const FIELDS = {
   revote: ['revote'],
   paper: ['paper'],
   proxies: ['proxies'],
+  striking: ['striking'],
   languages: ['languages'],
 } as const satisfies Record<string, readonly (keyof Draft)[]>;
 
@@ -49,6 +50,8 @@ function normalized(part: Part, draft: Draft): string {
       return draft.paper ?? '';
     case 'proxies':
       return JSON.stringify(proxiesOf(draft) ?? null);
+    case 'striking':
+      return String(draft.striking);
     case 'languages':
       return JSON.stringify(toApi(draft).languages ?? null);
     default:

@@ -1,13 +1,15 @@
 /** The rules and limits that each count method supports. */
 import type { Method } from 'voting-sdk/api/types';
 import { factsOf, formOf, hasThresholds, isPartyList, usesScores } from 'voting-sdk/ballot/form';
+import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
+import type { Bylaws } from 'voting-sdk/bylaws/types';
 
 interface SupportedRules {
   seats: boolean;
   /** Fewest and most options that a ballot names. */
   limits: boolean;
   maxScore: boolean;
-  /** A majority and a quorum. */
+  /** A majority. Every method takes a quorum. */
   thresholds: boolean;
   /** Whether a tie may fail. Party-list methods always fill every seat. */
   ties: boolean;
@@ -15,13 +17,13 @@ interface SupportedRules {
   reopen: boolean;
 }
 
-export const supportedRules = (method: Method): SupportedRules => ({
+export const supportedRules = (method: Method, rules: Bylaws = {}): SupportedRules => ({
   seats: !factsOf(method).oneSeat,
   limits: !isPartyList(method),
   maxScore: usesScores(method),
-  thresholds: hasThresholds(method),
-  ties: !isPartyList(method),
-  reopen: !isPartyList(method),
+  thresholds: hasThresholds(method) && !isForPeopleOnLists(rules),
+  ties: !isPartyList(method) && !isForPeopleOnLists(rules),
+  reopen: !isPartyList(method) && !isForPeopleOnLists(rules),
 });
 
 /** Returns the default maximum of options per ballot. */
@@ -31,5 +33,8 @@ export const defaultMax = (method: Method, options: number): number =>
 /** Returns the maximum number of options in a contest. */
 export const maxOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);
 
-/** Returns the maximum number of seats. A party list can win several. */
-export const maxSeats = (method: Method, options: number): number => (isPartyList(method) ? 1_000 : options);
+/** The ledger's limit. Seats for which there are no candidates stay vacant. */
+export const MAX_SEATS = 1_000;
+
+/** Returns the most seats that can all be filled. A party list can win several. */
+export const maxSeats = (method: Method, options: number): number => (isPartyList(method) ? MAX_SEATS : options);

@@ -1,6 +1,7 @@
 /** An election as the wizard holds it. `draft.ts` converts it to and from the API's form. */
 import type { SecrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Contest, Election, Majority, Method, OptionOrder, QuorumBase, Revote, TieRule, Timing, Visibility } from 'voting-sdk/api/types';
+import type { Bylaws } from 'voting-sdk/bylaws/types';
 import type { MemberGroup } from '../../services/members';
 import type { ProxyRules } from '../meeting/api';
 import type { Moment } from './moment';
@@ -32,6 +33,8 @@ export interface Draft {
   paper: Precedence | null;
   /** Null if there are no proxies. */
   proxies: ProxyRules | null;
+  /** Whether ineligible voters may be struck from the roll. */
+  striking: boolean;
   /** Null if the election is in one language. */
   languages: LanguagesDraft | null;
 }
@@ -79,6 +82,21 @@ export interface QuestionDraft {
   settings: SettingValues;
   /** Whether options appear as listed, or in a random order for each voter. */
   order: OptionOrder;
+  rules: RulesDraft;
+  /** Who is in the groups that the rules name. Those that they no longer name stay, in case they do again. */
+  groups: AudienceDraft[];
+}
+
+/** The organisation's own rules for a question. Its options hold the labels; `rules/document.ts` puts the two together. */
+export type RulesDraft = Omit<Bylaws, 'candidates' | 'allows_vacancies'>;
+
+export type Labels = Record<string, string>;
+
+/** Somebody on a list. */
+export interface PersonDraft {
+  key: string;
+  name: string;
+  labels: Labels;
 }
 
 export type MajorityChoice = Majority | 'three-quarters' | 'unanimous' | 'other';
@@ -110,6 +128,13 @@ export interface OptionDraft {
   /** The hashes of stored files. */
   photo: string | null;
   statement: string | null;
+  labels?: Labels;
+  /** If it is a list, its people in order. */
+  people?: PersonDraft[];
+  /** The name by which the rules mention it, whatever it is called by now. */
+  knownAs?: string;
+  /** The place of its labels in the rules, if they are not in the ballot's order. For people on lists, that is their lists' order. */
+  row?: number;
 }
 
 export interface TrusteeDraft {

@@ -2,6 +2,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { isPartyList } from 'voting-sdk/ballot/form';
+import { rulesOf } from 'voting-sdk/bylaws/cells';
 import { isMotion } from '../elections/answers';
 import { kindOf } from './kinds';
 import type { Kind } from './model';
@@ -17,13 +18,14 @@ const OF_KIND: Record<Kind, Noun> = {
   lists: 'list',
 };
 
-/** Without a kind, only seats, statements, nominations or "re-open nominations" show that a question is about people. */
+/** Without a kind, only seats, a ballot for people, statements, nominations or "re-open nominations" show that a question is about people. */
 export function nounOf(contest: Contest, kind: Kind | null = kindOf(contest)): Noun {
   const { method, seats, options, reopen, presentations } = contest;
   if (kind !== null) return OF_KIND[kind];
   if (isPartyList(method)) return 'list';
   if (isMotion(options.map(({ name }) => name))) return 'answer';
-  const isForPeople = method === 'instant-runoff' || method.endsWith('-stv') || seats > 1 || contest.nominated;
+  const isForPeople =
+    method === 'instant-runoff' || method.endsWith('-stv') || seats > 1 || contest.nominated || rulesOf(contest).ballot;
   return isForPeople || typeof reopen === 'number' || presentations?.some(({ statement }) => statement) ? 'candidate' : 'option';
 }
 

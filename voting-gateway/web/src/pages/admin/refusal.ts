@@ -22,7 +22,7 @@ const STEP_OF_FIELD: readonly [RegExp, Step][] = [
   [/^(title|description)$/, 'basics'],
   [/^languages/, 'check'],
   [/^(start|end)_date$/, 'dates'],
-  [/^(sealing|secrecy|partner|short_ceremony|key_of|paper|proxies)/, 'rules'],
+  [/^(sealing|secrecy|partner|short_ceremony|key_of|paper|proxies|striking)/, 'rules'],
 ];
 
 export const stepOfField = (field: string): Step | null => STEP_OF_FIELD.find(([start]) => start.test(field))?.[1] ?? null;

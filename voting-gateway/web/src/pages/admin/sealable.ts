@@ -1,6 +1,7 @@
-/** The limits of secret ballots (docs/SPEC.md, 20.2 and 21.4). The wizard reports them while the user can still choose what to give up. */
+/** The limits of secret ballots (docs/SPEC.md, 20.2, 21.4 and 30). The wizard reports them while the user can still choose what to give up. */
 import type { Contest } from 'voting-sdk/api/types';
 import { formOf } from 'voting-sdk/ballot/form';
+import { bounds, cells, rulesOf } from 'voting-sdk/bylaws/cells';
 import { limitOf, maxValue, numCiphertexts, type SealedContest, contestOf as sealedContestOf } from 'voting-sdk/sealing/contest';
 
 export const MAX_RANKED_OPTIONS = 100;
@@ -25,9 +26,16 @@ export interface RollFacts {
 
 export const isRanking = ({ method }: Pick<Contest, 'method'>): boolean => formOf(method) === 'ranking';
 
+function sealedOf(contest: Contest): SealedContest | null {
+  const sealed = sealedContestOf(cells(contest));
+  return sealed && { ...sealed, max: Math.min(sealed.max, rulesOf(contest).total_points ?? sealed.max), bounds: bounds(contest) };
+}
+
 function bytesOf(contest: SealedContest): number {
   const limit = limitOf(contest);
-  let bytes = 6 + (limit ? 4 + 128 * (limit.high - limit.low + 1) : 0);
+  // The bounds' proofs share one list of branches with the limit's.
+  const branches = (contest.bounds ?? []).reduce((sum, { most }) => sum + most + 1, limit ? limit.high - limit.low + 1 : 0);
+  let bytes = 6 + (branches > 0 ? 4 + 128 * branches : 0);
   for (let place = 0; place < numCiphertexts(contest); place++) {
     bytes += 196 + (contest.form === 'ranking' ? 0 : 128 * maxValue(contest, place));
   }
@@ -39,7 +47,7 @@ export function ballotExcesses(contests: readonly Contest[]): Excess[] {
   const found: Excess[] = [];
   let bytes = 88;
   for (const [place, contest] of contests.entries()) {
-    const sealed = sealedContestOf(contest);
+    const sealed = sealedOf(contest);
     if (sealed) bytes += bytesOf(sealed);
     else if (isRanking(contest)) found.push({ code: 'secretRanked', question: place + 1, value: MAX_RANKED_OPTIONS });
     else found.push({ code: 'secretScored', question: place + 1 });

@@ -28,11 +28,14 @@ export const noteLetters = (id: string, out: boolean): Promise<Reach> =>
 export const replaceElection = (id: string, election: NewElection, context: string): Promise<Election> =>
   responseBody(api.PUT('/elections/{id}', { params: { path: { id }, header: { 'If-Match': `"${context}"` } }, body: election }));
 
-const getAudiences = async (id: string): Promise<Audience[]> => (await responseBody(api.GET('/elections/{id}/audiences', path(id)))).contests;
+const getAudiences = async (id: string): Promise<{ audiences: Audience[]; ruleGroups?: Audience[] }> => {
+  const { contests, groups } = await responseBody(api.GET('/elections/{id}/audiences', path(id)));
+  return { audiences: contests, ruleGroups: groups };
+};
 
 /** Adds the rules of its audiences to an election that has any. */
 export const withAudiences = async (election: Election): Promise<StoredElection> =>
-  hasAudiences(election) ? { ...election, audiences: await getAudiences(election.id) } : election;
+  hasAudiences(election) ? { ...election, ...(await getAudiences(election.id)) } : election;
 
 /** Fetches all that the wizard needs to edit or copy an election. */
 export const getStoredElection = async (id: string): Promise<StoredElection> => withAudiences(await getElectionDetails(id));
@@ -40,7 +43,7 @@ export const getStoredElection = async (id: string): Promise<StoredElection> => 
 /** The current sizes of a version's audiences. It shares the roll's key prefix, so that every change to the roll asks again. */
 export const audiencesQuery = (election: StoredElection | null) =>
   queryOptions({
-    queryKey: ['voters', election?.id, 'audiences', election?.context, election?.audiences],
+    queryKey: ['voters', election?.id, 'audiences', election?.context, election?.audiences, election?.ruleGroups],
     queryFn: () => getAudiences(election?.id ?? ''),
     enabled: election !== null && hasAudiences(election),
     staleTime: 0,

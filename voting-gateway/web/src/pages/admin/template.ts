@@ -1,6 +1,8 @@
 /** Prepares an election for being copied. */
+import { rulesOf } from 'voting-sdk/bylaws/cells';
 import { type Audience, isRestricted, type StoredElection } from './audience';
 import { wordingOf } from './remedies/texts';
+import { renamed } from './rules/document';
 
 /** Returns the groups whose rules an erasure has deleted, because they left out single voters. */
 export const lostAudiences = ({ audiences = [] }: StoredElection): Audience[] => audiences.filter((one) => !isRestricted(one));
@@ -8,6 +10,10 @@ export const lostAudiences = ({ audiences = [] }: StoredElection): Audience[] =>
 /** Returns the election without the typos that were corrected in it, and without its lost groups. */
 export function asTemplate(election: StoredElection): StoredElection {
   const wording = wordingOf(election);
+  const correctedName = (question: number, name: string): string => {
+    const option = election.contests[question]?.options.findIndex((one) => one.name === name) ?? -1;
+    return wording({ place: 'option', question, option }) ?? name;
+  };
   return {
     ...election,
     title: wording({ place: 'title' }) ?? election.title,
@@ -16,6 +22,7 @@ export function asTemplate(election: StoredElection): StoredElection {
       ...contest,
       title: wording({ place: 'question', question }) ?? contest.title,
       text: wording({ place: 'question-text', question }) ?? contest.text,
+      rules: contest.rules && { ...renamed(rulesOf(contest), contest.method, (name) => correctedName(question, name)) },
       options: contest.options.map((one, option) => ({
         ...one,
         name: wording({ place: 'option', question, option }) ?? one.name,

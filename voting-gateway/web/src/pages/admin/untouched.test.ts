@@ -73,7 +73,7 @@ function said({ title, description, start_date, end_date, timing, results, revot
   return {
     ...({ title, description, start_date, end_date, timing, results, revote, secrecy } as NewElection),
     ...(sealing && { sealing: { threshold: sealing.threshold, min_ballots: sealing.min_ballots, trustees } }),
-    contests: contests.map(({ thresholds, audience: _, ...contest }) => ({ ...contest, ...thresholds })),
+    contests: contests.map(({ thresholds, audience: _, groups: _groups, ...contest }) => ({ ...contest, ...thresholds })),
   };
 }
 

@@ -14,7 +14,7 @@ import { localZone } from '../../ui/format';
 import { hasAudiences, hasSameAudiences, type StoredElection } from './audience';
 import { draftIssues, type Issue } from './checklist';
 import { draftCreator } from './creation';
-import { draftFrom, draftFromTemplate, editedPhase, isSame, newDraft, toApi } from './draft';
+import { draftFrom, draftFromTemplate, editedPhase, isSame, newDraft, replacing, toApi } from './draft';
 import { usualTerms, withTerms } from './keyTerms';
 import type { Draft, QuestionDraft } from './model';
 import { getStoredElection, publishDraft, replaceElection, weighedQuery, withAudiences } from './service';
@@ -111,7 +111,7 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
   const isDirty = !isSame(draft, known);
 
   useTrusteeKeys(base, busy, (polled) => {
-    const newest = { ...polled, audiences: base?.audiences };
+    const newest = { ...polled, audiences: base?.audiences, ruleGroups: base?.ruleGroups };
     const theirs = draftOf(newest);
     const before = base === null ? known : draftOf(base);
     // Adopt new trustee keys silently. Any other change waits for the next save.
@@ -196,7 +196,7 @@ export function useDraft(election: StoredElection | null, office: DefaultTrustee
       try {
         await checkUnseen(last);
         const body = toApi(next);
-        const saved = await withAudiences(await (last === null ? create(body) : replaceElection(last.id, body, last.context)));
+        const saved = await withAudiences(await (last === null ? create(body) : replaceElection(last.id, replacing(last, body), last.context)));
         const terms = keyTerms ?? usualTerms(last, saved);
         // The draft is saved even if its terms are refused.
         adopt(saved, next);

@@ -47,7 +47,7 @@ export function useTasks(election: Election): LiveTasks {
     enabled: hasTrustees(election),
     placeholderData: keepPreviousData,
   });
-  const { data: audiences } = useQuery(audiencesQuery(isChangeable(election) ? election : null));
+  const audiences = useQuery(audiencesQuery(isChangeable(election) ? election : null)).data?.audiences;
   const hasCountedPaper = election.paper !== undefined && (election.phase === 'tallied' || election.phase === 'published');
   const { data: result } = useQuery({ ...resultsQuery(election.id), enabled: hasCountedPaper });
   const votedInAll = hasCountedPaper ? result?.total_votes : undefined;

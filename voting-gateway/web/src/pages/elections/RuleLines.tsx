@@ -1,6 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { factsOf, hasThresholds } from 'voting-sdk/ballot/form';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { useMethodTitle } from '../../i18n/methods';
 import { isMotion } from './answers';
 import { majorityOf, type Rule, useMajorityWords } from './majority';
@@ -35,7 +36,7 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
       )}
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. A motion's majority already says what a tie means. */}
-      {((isCountedOnce && !brief) || fails || order) && !motion && <li>{t(`ties.${tie}`)}</li>}
+      {((isCountedOnce && !brief) || fails || order) && !motion && !rulesOf(contest).ties && <li>{t(`ties.${tie}`)}</li>}
       {unranked === 'no-opinion' && <li>{t('noOpinion')}</li>}
     </ul>
   );
@@ -46,7 +47,7 @@ export const needsMoreThanMost = (contest: Rule): boolean => contest.method === 
 
 function MethodLine({ contest }: { contest: Contest }) {
   const t = useTranslations('election');
-  const title = useMethodTitle()(contest.method);
+  const title = useMethodTitle()(rulesOf(contest).method ?? contest.method);
   const { method, seats } = contest;
   const { form, equalRanks } = factsOf(method);
   const line = [!needsMoreThanMost(contest) && title, seats > 1 && t('seats', { count: seats })].filter(Boolean).join(', ');

@@ -2,14 +2,13 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { session } from '../../../session';
+import { useDebounced } from '../useDebounced';
 import { hasContent, type VoterList } from '../voterList';
 import type { Choices } from './choices';
 import { recall, remember } from './memory';
 import { type Reading, type Upload, uploadOf } from './upload';
 import { type Asking, useQuestions } from './useQuestions';
 
-/** The pause in typing after which a preview is requested. */
-const DEBOUNCE_MS = 300;
 /** Rows per request. The file is sent each time, so one request serves many pages. */
 export const WINDOW_ROWS = 500;
 
@@ -47,15 +46,6 @@ export interface PreviewState<T> {
   view: View;
   onView: (view: Partial<View>) => void;
   onChoices: (choices: Choices) => void;
-}
-
-function useDebounced(text: string): string {
-  const [settled, setSettled] = useState(text);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), text === '' ? 0 : DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [text]);
-  return settled;
 }
 
 /** Several people may use one browser. */

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { problemFrom } from 'voting-sdk/api/problem';
 import '../../../styles/vote.css';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
@@ -11,17 +12,20 @@ import { Notice } from '../../../ui/Notice';
 import type { Meeting, MeetingVote, NewVote } from '../../meeting/api';
 import { AdminProblem } from '../AdminProblem';
 import type { StoredElection } from '../audience';
-import { draftIssues, isSecrecyLimit } from '../checklist';
-import { draftFrom, isSame, newDraft, requestOf, tiesOf } from '../draft';
+import { draftIssues, type Issue, isSecrecyLimit } from '../checklist';
+import { draftFrom, isSame, newDraft, replacingContests, requestOf, tiesOf } from '../draft';
 import { contestField } from '../fieldPath';
 import { IssueList } from '../IssueList';
 import { LeaveGuard } from '../LeaveGuard';
 import type { Draft, QuestionDraft } from '../model';
+import { stepOf } from '../refusal';
+import { ElectorateContext } from '../rules/electorate';
 import { getStoredElection } from '../service';
 import { type QuestionsState, QuestionsStep } from '../steps/QuestionsStep';
 import { HasCastingVote, InMeeting } from '../steps/questionFields';
 import { useOpenQuestion } from '../useOpenQuestion';
 import { useUnlessUploading } from '../useUnlessUploading';
+import { Vacancies } from '../Vacancies';
 import { canCall } from './agenda';
 import { putForAgainst } from './agendaService';
 import { SoleCandidateDialog, soleCandidateOf, useAnswers } from './before/SoleCandidate';
@@ -106,7 +110,10 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
   const [asked, setAsked] = useState<NewVote>();
   const sole = draft.questions.flatMap(soleCandidateOf);
   const { data: groups = [] } = useQuery(groupsQuery(meeting));
-  const issues = draftIssues(draft, Date.now()).filter(({ step }) => step === 'questions');
+  const named = groups.filter((group) => !isLost(group));
+  // Rules use a group of the meeting by its name alone.
+  const isNamed = ({ code, value }: Issue): boolean => code === 'ruleGroup' && named.some(({ name }) => name === value);
+  const issues = draftIssues(draft, Date.now()).filter((issue) => issue.step === 'questions' && !isNamed(issue));
   const change = (changes: Partial<Draft>): void => setDraft((now) => ({ ...now, ...changes }));
   const state: QuestionsState = {
     draft,
@@ -124,8 +131,8 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
   // A lost group has no rule, so it goes by its name.
   const contestOf = (question: QuestionDraft): NewVote['contests'][number] => {
     const [contest, { name }] = [requestOf(question), question.audience];
-    const isNamed = !contest.audience && groups.some((group) => isLost(group) && group.name === name);
-    return isNamed ? { ...contest, audience: { name, groups: [], except: [] } } : contest;
+    const isByName = !contest.audience && groups.some((group) => isLost(group) && group.name === name);
+    return isByName ? { ...contest, audience: { name, groups: [], except: [] } } : contest;
   };
   const add = (when: NewVote['when']): void => {
     setIsTried(true);
@@ -134,13 +141,14 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     const rules = { ...votingToApi(voting), revote: draft.revote, ...(hasPaper && draft.paper && { paper: draft.paper }) };
     const [issue] = issues;
     if (issue) {
-      opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'rules'));
+      opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'counting'));
       return;
     }
-    const vote = { title, contests: draft.questions.map(contestOf), ...rules, when };
+    const vote = { title, contests: replacingContests(stored, draft.questions.map(contestOf)), ...rules, when };
     if (sole.length > 0) setAsked(vote);
     else adding.mutate({ vote, isForAgainst: false });
   };
+  const isAboutQuestion = adding.error !== null && stepOf(problemFrom(adding.error)) === 'questions';
   // The form shows the limits of secrecy itself.
   const missing = isTried ? issues.filter((issue) => !isSecrecyLimit(issue)) : [];
   return (
@@ -156,18 +164,23 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
       )}
       <InMeeting value={true}>
         <HasCastingVote value={meeting.rules?.casting_vote ?? false}>
-          <QuestionsStep state={state} opened={opened} isSeen={isTried}>
-            {unfolded && (
-              <WhoVotes
-                id={contestField(opened.place, 'audience')}
-                meeting={meeting}
-                value={unfolded.audience}
-                onChange={(chosen) => state.changeQuestion(unfolded.key, () => ({ audience: chosen }))}
-              />
-            )}
-          </QuestionsStep>
+          <ElectorateContext
+            value={{ id: meeting.id, hasRoll: meeting.roll.voters > 0, named, isFixed: meeting.phase !== 'draft' }}
+          >
+            <QuestionsStep state={state} opened={opened} isSeen={isTried}>
+              {unfolded && (
+                <WhoVotes
+                  id={contestField(opened.place, 'audience')}
+                  meeting={meeting}
+                  value={unfolded.audience}
+                  onChange={(chosen) => state.changeQuestion(unfolded.key, () => ({ audience: chosen }))}
+                />
+              )}
+            </QuestionsStep>
+          </ElectorateContext>
         </HasCastingVote>
       </InMeeting>
+      <Vacancies questions={draft.questions} />
       {hasTitle && (
         <Field
           label={t('title')}
@@ -187,7 +200,11 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
       <div className="wizard-foot">
         {adding.error && (
           <div className="whole-row">
-            <AdminProblem error={adding.error} />
+            <AdminProblem
+              error={adding.error}
+              current="questions"
+              onFix={isAboutQuestion ? (_, field) => field && opened.show(field) : undefined}
+            />
           </div>
         )}
         <Button variant="primary" busy={adding.isPending} onClick={() => unlessUploading(() => add('later'))}>

@@ -13,8 +13,8 @@ import { Exceptions } from './Exceptions';
 interface AudienceRuleProps {
   /** The start of the fields' ids. */
   id: string;
-  /** The election or meeting that has the roll. */
-  election: string;
+  /** The election or meeting that has the roll. Without one, nobody can be left out yet. */
+  election: string | null;
   hasRoll: boolean;
   audience: AudienceDraft;
   nameError?: string;
@@ -43,13 +43,15 @@ export function AudienceRule({ id, election, hasRoll, audience, nameError, keeps
           )
         }
       </Loaded>
-      <Exceptions
-        id={`${id}.except`}
-        election={election}
-        hasRoll={hasRoll}
-        labels={audience.except}
-        onChange={(except) => onChange({ except })}
-      />
+      {election !== null && (
+        <Exceptions
+          id={`${id}.except`}
+          election={election}
+          hasRoll={hasRoll}
+          labels={audience.except}
+          onChange={(except) => onChange({ except })}
+        />
+      )}
       {isRestricted(audience) && !keepsName && (
         <Field
           id={`${id}.name`}

@@ -16,7 +16,7 @@ import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AudienceWarnings } from '../AudienceWarnings';
 import { BallotWords } from '../BallotWords';
 import { publishIssues, type Step } from '../checklist';
-import { ballotOf } from '../draft';
+import { ballotOf, hasRules } from '../draft';
 import { Fold } from '../fields';
 import { IssueList } from '../IssueList';
 import type { Draft } from '../model';
@@ -26,15 +26,18 @@ import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
 import { stepOfField } from '../refusal';
 import { RemedyNotices } from '../remedies';
+import { RulesInWords } from '../rules';
 import { votersQuery } from '../service';
 import { thresholdOf, trusteesOf } from '../trustees';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
+import { Vacancies } from '../Vacancies';
 import { Visits } from '../Visits';
 import { WeightsWarning } from '../WeightsWarning';
 import { AudienceWords, hasOwnTerms } from './AudienceWords';
 import { CancelsEarlier } from './CancelsEarlier';
+import { GroupWords } from './GroupWords';
 import { Phone } from './Preview';
 import { PublishAndInvite, useInvitable } from './PublishAndInvite';
 import { Translations } from './Translations';
@@ -100,6 +103,16 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       </>
     );
   };
+  const rulesOf = (place: number): ReactNode => {
+    const question = draft.questions[place];
+    if (!question || !hasRules(question)) return null;
+    return (
+      <>
+        <RulesInWords question={question} />
+        <GroupWords question={question} place={place} saved={saved} />
+      </>
+    );
+  };
   if (roll.isLoading || terms.isLoading || audiences === undefined || invitable === undefined) return null;
   return (
     <div className="stack">
@@ -115,8 +128,9 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}
       <AudienceWarnings audiences={audiences} isOpen={draft.secrecy === 'open'} isNumbered />
+      <Vacancies questions={draft.questions} />
       <div className="check-columns">
-        <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} />
+        <BallotWords ballot={ballotOf(draft)} onChange={changeField} termsOf={termsOf} rulesOf={rulesOf} />
         <ul className="card checklist">
           {SETTINGS.map((step) => (
             <CheckLine
@@ -266,6 +280,7 @@ function Summary({ step, draft, partner, onRoll }: SummaryProps) {
               <ProxyLimits rules={draft.proxies} />
             </p>
           )}
+          {draft.striking && <p>{t('admin.statutes.summary.striking')}</p>}
         </>
       );
   }

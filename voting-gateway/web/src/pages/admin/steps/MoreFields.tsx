@@ -3,10 +3,11 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { AttachmentsInput } from '../../files';
 import { isRestricted } from '../audience';
-import { withReopen } from '../draft';
+import { hasRules, withReopen } from '../draft';
 import { contestField } from '../fieldPath';
 import { CheckField, Fold, TextArea } from '../fields';
 import { supportedRules } from '../methods';
+import { OwnRules } from '../rules';
 import { AudienceWords } from './AudienceWords';
 import type { QuestionFieldsProps, QuestionUpdate } from './questionFields';
 
@@ -27,11 +28,11 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
   const isMotion = kind === 'formalMotion';
   const hasReopen = options.some(({ isReopen }) => isReopen);
   const hasOwn = hasReopen || text !== '' || attachments.length > 0;
-  const mayReopen = hasReopen || (supportedRules(question.method).reopen && kind !== 'motion' && kind !== 'date');
+  const mayReopen = hasReopen || (supportedRules(question.method, question.rules).reopen && kind !== 'motion' && kind !== 'date');
   return (
     <Fold
       title={t(!onAudience ? 'moreSettings' : isMotion ? 'moreOfMotion' : 'more')}
-      isUsed={isRestricted(audience) || isByHead || (hasOwn && !isMotion)}
+      isUsed={isRestricted(audience) || isByHead || hasRules(question) || (hasOwn && !isMotion)}
     >
       {onAudience ? (
         <div className="stack-tight">
@@ -58,6 +59,7 @@ export function MoreFields({ onAudience, onDuplicate, ...fields }: MoreFieldsPro
           <TextFields {...fields} />
         </>
       )}
+      <OwnRules {...fields} />
       {onDuplicate && (
         <div>
           <Button onClick={onDuplicate}>{t('duplicate')}</Button>

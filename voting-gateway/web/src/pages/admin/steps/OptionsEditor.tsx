@@ -8,6 +8,7 @@ import { isWritten, moved, newOption } from '../draft';
 import type { OptionDraft } from '../model';
 import { MoveButtons } from '../MoveButtons';
 import { type Noun, useNoun } from '../nouns';
+import type { OptionFields } from '../rules';
 import { useRefocus } from '../useRefocus';
 import { useUnlessUploading } from '../useUnlessUploading';
 import type { QuestionUpdate } from './questionFields';
@@ -19,6 +20,8 @@ interface OptionsEditorProps {
   options: OptionDraft[];
   error?: string;
   onUpdate: QuestionUpdate;
+  /** Further fields of each option. */
+  fieldsOf?: OptionFields;
   /** Further ways to fill the list, beside the button that adds a line. */
   children?: ReactNode;
 }
@@ -36,7 +39,7 @@ export const optionsIn = (text: string): Pick<OptionDraft, 'name' | 'description
     .filter(({ name }) => name !== '');
 
 /** Edits, reorders and removes the options of a question. */
-export function OptionsEditor({ id, noun, options, error, onUpdate, children }: OptionsEditorProps) {
+export function OptionsEditor({ id, noun, options, error, onUpdate, fieldsOf, children }: OptionsEditorProps) {
   const t = useTranslations('admin.questions');
   const words = useNoun(noun);
   const root = useRef<HTMLFieldSetElement>(null);
@@ -97,6 +100,7 @@ export function OptionsEditor({ id, noun, options, error, onUpdate, children }: 
             option={option}
             place={place}
             count={options.length}
+            fieldsOf={fieldsOf}
             onChange={(changes) => update(option.key, changes)}
             onEnter={() => goOn(place)}
             onLines={(text) => split(place, text)}
@@ -122,6 +126,7 @@ interface OptionLineProps {
   option: OptionDraft;
   place: number;
   count: number;
+  fieldsOf?: OptionFields;
   onChange: (changes: Partial<OptionDraft>) => void;
   onEnter: () => void;
   /** Called with the field's new content when several lines are pasted. */
@@ -130,7 +135,7 @@ interface OptionLineProps {
   onRemove: () => void;
 }
 
-function OptionLine({ id, noun, option, place, count, onChange, onEnter, onLines, onMove, onRemove }: OptionLineProps) {
+function OptionLine({ id, noun, option, place, count, fieldsOf, onChange, onEnter, onLines, onMove, onRemove }: OptionLineProps) {
   const t = useTranslations('admin.questions');
   const all = useTranslations();
   const words = useNoun(noun);
@@ -205,6 +210,7 @@ function OptionLine({ id, noun, option, place, count, onChange, onEnter, onLines
             onChange={(event) => onChange({ description: event.target.value })}
           />
         )}
+        {!option.isReopen && fieldsOf?.(option, name, onChange)}
         {isOpen && !option.isReopen && (
           <div className="row">
             <PhotoInput value={option.photo} name={name} onChange={(photo) => onChange({ photo })} />

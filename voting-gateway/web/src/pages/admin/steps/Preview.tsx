@@ -75,7 +75,7 @@ export function Phone({ draft, place }: PreviewProps) {
   const count = draft.questions.length;
   const title = draft.title.trim();
   const over = [(count > 1 || title !== contest.title) && title, count > 1 && t('vote.question', { number: place + 1, count })].filter(Boolean);
-  const shape = `${question.key} ${contest.method} ${contest.max} ${contest.max_score} ${contest.options.length}`;
+  const shape = `${question.key} ${contest.method} ${contest.max} ${contest.max_score} ${contest.options.length} ${question.rules.ballot} ${question.rules.total_points}`;
   return (
     // It scrolls, so the keyboard must reach it.
     <div className="phone-screen" tabIndex={0}>

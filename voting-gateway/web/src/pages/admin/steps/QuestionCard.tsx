@@ -14,6 +14,8 @@ import { useErrorOf } from '../IssueList';
 import { MoveButtons } from '../MoveButtons';
 import { KINDS, type Kind, type QuestionDraft } from '../model';
 import { nounOf } from '../nouns';
+import { labelFields } from '../rules';
+import { countedBy, FURTHER_METHODS, type Further } from '../rules/counting';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
 import { MoreFields, TextFields } from './MoreFields';
@@ -107,6 +109,7 @@ export function QuestionCard({
           options={question.options}
           error={errorOf('longName', 'longNote', 'sameOption', 'optionName', 'manyOptions')}
           onUpdate={onUpdate}
+          fieldsOf={labelFields(question)}
         >
           {noun !== 'answer' && noun !== 'date' && !(question.isNominated && question.options.length === 0) && (
             <Suspense>
@@ -129,19 +132,20 @@ function KindField({ question, place, onChange }: QuestionFieldsProps) {
   const titleOf = useMethodTitle(TITLES);
   const hintOf = useMethodHint();
   const asKind = useAsKind();
-  const { kind, method } = question;
-  const choose = (chosen: Kind | Method): void => {
+  const { kind } = question;
+  const method = countedBy(question);
+  const choose = (chosen: Kind | Method | Further): void => {
     const known = KINDS.find((one) => one === chosen);
-    onChange(known ? asKind(question, known) : asMethod(question, chosen as Method));
+    onChange(known ? asKind(question, known) : asMethod(question, chosen as Method | Further));
   };
   return (
-    <SelectField<Kind | Method>
+    <SelectField<Kind | Method | Further>
       id={contestField(place, 'method')}
       label={t('kind')}
       hint={kind ? t(`kinds.${kind}.hint`) : hintOf(method)}
       value={kind ?? method}
       options={KINDS.map((value) => ({ value, label: t(`kinds.${value}.name`) }))}
-      more={{ label: t('otherWays'), options: METHODS.map((value) => ({ value, label: titleOf(value) })) }}
+      more={{ label: t('otherWays'), options: [...METHODS, ...FURTHER_METHODS].map((value) => ({ value, label: titleOf(value) })) }}
       onChange={choose}
     />
   );

@@ -11,6 +11,7 @@ import { isSecrecyLimit, type Step } from '../checklist';
 import { contestField } from '../fieldPath';
 import type { QuestionDraft } from '../model';
 import { nounOf, useNoun } from '../nouns';
+import { countedBy } from '../rules/counting';
 import { SecrecyLimits } from '../SecrecyLimits';
 import type { DraftState } from '../useDraft';
 import type { OpenQuestion } from '../useOpenQuestion';
@@ -128,11 +129,11 @@ interface QuestionLineProps {
 function QuestionLine({ question, number, isWrong, onOpen }: QuestionLineProps) {
   const t = useTranslations('admin.questions');
   const titleOf = useMethodTitle(TITLES);
-  const { kind, method } = question;
+  const { kind } = question;
   const contest = contestOf(question);
   const noun = nounOf(contest, kind);
   const words = useNoun(noun);
-  const what = contest.seats > 1 ? t('seatCount', { count: contest.seats }) : kind ? t(`kinds.${kind}.name`) : titleOf(method);
+  const what = contest.seats > 1 ? t('seatCount', { count: contest.seats }) : kind ? t(`kinds.${kind}.name`) : titleOf(countedBy(question));
   return (
     <button type="button" className="question-line" onClick={onOpen}>
       <span className="visually-hidden">{t('unfold', { number })}</span>{' '}

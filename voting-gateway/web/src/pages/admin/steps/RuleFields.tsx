@@ -7,7 +7,7 @@ import { canShuffle, placesOf, tiesOf } from '../draft';
 import { contestField } from '../fieldPath';
 import { CheckField, Fold, NumberField, SelectField } from '../fields';
 import { EDITABLE, marksEachSeat, RANKED_BY, usualMax } from '../kinds';
-import { maxSeats, supportedRules } from '../methods';
+import { MAX_SEATS, supportedRules } from '../methods';
 import { SettingFields } from '../SettingFields';
 import { MajorityFields } from './MajorityFields';
 import { HasCastingVote, InMeeting, type QuestionFieldsProps } from './questionFields';
@@ -17,17 +17,17 @@ export function RuleFields(fields: QuestionFieldsProps) {
   const { question, place, errorOf } = fields;
   const isInMeeting = useContext(InMeeting);
   const isMotion = question.kind === 'formalMotion';
-  const takes = supportedRules(question.method);
+  const takes = supportedRules(question.method, question.rules);
   // Whoever picks a count method has come for its settings.
   const isWanted = question.kind === null || errorOf('limits', 'quorum', 'secretScored') !== undefined;
   return (
-    <div id={contestField(place, 'rules')} className="stack">
+    <div id={contestField(place, 'counting')} className="stack">
       {takes.thresholds && <MajorityFields {...fields} />}
       {!(isMotion && isInMeeting) && (
         <Fold title={t('moreRules')} isUsed={isWanted} isEager>
           <div className="stack">
             {!isMotion && <LimitFields {...fields} />}
-            {takes.thresholds && !isInMeeting && <QuorumFields {...fields} />}
+            {(!isInMeeting || question.quorum !== null) && <QuorumFields {...fields} />}
             {!isMotion && <TieFields {...fields} />}
           </div>
         </Fold>
@@ -53,7 +53,7 @@ export function WayFields({ question, place, errorOf, onChange }: QuestionFields
           error={errorOf('seats')}
           value={question.seats}
           defaultValue={1}
-          max={maxSeats(method, Math.max(1, placesOf(question)))}
+          max={MAX_SEATS}
           onChange={(seats) => onChange({ seats })}
         />
       )}
@@ -165,7 +165,7 @@ function QuorumFields({ question, place, errorOf, onChange }: QuestionFieldsProp
 /** The rule for ties, and the settings of the count method. */
 function TieFields({ question, place, onChange }: QuestionFieldsProps) {
   const t = useTranslations('admin.questions');
-  const takes = supportedRules(question.method);
+  const takes = supportedRules(question.method, question.rules);
   const hasCastingVote = useContext(HasCastingVote);
   const rules = ([...TIE_RULES, 'listed'] as const).filter(
     (rule) => (takes.ties || rule !== 'fail') && !(question.isNominated && rule === 'listed'),
@@ -173,14 +173,16 @@ function TieFields({ question, place, onChange }: QuestionFieldsProps) {
   const ties = rules.find((rule) => rule === tiesOf(question)) ?? 'lot';
   return (
     <>
-      <SelectField
-        id={contestField(place, 'ties')}
-        label={t('ties')}
-        hint={hasCastingVote && ties === 'fail' ? t('tiesHint.casting') : t(`tiesHint.${ties}`)}
-        value={ties}
-        options={rules.map((value) => ({ value, label: t(`tieRules.${value}`) }))}
-        onChange={(chosen) => onChange({ ties: chosen })}
-      />
+      {!question.rules.ties?.length && (
+        <SelectField
+          id={contestField(place, 'ties')}
+          label={t('ties')}
+          hint={hasCastingVote && ties === 'fail' ? t('tiesHint.casting') : t(`tiesHint.${ties}`)}
+          value={ties}
+          options={rules.map((value) => ({ value, label: t(`tieRules.${value}`) }))}
+          onChange={(chosen) => onChange({ ties: chosen })}
+        />
+      )}
       <SettingFields
         method={question.method}
         onPaper={false}

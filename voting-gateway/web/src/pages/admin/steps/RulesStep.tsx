@@ -2,10 +2,12 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ordered, REVOTES } from 'voting-sdk/api/enums';
 import type { Visibility } from 'voting-sdk/api/types';
+import { FieldError } from '../../../ui/Field';
 import { MembersOnlyChoice } from '../../membersOnly';
 import { OfferPresence } from '../../partner/Presence';
 import { rollIssues } from '../checklist';
 import { CheckField, ChoiceField, Fold } from '../fields';
+import { useErrorOf } from '../IssueList';
 import type { Level, Precedence } from '../model';
 import { SecrecyLimits } from '../SecrecyLimits';
 import { minBallotsOf } from '../trustees';
@@ -70,6 +72,7 @@ export function RulesStep({ state }: { state: DraftState }) {
       <div className="stack-tight">
         <PaperFields state={state} />
         <ProxyFields value={draft.proxies} onChange={(proxies) => change({ proxies })} />
+        <StrikingField state={state} />
       </div>
     </div>
   );
@@ -89,6 +92,17 @@ function PaperFields({ state: { draft, change } }: { state: DraftState }) {
           onChange={(chosen) => change({ paper: chosen })}
         />
       )}
+    </Fold>
+  );
+}
+
+function StrikingField({ state: { draft, issues, change } }: { state: DraftState }) {
+  const t = useTranslations('admin.statutes.striking');
+  const error = useErrorOf(issues)('strikingProxies');
+  return (
+    <Fold title={t('title')} isUsed={draft.striking}>
+      <CheckField id="striking" label={t('allow')} hint={t('allowHint')} checked={draft.striking} onChange={(striking) => change({ striking })} />
+      {error && <FieldError id="striking-error" text={error} />}
     </Fold>
   );
 }

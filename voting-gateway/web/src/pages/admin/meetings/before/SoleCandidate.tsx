@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Schemas } from 'voting-sdk/api/types';
+import { isYesNo } from 'voting-sdk/bylaws/cells';
 import { Button } from '../../../../ui/Button';
 import { Dialog } from '../../../../ui/Dialog';
 import { formatList } from '../../../../ui/format';
@@ -19,7 +20,7 @@ const alone = (names: string[], seats: number): string[] => (names.length === 1 
 export function soleCandidateOf(question: QuestionDraft): string[] {
   const { options, withdrawn, reopen, motion, seats } = contestOf(question);
   const standing = options.filter((_, place) => !withdrawn.includes(place)).map(({ name }) => name);
-  return motion || question.isNominated || reopen !== undefined ? [] : alone(standing, seats);
+  return motion || isYesNo(question.rules) || question.isNominated || reopen !== undefined ? [] : alone(standing, seats);
 }
 
 /** Returns the two answers in the organiser's language. */

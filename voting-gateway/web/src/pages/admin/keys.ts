@@ -1,0 +1,4 @@
+let keys = 0;
+
+/** Returns a React key for a row of a draft. */
+export const newKey = (): string => `k${++keys}`;

@@ -1,0 +1,234 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { configure, fireEvent, screen, waitFor, within } from '@testing-library/dom';
+import { type ReactNode, useState } from 'react';
+import { createRoot } from 'react-dom/client';
+import { IntlProvider } from 'use-intl';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { Problem } from 'voting-sdk/api/problem';
+import { catalogueOf, sectionOf } from '../../../i18n/catalogues';
+import type { Locale } from '../../../preferences';
+import { asKind, newDraft, newOption, newQuestion, requestOf } from '../draft';
+import { focusField } from '../fieldPath';
+import type { QuestionDraft } from '../model';
+import { QuestionsStep } from '../steps/QuestionsStep';
+import { Vacancies } from '../Vacancies';
+import { deleteRules, type Reading, type ReadingRequest, readRules, type SavedRules, saveRules } from './service';
+
+const saved = vi.hoisted((): SavedRules[] => []);
+vi.mock('./service', () => ({
+  readRules: vi.fn(),
+  saveRules: vi.fn(),
+  deleteRules: vi.fn(),
+  savedRulesQuery: { queryKey: ['saved'], queryFn: () => [...saved] },
+}));
+vi.mock('../../../services/members', () => ({
+  memberSummaryQuery: {
+    queryKey: ['members'],
+    queryFn: () => ({ columns: [{ name: 'Section', groups: [{ value: 'Under 25', members: 9 }] }] }),
+  },
+}));
+
+// Only a hang should fail on a busy machine.
+configure({ asyncUtilTimeout: 20_000 });
+
+const CAP = { limits: [{ label: 'employer', at_most: 1 }] };
+
+/** Stands in for the gateway. Its one sentence quotes the quorum. */
+function answer({ text, document = JSON.parse(text ?? '{}'), language }: ReadingRequest): Reading {
+  const sentence = `${language}: quorum ${document.conditions?.[0]?.needs ?? 'none'}`;
+  return { document, text: JSON.stringify(document), contest: { seats: document.seats }, sentences: [sentence] };
+}
+
+beforeEach(() => {
+  saved.length = 0;
+  vi.mocked(readRules)
+    .mockReset()
+    .mockImplementation(async (request) => answer(request));
+});
+
+let current: QuestionDraft;
+
+function Form({ first }: { first: QuestionDraft }): ReactNode {
+  const [question, setQuestion] = useState(first);
+  current = question;
+  const draft = { ...newDraft('UTC', 0), questions: [question] };
+  return (
+    <>
+      <QuestionsStep
+        state={{
+          draft,
+          issues: [],
+          change: vi.fn(),
+          changeQuestion: (_, changes) => setQuestion((now) => ({ ...now, ...changes(now) })),
+        }}
+        opened={{ place: 0, open: vi.fn(), show: vi.fn() }}
+        isSeen={false}
+      />
+      <Vacancies questions={draft.questions} />
+    </>
+  );
+}
+
+async function show(changes: Partial<QuestionDraft> = {}, locale: Locale = 'en'): Promise<void> {
+  const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ ...newOption(), name }));
+  const messages = { ...(await catalogueOf(locale)), admin: await sectionOf('admin', locale) };
+  const box = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(box);
+  onTestFinished(() => {
+    root.unmount();
+    box.remove();
+  });
+  root.render(
+    <IntlProvider locale={locale} messages={messages} timeZone="UTC">
+      <QueryClientProvider client={new QueryClient({ defaultOptions: { queries: { retry: false } } })}>
+        <Form first={{ ...asKind(newQuestion(), 'seats', []), options, ...changes }} />
+      </QueryClientProvider>
+    </IntlProvider>,
+  );
+  await screen.findByDisplayValue('Ada');
+}
+
+async function open(changes?: Partial<QuestionDraft>): Promise<void> {
+  await show(changes);
+  for (const title of ['More settings', 'Your own rules']) {
+    fireEvent((await screen.findByText(title)).parentElement as HTMLElement, new Event('toggle'));
+  }
+  await screen.findByText(/^en: quorum/);
+}
+
+const set = async (label: string, value: string): Promise<void> => {
+  const field = await screen.findByLabelText<HTMLInputElement>(label);
+  fireEvent[field.tagName === 'SELECT' ? 'change' : 'input'](field, { target: { value } });
+};
+const pick = async (label: string, content: string): Promise<void> =>
+  void fireEvent.change(await screen.findByLabelText(label), { target: { files: [new File([content], 'file')] } });
+const press = (name: string, where = document.body): Promise<void> =>
+  waitFor(() => {
+    const button = within(where).getByText(name, { selector: 'button:not([aria-disabled])' });
+    fireEvent.click(button);
+  });
+const dialog = (): Promise<HTMLElement> =>
+  waitFor(() => document.querySelector<HTMLElement>('dialog[open]') ?? expect.unreachable());
+const sends = (rules: object | undefined): Promise<void> => waitFor(() => expect(requestOf(current).rules).toEqual(rules));
+
+it('shows nothing and asks nothing until it is unfolded', async () => {
+  await show();
+  await vi.dynamicImportSettled();
+  expect(screen.queryByText('Your own rules')).toBeNull();
+  expect(readRules).not.toHaveBeenCalled();
+});
+
+it('uses saved rules, asks for the labels that they need, and saves them without those', async () => {
+  saved.push({ name: 'Board', document: { ...CAP, seats: 4 } });
+  await open();
+  await press('Use these rules');
+  await set('employer of Bob', 'Acme');
+  await set('Candidate 2', 'Rob');
+  await sends({ ...CAP, candidates: [{ name: 'Rob', employer: 'Acme' }] });
+  await screen.findByText('Question 1: There are 4 seats but only 3 candidates, so at least 1 seat will stay vacant.');
+
+  await press('Save for other elections');
+  await set('Name of these rules', 'Board');
+  await press('Replace');
+  await waitFor(() => expect(saveRules).toHaveBeenCalledWith('Board', { ...CAP, method: 'plurality', seats: 4, marks: 4 }));
+  await waitFor(() => expect(document.querySelector('dialog[open]')).toBeNull());
+  await press('Delete');
+  await press('Delete', await dialog());
+  await waitFor(() => expect(vi.mocked(deleteRules).mock.lastCall?.[0]).toBe('Board'));
+});
+
+it('edits one document with all its controls', async () => {
+  await open();
+  await set('Kind of vote', 'ers97');
+  await set('Quorum', '1/3');
+  await set('Reaching the quorum exactly', 'more than');
+  await press('Add a limit');
+  await set('Label', 'employer');
+  await set('Most seats', '1');
+  await set('If a winner breaks a limit', 'recount');
+  await set('Substitutes', '2');
+  fireEvent.click(screen.getByLabelText('One office each'));
+  await set('Who decides a tie', 'person');
+  const shared = { ...CAP, conditions: [{ measure: 'turnout', needs: 'more than 1/3' }], substitutes: 2, one_office: true };
+  await sends({ ...shared, method: 'ers97', stv_limits: 'recount', ties: ['first-stages', 'person'] });
+  await set('Ballot', 'yes-no');
+  await sends({ ...shared, ballot: 'yes-no', ties: ['person'] });
+  await set('Ballot', 'points');
+  await set('Points for each voter to share out', '9');
+  await sends({ ...shared, total_points: 9, ties: ['person'] });
+  await press('Remove these rules');
+  await sends(undefined);
+});
+
+it('takes a threshold, and the people of each list in order', async () => {
+  await open({ kind: 'lists', method: 'dhondt' });
+  await set('Threshold', '5%');
+  fireEvent.click(screen.getByLabelText('Name the people on each list'));
+  await press('Add a person to Bob');
+  fireEvent.paste(await screen.findByLabelText('Place 1 on Bob'), { clipboardData: { getData: () => 'Eve\nIvo\n' } });
+  fireEvent.click(await screen.findByLabelText('Move up: Place 2 on Bob'));
+  const candidates = ['Ivo', 'Eve'].map((name) => ({ name, list: 'Bob' }));
+  await sends({ conditions: [{ measure: 'votes', needs: 'at least 5%' }], lists: {}, candidates });
+});
+
+it('asks once for quick changes, and never shows a late answer', async () => {
+  await open();
+  const late: (() => void)[] = [];
+  vi.mocked(readRules)
+    .mockClear()
+    .mockImplementationOnce((request) => new Promise((resolve) => late.push(() => resolve(answer(request)))));
+  for (const value of ['1', '1/', '1/3']) fireEvent.input(screen.getByLabelText('Quorum'), { target: { value } });
+  await waitFor(() => expect(late).toHaveLength(1));
+  await set('Quorum', '1/2');
+  await screen.findByText('en: quorum at least 1/2');
+  late[0]?.();
+  await press('Edit as text');
+  expect((await screen.findByLabelText<HTMLTextAreaElement>('The rules')).value).toContain('1/2');
+  expect(
+    vi
+      .mocked(readRules)
+      .mock.calls.slice(0, 2)
+      .map(([request]) => answer(request).sentences),
+  ).toEqual([['en: quorum at least 1/3'], ['en: quorum at least 1/2']]);
+});
+
+it('keeps its rules if a file cannot be read, and takes over edited text', async () => {
+  await open({ rules: { substitutes: 1 } });
+  vi.mocked(readRules).mockRejectedValueOnce(new Problem({ code: 'invalid_rules', status: 422, detail: 'line 1: no such key' }));
+  await pick('Load a rules file', 'sets = 3');
+  await screen.findByText('line 1: no such key');
+  await sends({ substitutes: 1 });
+  await press('Edit as text');
+  await set('The rules', '{"conditions":[{"measure":"turnout","needs":"9","among":"Youth"}]}');
+  await within(await dialog()).findByText('en: quorum 9');
+  await press('Use this text');
+  await screen.findByText('Who is in the group “Youth”?');
+  expect(screen.queryByText('line 1: no such key')).toBeNull();
+  fireEvent.click(await screen.findByLabelText(/Under 25/));
+  await waitFor(() =>
+    expect(requestOf(current).groups).toEqual([{ name: 'Youth', groups: [{ column: 'Section', value: 'Under 25' }], except: [] }]),
+  );
+});
+
+it('loads labels from a table, and says who is not on the ballot', async () => {
+  await open({ rules: CAP });
+  const candidates = ['Ada', 'Zoe'].map((name) => ({ name, employer: 'Acme' }));
+  vi.mocked(readRules).mockImplementationOnce(async ({ labels }) =>
+    answer({ document: labels === btoa('table') ? { candidates } : {}, language: 'en' }),
+  );
+  await pick('Load labels from a table', 'table');
+  await screen.findByText('One row matches nothing on the ballot and was left out: Zoe.');
+  await sends({ ...CAP, candidates: candidates.slice(0, 1) });
+});
+
+it('opens by itself in the organiser’s language, shows a contradiction, and can be led to', async () => {
+  vi.mocked(readRules).mockImplementation(async (request) => ({
+    ...answer(request),
+    problem: { field: 'limits[0]', reason: 'nobody has that label' },
+  }));
+  await show({ rules: CAP }, 'de');
+  await screen.findByText('de: quorum none');
+  expect(screen.getByText('nobody has that label').lang).toBe('en');
+  focusField('contests[0].rules.limits[0].at_most');
+  expect(document.activeElement).toBe(await screen.findByLabelText('Merkmal'));
+});

@@ -1,0 +1,134 @@
+/** What the rules need to know of one option: a candidate's labels, or a list's people. */
+import { type ReactNode, useRef } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '../../../ui/Button';
+import { Field } from '../../../ui/Field';
+import { moved } from '../draft';
+import { newKey } from '../keys';
+import { MoveButtons } from '../MoveButtons';
+import type { Labels as LabelValues, OptionDraft, PersonDraft } from '../model';
+import { useRefocus } from '../useRefocus';
+
+interface LabelsProps {
+  option: OptionDraft;
+  /** What the option is called, even before it has a name. */
+  name: string;
+  labels: string[];
+  isList: boolean;
+  onChange: (changes: Partial<OptionDraft>) => void;
+}
+
+export default function Labels({ option, name, labels, isList, onChange }: LabelsProps): ReactNode {
+  return isList ? (
+    <People list={name} people={option.people ?? []} labels={labels} onChange={(people) => onChange({ people })} />
+  ) : (
+    <Values name={name} labels={labels} values={option.labels} onChange={(values) => onChange({ labels: values })} />
+  );
+}
+
+interface ValuesProps {
+  name: string;
+  labels: string[];
+  values: LabelValues | undefined;
+  onChange: (values: LabelValues) => void;
+}
+
+function Values({ name, labels, values = {}, onChange }: ValuesProps): ReactNode {
+  const t = useTranslations('ownRules.labels');
+  // A label may be called "constructor".
+  const own = new Map(Object.entries(values));
+  return (
+    labels.length > 0 && (
+      <div className="row">
+        {labels.map((label) => (
+          <Field
+            key={label}
+            label={label}
+            aria-label={t('of', { label, name })}
+            value={own.get(label) ?? ''}
+            autoComplete="off"
+            onChange={({ target }) => onChange({ ...values, [label]: target.value })}
+          />
+        ))}
+      </div>
+    )
+  );
+}
+
+interface PeopleProps {
+  list: string;
+  people: PersonDraft[];
+  labels: string[];
+  onChange: (people: PersonDraft[]) => void;
+}
+
+const newPerson = (name = ''): PersonDraft => ({ key: newKey(), name, labels: {} });
+
+function People({ list, people, labels, onChange }: PeopleProps): ReactNode {
+  const t = useTranslations('ownRules.people');
+  const root = useRef<HTMLDivElement>(null);
+  const refocus = useRefocus(root);
+  const change = (next: PersonDraft[], focus: string): void => {
+    refocus(focus);
+    onChange(next);
+  };
+  const update = (key: string, changes: Partial<PersonDraft>): void =>
+    onChange(people.map((person) => (person.key === key ? { ...person, ...changes } : person)));
+  /** Puts new people at a place, instead of `count` others. */
+  const insert = (place: number, count: number, names: string[]): void => {
+    const added = names.map((name) => newPerson(name));
+    change([...people.slice(0, place), ...added, ...people.slice(place + count)], added.at(-1)?.key ?? 'add-person');
+  };
+  return (
+    <div className="option-main" ref={root}>
+      {people.map((person, place) => {
+        const item = t('person', { number: place + 1, list });
+        return (
+          <div key={person.key} className="option-line whole-row">
+            <span className="option-place" aria-hidden="true">
+              {place + 1}.
+            </span>
+            <div className="option-inputs">
+              <div className="option-main">
+                <input
+                  className="input"
+                  aria-label={item}
+                  data-focus={person.key}
+                  value={person.name}
+                  autoComplete="off"
+                  onChange={({ target }) => update(person.key, { name: target.value })}
+                  onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && insert(place + 1, 0, [''])}
+                  onPaste={(event) => {
+                    const lines = event.clipboardData.getData('text').split(/[\r\n]+/);
+                    const names = lines.map((line) => line.trim()).filter(Boolean);
+                    if (names.length < 2) return;
+                    event.preventDefault();
+                    if (person.name.trim() === '') insert(place, 1, names);
+                    else insert(place + 1, 0, names);
+                  }}
+                />
+                <MoveButtons
+                  focusKey={person.key}
+                  place={place}
+                  count={people.length}
+                  labels={{ up: t('up', { item }), down: t('down', { item }), remove: t('remove', { item }) }}
+                  onMove={(to, button) => change(moved(people, place, to), `${person.key}-${button}`)}
+                  onRemove={() => insert(place, 1, [])}
+                />
+              </div>
+              <Values
+                name={person.name.trim() || item}
+                labels={labels}
+                values={person.labels}
+                onChange={(values) => update(person.key, { labels: values })}
+              />
+            </div>
+          </div>
+        );
+      })}
+      <Button variant="quiet" data-focus="add-person" onClick={() => insert(people.length, 0, [''])}>
+        {t('add', { list })}
+      </Button>
+    </div>
+  );
+}

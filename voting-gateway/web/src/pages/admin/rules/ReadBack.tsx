@@ -1,0 +1,60 @@
+/** The rules in the gateway's plain sentences, and what is wrong with them. */
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { problemFrom } from 'voting-sdk/api/problem';
+import { Notice } from '../../../ui/Notice';
+import { ProblemNotice } from '../../../ui/problems';
+import type { QuestionDraft } from '../model';
+import { fileOf } from './file';
+import { contestFor, type LiveReading, useReading } from './useReading';
+
+/** The statuses with which the gateway refuses what it was sent. */
+const REFUSALS = [400, 422];
+
+export const useReadingOf = (question: QuestionDraft): LiveReading =>
+  useReading({ document: fileOf(question), contest: contestFor(question) });
+
+function Flaw({ reason }: { reason: string }): ReactNode {
+  const t = useTranslations('ownRules');
+  return (
+    <Notice tone="warning" title={t('flaw')}>
+      <p lang="en">{reason}</p>
+    </Notice>
+  );
+}
+
+/** Only the gateway knows why it cannot read or save some rules. */
+export function RulesProblem({ error, onRetry }: { error: unknown; onRetry?: () => void }): ReactNode {
+  const problem = problemFrom(error);
+  return REFUSALS.includes(problem.status) && problem.detail ? (
+    <Flaw reason={problem.detail} />
+  ) : (
+    <ProblemNotice error={problem} onRetry={onRetry} />
+  );
+}
+
+export function Sentences({ reading, isCurrent, error, retry }: LiveReading): ReactNode {
+  const t = useTranslations('ownRules');
+  return (
+    <div className={isCurrent ? 'stack-tight' : 'stack-tight muted'} aria-live="polite" aria-busy={!isCurrent}>
+      {error ? (
+        <RulesProblem error={error} onRetry={retry} />
+      ) : reading ? (
+        <>
+          {reading.problem && <Flaw reason={reading.problem.reason} />}
+          {[...new Set(reading.sentences)].map((sentence) => (
+            <p key={sentence} className="check-words">
+              {sentence}
+            </p>
+          ))}
+        </>
+      ) : (
+        <p>{t('reading')}</p>
+      )}
+    </div>
+  );
+}
+
+export default function ReadBack({ question }: { question: QuestionDraft }): ReactNode {
+  return <Sentences {...useReadingOf(question)} />;
+}

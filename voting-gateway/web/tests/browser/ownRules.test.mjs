@@ -1,0 +1,73 @@
+// An organisation's own rules, from the saved ones to the result that explains itself.
+import assert from 'node:assert/strict';
+import { audit } from './audit.mjs';
+import { openTab } from './desk.mjs';
+import { closeWindows, JOURNEY, test } from './fixtures.mjs';
+import { castVote, openWindow, PEOPLE, startApp, startSession, voted } from './harness.mjs';
+import { officeAt } from './office.mjs';
+
+const BOARD = { method: 'approval', seats: 2, limits: [{ label: 'employer', at_most: 1 }] };
+const EMPLOYERS = { Ada: 'Acme', Bob: 'Acme', Cyd: 'Bolt' };
+/** Bob comes second, but works where Ada does. */
+const BALLOTS = [['Ada', 'Bob'], ['Ada', 'Bob', 'Cyd'], ['Ada']];
+const CAP = /No two .*employer/;
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const step = (page, name) => page.getByRole('navigation', { name: 'Setup steps' }).getByRole('button', { name }).click();
+
+async function confirm(page, name) {
+  await button(page, name).click();
+  await button(page.getByRole('dialog'), name).click();
+}
+
+test.afterAll(closeWindows);
+
+test(
+  'saved rules with a cap are read back, and the result says why somebody was passed over',
+  JOURNEY,
+  async ({ browser, defer }) => {
+    // Saved rules belong to the whole organisation, so this test has its own.
+    const app = await startApp();
+    defer(() => app.stop());
+    const office = await officeAt(app.url);
+    await office.api('PUT', '/rules/Board', { document: BOARD });
+    const voters = BALLOTS.map((_, number) => ({ email: `member${number}@example.com` }));
+    const id = await office.draft('Board election', { secrecy: 'open', candidates: Object.keys(EMPLOYERS) }, voters);
+
+    const { page, faults } = await openWindow(browser, app.url);
+    await startSession(page, PEOPLE.admin, `/app/admin/${id}/edit?step=questions`);
+    await page.getByText('More: groups, documents').click();
+    await page.getByText('Your own rules', { exact: true }).click();
+    await page.getByLabel('Saved rules').selectOption('Board');
+    await button(page, 'Use these rules').click();
+    const inWords = page.getByRole('region', { name: 'What these rules say' });
+    const flaw = inWords.getByText('no candidate has the label');
+    await flaw.waitFor();
+    for (const [name, employer] of Object.entries(EMPLOYERS)) await page.getByLabel(`employer of ${name}`).fill(employer);
+    await flaw.waitFor({ state: 'detached' });
+    await inWords.getByText(CAP).waitFor();
+    await audit(page, 'the editor for rules');
+
+    await step(page, 'Checklist');
+    await page.getByText('Everything is ready').waitFor();
+    await page.getByText(CAP).first().waitFor();
+    await confirm(page, 'Announce the election');
+    await confirm(page, 'Open voting');
+    await office.until(id, ({ phase }) => phase === 'open');
+
+    for (const [number, link] of Object.values(await office.links(id)).entries()) {
+      const voter = await openWindow(browser, app.url);
+      await voter.page.goto(link);
+      for (const name of BALLOTS[number]) await voter.page.getByRole('checkbox', { name }).check();
+      await castVote(voter.page);
+      await voted(voter.page);
+      await voter.context.close();
+    }
+
+    await office.api('POST', `/elections/${id}/close`, { publish: true });
+    await page.locator('.chip', { hasText: 'Final result' }).waitFor();
+    await openTab(page, 'Result');
+    await page.getByText(/Bob was passed over, .*Acme/).waitFor();
+    assert.deepEqual(faults, []);
+  },
+);
