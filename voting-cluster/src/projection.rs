@@ -95,7 +95,7 @@ impl ElectionModel {
             phase: election.phase(),
             opens_at: definition.opens_at,
             closes_at: definition.closes_at,
-            entitled: election.roll_size(),
+            entitled: election.roll().voters,
             certified: election.certified(),
             voted: election.voted(),
             state: election.digest(),

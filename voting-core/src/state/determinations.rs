@@ -93,6 +93,13 @@ impl Determinations {
         self.audiences.get(audience).copied().unwrap_or_default()
     }
 
+    /// What is left of an audience that has this stated size.
+    #[must_use]
+    pub fn left_in(&self, audience: usize, stated: Headcount) -> Headcount {
+        let struck = self.struck_in(audience);
+        Headcount { voters: stated.voters.saturating_sub(struck.voters), weight: stated.weight.saturating_sub(struck.weight) }
+    }
+
     /// The number of ballots that were taken out of the count.
     #[must_use]
     pub const fn struck_ballots(&self) -> u64 {
