@@ -116,6 +116,8 @@ pub enum CardLink {
     /// It can be mailed, shown or printed.
     #[default]
     Mailable,
+    /// They have been struck from the roll, so they cannot vote, and no ballot of theirs counts. This comes before all others.
+    Struck,
 }
 
 /// Something that was done to get a voter's link to them, or a mail that they were sent.

@@ -192,7 +192,7 @@ pub enum ReplacementNote {
     Counted,
     /// The earlier election goes on until the draft is announced.
     StillRunning,
-    /// The earlier election has had a late voter, a withdrawal or a correction since the draft was made.
+    /// The earlier election has had a late voter, a strike, a withdrawal or a correction since the draft was made.
     ChangedSince,
     /// Voters whose keys were made elsewhere are missing from the roll.
     OwnKeys,
@@ -214,7 +214,7 @@ impl ReplacementNote {
             Self::Counted => "The earlier election has been counted, so it can no longer be replaced. Delete this draft.",
             Self::StillRunning => "The earlier election goes on until you announce this one, which cancels it.",
             Self::ChangedSince => {
-                "The earlier election has had a late voter, a withdrawal or a correction since this draft was made. Make the same \
+                "The earlier election has had a late or struck voter, a withdrawal or a correction since this draft was made. Make the same \
                  change here."
             }
             Self::OwnKeys => "Voters with keys of their own were not copied. Register their keys for this election.",

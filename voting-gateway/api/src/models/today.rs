@@ -68,10 +68,16 @@ pub enum TodayKind {
     ApproveLateVoters,
     /// Somebody else has asked to withdraw a candidate.
     ApproveWithdrawal,
+    /// Somebody else has asked to strike voters from the roll.
+    ApproveStrike,
     /// A mailing cannot go on.
     MailStuck,
     /// The planned end has passed, or everybody has voted.
     CloseVoting,
+    /// The count waits until an organiser declares the roll final.
+    FinalRoll,
+    /// The count waits for a person to decide a tie. In a meeting, it is that of one of its votes.
+    DecideTie,
     /// The count waits for the paper ballots.
     CountPaper,
     /// Voting has closed, and the count waits for an organiser.

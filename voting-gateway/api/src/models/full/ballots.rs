@@ -34,6 +34,10 @@ pub struct ReceiptModel {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_by_paper: Option<bool>,
+    /// Present if the ballot does not count, because its voter has been struck from the roll.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<bool>,
 }
 
 impl ReceiptModel {
@@ -69,6 +73,9 @@ pub struct BallotStatus {
     /// Present if the ballot does not count, because its voter also voted on paper and paper wins. That is settled after the close.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_by_paper: Option<bool>,
+    /// Present if the ballot does not count, because its voter has been struck from the roll.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<bool>,
 }
 
 impl BallotStatus {

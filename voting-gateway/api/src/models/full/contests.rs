@@ -144,7 +144,7 @@ impl ContestModel {
     pub fn all(election: &ElectionState) -> Vec<Self> {
         let terms = election.terms();
         let audience = |index: usize| {
-            let size = election.audience_sizes().get(index).copied().unwrap_or_default();
+            let size = election.determinations().left_in(index, election.audience_sizes().get(index).copied().unwrap_or_default());
             let name = terms.audiences().get(index)?.clone();
             Some(AudienceModel { name, voters: size.voters, weight: size.weight })
         };

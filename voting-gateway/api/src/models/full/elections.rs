@@ -10,8 +10,8 @@ use voting_core::{Digest, Timestamp};
 use super::ContestModel;
 use crate::models::fields::{InvalidField, invalid_as_default, parse, valid, valid_option};
 use crate::models::{
-    AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection, RestoreModel,
-    RollExtensionModel, RollUnits, SealingModel, VoterStanding, WithdrawalModel,
+    AwaitedDecision, AwaitedPaper, CorrectionModel, LanguagesModel, PaperRule, ProxyRulesModel, QuorumRule, ReplacedElection,
+    RestoreModel, RollExtensionModel, RollUnits, SealingModel, StruckModel, VoterStanding, WithdrawalModel,
 };
 
 /// An election with all its details.
@@ -64,10 +64,10 @@ pub struct Election {
     /// see this field, between count and publication.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub discloses: Option<DisclosureModel>,
-    /// Number of voters on the roll.
+    /// Number of voters on the roll, without any who have been struck from it.
     #[serde(default)]
     pub roll_size: u64,
-    /// Total weight of the roll. Omitted if the ledger does not record it.
+    /// Total weight of those voters. Omitted if the ledger does not record it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub roll_weight: Option<u64>,
     /// Voters who were added after the election was published.
@@ -149,6 +149,14 @@ pub struct Election {
     /// Present while a closed election cannot be decrypted or counted because of its paper ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub awaits_paper: Option<AwaitedPaper>,
+    /// Present while the count of a closed election waits for a person's decision. If the result is held, only those who run the
+    /// election are told of a tie.
+    // It is read as `None` if it has a word that this version does not know.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "invalid_as_default")]
+    pub awaits: Option<AwaitedDecision>,
+    /// Present if the election announced that voters may be struck from its roll: how many have been, and why.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<StruckModel>,
     /// Present if the election has announced that ineligible voters may be struck from the roll before the count.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub striking: Option<bool>,

@@ -52,6 +52,10 @@ pub struct BallotEvent {
     #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replaced_by_paper: Option<bool>,
+    /// Present if the ballot does not count, because its voter has been struck from the roll.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<bool>,
 }
 
 impl BallotEvent {
@@ -64,6 +68,7 @@ impl BallotEvent {
             ballot_hash: hash.to_string(),
             code: hash.code(),
             replaced_by_paper: None,
+            struck: None,
         }
     }
 }

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::GuardStanding;
-use crate::models::RollExtensionModel;
 use crate::models::full::ElectionResult;
+use crate::models::{RollExtensionModel, StruckModel};
 
 /// Another organisation's election or meeting that this server guards.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -32,7 +32,7 @@ pub struct GuardedElection {
     pub key: String,
     /// The time of the newest block that this server has verified.
     pub followed_until: String,
-    /// The number of voters on the roll.
+    /// The number of voters on the roll, without any who have been struck from it.
     pub roll_size: u64,
     /// When this server pinned the roll. Since then, it can only be extended in public.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -41,6 +41,9 @@ pub struct GuardedElection {
     pub is_roll_late: bool,
     /// Voters who were added after the announcement.
     pub roll_extensions: Vec<RollExtensionModel>,
+    /// Present if the election announced that voters may be struck from its roll: how many have been, and why.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<StruckModel>,
     /// Alarms and objections.
     pub standing: GuardStanding,
     /// Present if this server tells the members what is recorded in their name.

@@ -41,6 +41,10 @@ pub struct MemberNotice {
     pub proxy_holder: Option<String>,
     /// Paper ballots that were marked in their name.
     pub paper_marks: u64,
+    /// Present if they have been struck from the roll, so that no ballot of theirs counts.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<bool>,
     /// The votes of a meeting that have a ballot in their name.
     pub votes: Vec<NoticeVote>,
     /// Whether they have said "That was not me".
@@ -151,6 +155,10 @@ pub struct DisputedRecord {
     pub proxies: u64,
     /// Paper ballots that were marked in their name.
     pub paper_marks: u64,
+    /// Present if they have been struck from the roll, so that no ballot of theirs counts.
+    #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<bool>,
 }
 
 /// A scrutineer's approval of a list.

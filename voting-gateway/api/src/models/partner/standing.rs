@@ -18,6 +18,9 @@ pub struct GuardStanding {
     /// The number of members who say "That was not me". Present if members are told. No objection removes a ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub objections: Option<u64>,
+    /// The number of voters whom home has struck from the roll. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub struck: Option<u64>,
     /// Whether members are to be told, but none has been, because the scrutineer has approved no list. An erasure leaves it as it is.
     pub awaits_scrutineer: bool,
     /// When it destroyed its half of the key.
@@ -93,6 +96,8 @@ pub enum GuardAlarmKind {
     OtherTerms,
     /// Voting was closed before its fixed deadline, by the partner's clock.
     ClosedEarly,
+    /// Strikes have taken more than half of the ballots out of the count.
+    MostStruck,
     /// Fewer than three different people have answered a question.
     TooFewVoters,
     /// The vote was cancelled after the partner had sent its part of the count, and home has not recorded that part.

@@ -13,6 +13,8 @@
 //! log DIGEST
 //! phase PHASE
 //! ```
+//!
+//! If voters have been struck from the roll, the line `struck VOTERS` follows, because their ballots stay on the board.
 
 use std::fmt;
 
@@ -52,6 +54,8 @@ pub struct PartnerStatement {
     pub log: Digest,
     /// The election's phase after that block.
     pub phase: Phase,
+    /// The number of voters who have been struck from the roll. Their ballots are on the board, but do not count.
+    pub struck: u64,
 }
 
 /// Why a partner's statement cannot be signed, or proves nothing.
@@ -91,6 +95,7 @@ impl PartnerStatement {
             block: last.hash(),
             log: election.summary().log,
             phase: election.phase(),
+            struck: election.determinations().struck().voters,
         }
     }
 
@@ -134,15 +139,18 @@ impl PartnerStatement {
         let (height, block) = value("block ")?.split_once(' ')?;
         let log = value("log ")?.parse().ok()?;
         let phase = serde_json::from_value(value("phase ")?.into()).ok()?;
-        Some(Self { origin, size, root, genesis, height: Height(height.parse().ok()?), block: block.parse().ok()?, log, phase })
+        let struck = value("struck ").map_or(Some(0), |voters| voters.parse().ok())?;
+        let (height, block) = (Height(height.parse().ok()?), block.parse().ok()?);
+        Some(Self { origin, size, root, genesis, height, block, log, phase, struck })
     }
 }
 
 impl fmt::Display for PartnerStatement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { origin, size, root, genesis, height: Height(height), block, log, phase } = self;
+        let Self { origin, size, root, genesis, height: Height(height), block, log, phase, struck } = self;
         let checkpoint = Checkpoint { origin: origin.clone(), size: *size, root: *root };
-        writeln!(f, "{checkpoint}genesis {genesis}\nblock {height} {block}\nlog {log}\nphase {phase}")
+        writeln!(f, "{checkpoint}genesis {genesis}\nblock {height} {block}\nlog {log}\nphase {phase}")?;
+        if *struck > 0 { writeln!(f, "struck {struck}") } else { Ok(()) }
     }
 }
 

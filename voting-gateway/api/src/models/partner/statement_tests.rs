@@ -47,6 +47,7 @@ fn statement() -> PartnerStatement {
         block: BlockHash([0x44; 32]),
         log: Digest([0x55; 32]),
         phase: Phase::Open,
+        struck: 0,
     }
 }
 
@@ -94,11 +95,11 @@ fn later_lines_are_skipped_but_none_may_be_missing_or_respelled() {
 
 proptest! {
     #[test]
-    fn any_statement_is_read_back(size: u64, height: u64, hashes: [[u8; 32]; 4], steps in 0_usize..8) {
+    fn any_statement_is_read_back(size: u64, height: u64, hashes: [[u8; 32]; 4], steps in 0_usize..8, struck in 0_u64..3) {
         let [root, genesis, block, log] = hashes;
         let phase = std::iter::successors(Some(Phase::Draft), |phase| phase.next()).nth(steps).unwrap_or(Phase::Cancelled);
         let (root, genesis, block, log) = (Digest(root), Digest(genesis), BlockHash(block), Digest(log));
-        let statement = PartnerStatement { origin: ORIGIN.to_string(), size, root, genesis, height: Height(height), block, log, phase };
+        let statement = PartnerStatement { origin: ORIGIN.to_string(), size, root, genesis, height: Height(height), block, log, phase, struck };
         prop_assert_eq!(PartnerStatement::parse(&statement.to_string()), Ok(statement));
     }
 

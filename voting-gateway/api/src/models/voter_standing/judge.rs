@@ -13,6 +13,7 @@ pub(super) struct Facts {
     pub(super) contests: Vec<bool>,
     /// Whether the call of a meeting's vote has left the asker without this ballot.
     pub(super) is_left_out: bool,
+    pub(super) is_struck: bool,
     /// Who cast the voter's online ballot.
     pub(super) online: Option<VotedBy>,
     /// The election's rule for paper, if the voter is marked.
@@ -43,6 +44,7 @@ impl Facts {
             asker,
             contests: Vec::new(),
             is_left_out: false,
+            is_struck: false,
             online: None,
             mark: None,
             was_replaced: false,
@@ -54,7 +56,7 @@ impl Facts {
 
     pub(super) fn judge(self) -> VoterStanding {
         let (is_own, is_void) = (self.asker != Asker::Holder, self.phase == Phase::Cancelled);
-        let is_voter = matches!(self.asker, Asker::Voter | Asker::Holder);
+        let is_voter = matches!(self.asker, Asker::Voter | Asker::Holder) && !self.is_struck;
         VoterStanding {
             status: self.status(),
             voted: if is_own && self.is_set_aside() { self.online } else { self.voted() },
@@ -79,6 +81,7 @@ impl Facts {
     fn status(&self) -> VotingStatus {
         match (self.phase, self.asker) {
             (Phase::Cancelled, _) => VotingStatus::Cancelled,
+            _ if self.is_struck => VotingStatus::Struck,
             (Phase::Closed | Phase::Tallied | Phase::Published, _) => VotingStatus::Closed,
             (_, Asker::SignedOut) => VotingStatus::NotSignedIn,
             (_, Asker::NotOnRoll) => VotingStatus::NotOnRoll,

@@ -60,6 +60,8 @@ pub enum VotingStatus {
     CanVoteAgain,
     /// The ballot is still to be cast. A voter's own is, even if their proxy has voted for them.
     CanVote,
+    /// The voter has been struck from the roll, and no ballot of theirs counts. Only `cancelled` comes before this.
+    Struck,
 }
 
 /// Who has cast a voter's ballot.
@@ -106,6 +108,7 @@ impl VotingStatus {
             Self::VotedOnPaper => "you have voted on paper",
             Self::CanVoteAgain => "you can vote again",
             Self::CanVote => "you can vote",
+            Self::Struck => "you have been struck from the roll",
         }
     }
 }
@@ -119,6 +122,8 @@ impl VoterStanding {
             VotingStatus::Closed => Some(CannotVoteReason::Closed),
             VotingStatus::NotSignedIn => Some(CannotVoteReason::NotSignedIn),
             VotingStatus::NotOnRoll => Some(CannotVoteReason::NotOnRoll),
+            VotingStatus::Struck if phase == Phase::Open => Some(CannotVoteReason::NotOnRoll),
+            VotingStatus::Struck => Some(CannotVoteReason::Closed),
             VotingStatus::AlreadyVoted => Some(CannotVoteReason::AlreadyVoted),
             _ => (phase != Phase::Open).then_some(CannotVoteReason::NotOpenYet),
         }

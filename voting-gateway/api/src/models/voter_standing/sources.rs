@@ -105,6 +105,7 @@ fn facts(
         online: ballot.map(|ballot| if election.proxy_number(ballot.sequence) == 0 { VotedBy::Voter } else { VotedBy::Proxy }),
         mark: marked.map(|(paper, _)| paper.precedence()),
         was_replaced: marked.is_some_and(|(paper, voter)| paper.has_replaced_ballot(voter)),
+        is_struck: voter.is_some_and(|voter| election.determinations().is_struck(voter)),
         may_have_lost_ballots: election.restores().iter().any(|restore| restore.may_have_lost_ballots()),
         ..Facts::new(election.phase(), definition.revote == RevoteRule::LastCounts, asker)
     }

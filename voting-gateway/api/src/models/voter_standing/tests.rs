@@ -48,6 +48,8 @@ fn each_situation_has_its_status_and_keeps_its_reason() {
         (Facts { contests: vec![false], ..voter() }, "no-question", None),
         (Facts { contests: vec![false], phase: Phase::Scheduled, ..voter() }, "no-question", Some("not_open_yet")),
         (Facts { is_left_out: true, ..voter() }, "absent", None),
+        (Facts { is_struck: true, ..voter() }, "struck", Some("not_on_roll")),
+        (Facts { is_struck: true, phase: Phase::Published, ..voter() }, "struck", Some("closed")),
         (marked(Precedence::FirstWins), "voted-on-paper", None),
         (Facts { online: OWN, last_counts: true, ..marked(Precedence::PaperWins) }, "voted-on-paper", None),
         (marked(Precedence::OnlineWins), "can-vote-again", None),
