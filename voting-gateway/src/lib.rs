@@ -108,7 +108,7 @@ use voting_gateway_ledger::{boards, files, keyring, ledger, network};
 use voting_gateway_office::minutes;
 use voting_gateway_office::{
     agenda, attendance, elections, erasure, helpdesk, meetings, members, minutes_text, nominations, organisation, paper, partner,
-    proposals, roll, rulebook, today,
+    proposals, roll, rulebook, striking, today,
 };
 
 pub use accounts::welcome::welcome_link;

@@ -25,6 +25,7 @@ use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 use voting_gateway_office::panics::{caught, keep_running};
 
+use crate::codes::Code;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::partnered::is_decrypted_by_servers;
 use crate::elections::preconditions;
@@ -98,12 +99,15 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
     }
 }
 
-/// Takes a step. Returns false if it needs an order that nobody has given.
+/// Takes a step. Returns false if it needs an order or a decision that nobody has given.
 async fn take(state: &GatewayState, election: ElectionId, step: Step) -> Result<bool, Problem> {
     match step {
         Step::Enter(Phase::Open) => open(state, election).await?,
         Step::Enter(to) => state.ledgers.act(election, Act::Advance { to }).await?,
-        Step::CertifyResult => state.elections.certify_result(election).await?,
+        Step::CertifyResult => match state.elections.certify_result(election).await {
+            Err(problem) if problem.is(Code::TieOpen) => return Ok(false),
+            certified => certified?,
+        },
         Step::PublishIfOrdered => {
             if !state.elections.is_publication_ordered(election).await? {
                 return Ok(false);
@@ -148,12 +152,12 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
     let definition = election.definition();
     // The request to close cannot count such an election itself, and leaves an order instead.
     let is_counted_later = match definition.secrecy.level() {
-        SecrecyLevel::Open => election.paper().is_some(),
+        SecrecyLevel::Open => election.paper().is_some() || election.determinations().iter().next().is_some(),
         _ => is_decrypted_by_servers(definition),
     };
     let is_vote = election.meeting_id().is_some();
     match election.phase() {
-        Phase::Closed if election.awaits_paper() => None,
+        Phase::Closed if election.awaits_final_roll() || election.awaits_paper() => None,
         // A sealed election is counted as soon as it is decrypted, even without fixed times.
         Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::CertifyResult),
         Phase::Closed if is_counted_later || is_vote => Some(Step::CertifyResult),

@@ -53,6 +53,7 @@ use crate::roll::Rolls;
 use crate::rulebook::Rulebook;
 use crate::sign_in::SignIn;
 use crate::sites::Sites;
+use crate::striking::Strikes;
 use crate::troubles::Troubles;
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
@@ -115,6 +116,7 @@ pub struct Inner {
     pub(crate) practices: Practices,
     pub(crate) repetitions: Repetitions,
     pub(crate) rolls: Arc<Rolls>,
+    pub(crate) strikes: Strikes,
     pub(crate) rulebook: Rulebook,
     pub(crate) troubles: Arc<Troubles>,
     pub(crate) webhooks: Arc<Webhooks>,
@@ -206,7 +208,7 @@ impl GatewayState {
             &limits,
             ledgers.clone(),
             rolls.clone(),
-            proposals,
+            proposals.clone(),
             files.clone(),
             partners.clone(),
         );
@@ -278,6 +280,7 @@ impl GatewayState {
                 mail.clone(),
             ),
             helpdesk: Helpdesk::new(ledgers.clone(), rolls.clone(), members.clone(), mail.clone()),
+            strikes: Strikes::new(ledgers.clone(), proposals, rolls.clone(), elections.clone(), mail.clone()),
             jobs: Jobs::new(store()),
             minutes_texts: MinutesTexts::new(store(), ledgers.clone()),
             repetitions: Repetitions::new(store(), secret),

@@ -151,7 +151,9 @@ fn entitlement_model(election: &ElectionState, voter: &Pseudonym, entitlement: E
 
 fn contest_audience(election: &ElectionState, contest: u16, counted: &CountedAudience) -> ContestAudience {
     let CountedAudience { audience, size, problem } = counted;
-    let others = election.roll_size().saturating_sub(size.voters);
+    let index = election.terms().audiences().iter().position(|name| *name == audience.name);
+    let size = index.map_or(*size, |index| election.determinations().left_in(index, *size));
+    let others = election.roll().voters.saturating_sub(size.voters);
     let is_open = election.definition().secrecy == Secrecy::Open;
     ContestAudience {
         contest,

@@ -22,8 +22,8 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::models::{
-    AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel, RollExtensionModel,
-    RollPlace, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
+    AwaitedDecision, AwaitedPaper, Cancel, Candidate, Close, ElectionProofModel, NO_END, NO_START, Prolong, RestoreModel,
+    RollExtensionModel, RollPlace, StruckModel, TimingRule, VoterStanding, WithdrawalModel, is_kept_place, word,
 };
 use super::own_rules::{Venue, add_groups, check_not_dropped, fill_in, fitted, flawed, requested_file};
 use super::paging::{Paging, chronological};
@@ -92,7 +92,7 @@ struct VoterStatus {
 
 impl VoterStatus {
     const fn is_eligible(&self) -> bool {
-        self.weight.is_some()
+        self.weight.is_some() && !matches!(self.standing.status, VotingStatus::Struck)
     }
 }
 
@@ -313,6 +313,8 @@ impl ElectionsApi {
     /// server holds the key, it decrypts at once, and cancels an election in which nobody voted. If a mix takes long, or no
     /// quorum is available to certify the count, the gateway finishes later by itself. The same goes for an election with a
     /// partner, also if that is away. It is cancelled if it has fewer ballots than its minimum.
+    ///
+    /// The count stops while the election `awaits` its final roll or the decision of a tie, and goes on when that comes.
     ///
     /// A result that reveals how people voted is held until `POST /elections/{id}/publish-result`. Deprecated: a second `close`
     /// publishes it too, unless it has `hold_revealing=true` or the first one's `Idempotency-Key`. Never retry without one of them.
@@ -536,6 +538,10 @@ impl ElectionsApi {
         shown.sealing =
             definition.secrecy.trustees().map(|trustees| sealing_model(trustees, election, self.0.elections.invitations(id), link));
         shown.discloses = managed.then(|| Disclosure::of(election)).flatten().map(disclosure_model);
+        // A tie is part of the result, so it is held with it.
+        if (managed || Disclosure::of(election).is_none()) && self.0.elections.open_tie(election).await?.is_some() {
+            shown.awaits = Some(AwaitedDecision::Tie);
+        }
         shown.chain = state.chain().to_string();
         shown.has_voted = status.standing.online;
         shown.eligible = status.is_eligible();
@@ -693,7 +699,7 @@ fn list_item(election: &ElectionState, status: VoterStatus) -> ElectionListItem 
     item.has_voted = status.standing.online;
     item.phase = election.phase().to_string();
     item.eligible = status.is_eligible();
-    item.roll_size = election.roll_size();
+    item.roll_size = election.roll().voters;
     item.voted = Turnout::with_paper(election);
     item.secrecy = secrecy_word(&definition.secrecy).to_owned();
     item.timing = Some(word(definition.timing));
@@ -721,8 +727,9 @@ pub(super) fn public_model(election: &ElectionState) -> Election {
     shown.revote = word(definition.revote);
     shown.results = word(definition.results);
     shown.secrecy = secrecy_word(&definition.secrecy).to_owned();
-    shown.roll_size = election.roll_size();
-    shown.roll_weight = election.roll_weight();
+    shown.roll_size = election.roll().voters;
+    shown.roll_weight = election.roll().weight;
+    shown.struck = StruckModel::of(election);
     shown.frozen_roll = election.frozen_roll().map(|root| root.to_string());
     shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();
     shown.withdrawals = WithdrawalModel::all(election);
@@ -738,6 +745,7 @@ pub(super) fn public_model(election: &ElectionState) -> Election {
     shown.paper = terms.paper().map(Into::into);
     shown.striking = terms.allow_striking().then_some(true);
     shown.awaits_paper = AwaitedPaper::of(election);
+    shown.awaits = election.awaits_final_roll().then_some(AwaitedDecision::FinalRoll);
     shown.proxies = terms.proxies().map(Into::into);
     shown.meeting = election.meeting_id().or_else(|| election.is_meeting().then_some(id)).map(|id| id.to_string());
     shown.meeting_audiences = if is_listed(election) { Vec::new() } else { terms.audiences().to_vec() };

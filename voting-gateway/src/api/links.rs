@@ -33,7 +33,7 @@ impl LinksApi {
     /// List voting links
     ///
     /// For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
-    /// whose keys were generated offline have no link.
+    /// whose keys were generated offline have no link, nor do those who have been struck from the roll.
     #[oai(path = "/elections/:id/links", method = "get", operation_id = "listLinks")]
     async fn list(
         &self,
@@ -43,17 +43,17 @@ impl LinksApi {
         limit: Query<Option<usize>>,
     ) -> Result<Json<VotingLinkPage>, Problem> {
         let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
-        let election = election.id();
         let limit = page_len(limit.0);
-        let page = self.0.rolls.page(election, after.as_deref(), limit).await?;
+        let page = self.0.rolls.page(election.id(), after.as_deref(), limit).await?;
         let next = if page.len() == limit { page.last().map(|(cursor, _)| cursor.clone()) } else { None };
         let home = self.0.organisation.profile().await?.country;
-        let links = page
-            .into_iter()
-            .map(|(_, voter)| voter)
-            .filter(|voter| voter.key.is_none())
-            .map(|voter| link_model(&self.0, election, voter, &home));
-        Ok(Json(VotingLinkPage { links: links.collect::<Result<_, _>>()?, next }))
+        let mut links = Vec::new();
+        for (_, voter) in page {
+            if voter.key.is_none() && !self.0.rolls.is_struck(&election, &voter.label).await? {
+                links.push(link_model(&self.0, election.id(), voter, &home)?);
+            }
+        }
+        Ok(Json(VotingLinkPage { links, next }))
     }
 
     /// Hand out one voter's link

@@ -244,8 +244,10 @@ impl MailApi {
                 if voters.len() == limit {
                     break;
                 }
-                let has_missed_it =
-                    !matches!(delivery.became, DeliveryStatus::Sent | DeliveryStatus::LeftOut(SkipReason::NoQuestion));
+                let has_missed_it = !matches!(
+                    delivery.became,
+                    DeliveryStatus::Sent | DeliveryStatus::LeftOut(SkipReason::NoQuestion | SkipReason::StruckOut)
+                );
                 if !unsent.unwrap_or(false) || has_missed_it {
                     voters.push(mailed_voter(delivery));
                 }

@@ -61,6 +61,8 @@ mod short_links;
 mod sign_in;
 mod sole_candidate;
 pub(crate) mod spec;
+mod striking;
+mod ties;
 mod today;
 mod troubles;
 mod trustee_mail;
@@ -94,7 +96,7 @@ pub(crate) type Api = (
     (people::PeopleApi, organisation::OrganisationApi, troubles::TroublesApi, today::TodayApi, webhooks::WebhooksApi),
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     (roll::RollApi, erasure::ErasureApi, partners::PartnersApi, guarded::GuardedApi),
-    (late::LateApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
+    (late::LateApi, striking::StrikingApi, ties::TiesApi, fill::FillApi, members::MembersApi, member::MemberApi, jobs::JobsApi),
     (withdrawals::WithdrawalsApi, nominations::NominationsApi, nominating::NominatingApi, mistakes::MistakesApi, paper::PaperApi),
 );
 
@@ -160,6 +162,8 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         ),
         (
             late::LateApi(state.clone()),
+            striking::StrikingApi(state.clone()),
+            ties::TiesApi(state.clone()),
             fill::FillApi(state.clone()),
             members::MembersApi(state.clone()),
             member::MemberApi(state.clone()),

@@ -155,7 +155,7 @@ impl ResultsApi {
         self.visible(headers, id, Viewer::sees_ballots).await
     }
 
-    /// Marks the ballots that have given way to paper ones.
+    /// Marks the ballots that have given way to paper ones, or whose voters have been struck.
     async fn mark_replaced(&self, id: ElectionId, events: &mut [Event]) -> Result<(), Problem> {
         let (mut positions, mut ballots) = (Vec::new(), Vec::new());
         for event in events {
@@ -165,8 +165,10 @@ impl ResultsApi {
             }
         }
         let replaced = self.0.ledgers.replaced_by_paper(id, &positions).await?;
+        let struck = self.0.ledgers.struck_ballots(id, &positions).await?;
         for (position, ballot) in positions.iter().zip(ballots) {
             ballot.replaced_by_paper = replaced.contains(position).then_some(true);
+            ballot.struck = struck.contains(position).then_some(true);
         }
         Ok(())
     }

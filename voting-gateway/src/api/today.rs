@@ -31,6 +31,7 @@ impl TodayApi {
             mail: &state.mail,
             nominations: &state.nominations,
             rolls: &state.rolls,
+            strikes: &state.strikes,
         };
         let runs = |id: ElectionId| run.has(id);
         let mut today = desk.today(&caller.account, &runs, state.clock.now()).await?;

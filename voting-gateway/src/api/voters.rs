@@ -13,7 +13,9 @@ use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 
 use super::models::full::VotersAdded;
-use super::models::{CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VoterStanding};
+use super::models::{
+    CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, RollPage, RollVoter, VoterItem, VoterStanding,
+};
 use super::upload::{VoterList, blocking, read_list};
 use crate::accounts::Account;
 use crate::codes::Code;
@@ -85,19 +87,20 @@ impl VotersApi {
         limit: Query<Option<usize>>,
         /// Words that must all occur in the label, the name or the e-mail address.
         search: Query<Option<String>>,
-    ) -> Result<Json<VoterPage>, Problem> {
+    ) -> Result<Json<RollPage>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
         let limit = page_len(limit.0);
         if after.is_some() || limit > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
         let page = self.0.rolls.search(roll_id(&election), search.0.as_deref(), after.0.as_deref(), limit).await?;
-        Ok(Json(VoterPage {
-            total: page.total,
-            found: search.0.map(|_| page.found),
-            voters: page.voters.into_iter().map(|voter| voter_model(&self.0, &election, voter)).collect::<Result<_, _>>()?,
-            next: page.next,
-        }))
+        let mut shown = RollPage::default();
+        (shown.total, shown.found, shown.next) = (page.total, search.0.map(|_| page.found), page.next);
+        for voter in page.voters {
+            let is_struck = self.0.rolls.is_struck(&election, &voter.label).await?;
+            shown.voters.push(RollVoter::new(voter_model(&self.0, &election, voter)?, is_struck));
+        }
+        Ok(Json(shown))
     }
 
     /// Pre-register credentials

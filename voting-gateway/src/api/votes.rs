@@ -106,6 +106,7 @@ impl VotesApi {
         status.status = stage.to_owned();
         if let Some((election, position)) = self.0.ledgers.chains().find_ballot(hash) {
             status.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
+            status.struck = self.is_struck(election, position).await?.then_some(true);
         }
         Ok(Json(status))
     }
@@ -206,7 +207,12 @@ impl VotesApi {
         model.recorded_at = recorded_at.to_string();
         model.proof = STANDARD.encode(receipt.to_canonical());
         model.replaced_by_paper = self.is_replaced(election, position).await?.then_some(true);
+        model.struck = self.is_struck(election, position).await?.then_some(true);
         Ok(Json(model))
+    }
+
+    async fn is_struck(&self, election: ElectionId, position: Position) -> Result<bool, Problem> {
+        Ok(self.0.ledgers.struck_ballots(election, &[position]).await?.contains(&position))
     }
 
     async fn is_replaced(&self, election: ElectionId, position: Position) -> Result<bool, Problem> {

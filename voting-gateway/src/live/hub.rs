@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use voting_api::Scale;
 use voting_cluster::{Committed, shutdown};
 use voting_core::election::Phase;
-use voting_core::entry::{Act, Entry, PaperStep};
+use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{BallotHash, ElectionId, Height, PartitionId, Pseudonym};
 use voting_core::state::{ElectionState, EntryEffect, LedgerState, Position};
 use voting_core::time::Timestamp;
@@ -460,7 +460,11 @@ impl Hub {
         let id = election.id();
         let Some(phase) = events::phase_after(act) else {
             self.touch(election, position); // the size of the roll
-            if matches!(act, Act::Prolong { .. } | Act::ExtendRoll { .. } | Act::Withdraw { .. } | Act::Restore { .. }) {
+            // A tie may be part of a held result, so its decision is no news.
+            let is_about_roll = matches!(act.determination(), Some(Determination::Strike { .. } | Determination::FinalRoll));
+            if is_about_roll
+                || matches!(act, Act::Prolong { .. } | Act::ExtendRoll { .. } | Act::Withdraw { .. } | Act::Restore { .. })
+            {
                 self.send(&Channel::Election(id, Aspect::Status), position, "status", &payload::status(election));
             } else if matches!(act, Act::Paper(PaperStep::Correction(_))) {
                 self.send(&Channel::Election(id, Aspect::Status), position, "corrected", &payload::status(election));

@@ -50,7 +50,7 @@ pub(super) fn elections(state: &Snapshot, settings: &Settings, viewer: &Viewer) 
             phase: election.phase().to_string(),
             start_date: election.definition().opens_at.to_string(),
             end_date: election.closes_at().to_string(),
-            roll_size: election.roll_size(),
+            roll_size: election.roll().voters,
             voted: Turnout::with_paper(election),
         });
     json(&LiveElections { elections: elections.collect() })
@@ -63,7 +63,7 @@ pub(super) fn status(election: &ElectionState) -> Value {
         start_date: definition.opens_at.to_string(),
         end_date: definition.closes_at.to_string(),
         closes_at: election.closes_at().to_string(),
-        roll_size: election.roll_size(),
+        roll_size: election.roll().voters,
         certified: election.certified(),
         withdrawals: election.withdrawals().len(),
         cancel_reason: election.cancel_reason().map(str::to_owned),
@@ -76,7 +76,7 @@ pub(super) fn turnout(election: &ElectionState, at: Timestamp) -> Value {
     json(&LiveTurnout {
         election_id: election.id().to_string(),
         at: at.to_string(),
-        roll_size: election.roll_size(),
+        roll_size: election.roll().voters,
         voted,
         ballots,
     })

@@ -4,7 +4,9 @@
 //!  create ─▶ draft ─▶ publish ─▶ open ─▶ close ─▶ certify_result ─▶ publish_result
 //! ```
 
-use voting_api::PartnerName;
+use std::sync::Arc;
+
+use voting_api::{NewTieDecision, PartnerName};
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Phase, Timing};
 use voting_core::entry::Act;
@@ -130,7 +132,8 @@ impl Elections {
 
     /// Closes an election and counts it, unless that needs people or takes long.
     ///
-    /// An election with paper stays closed until its paper is counted. The scheduler then does the rest.
+    /// An election with paper stays closed until its paper is counted. The scheduler then does the rest. One that waits for its
+    /// final roll or for the decision of a tie stays closed until that comes.
     pub async fn close(&self, before: &ElectionState, publish: Publish) -> Result<(), Problem> {
         let (id, publishes) = (before.id(), publish != Publish::No);
         let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
@@ -140,14 +143,43 @@ impl Elections {
         }
         let closed = now()?;
         let needs_nobody = is_decrypted_by_servers(closed.definition());
-        if closed.phase() == Phase::Closed && (needs_nobody || closed.awaits_paper() || lacks_only_server(&closed)) {
+        let may_wait = closed.awaits_paper() || closed.terms().allow_striking() || closed.may_have_open_tie();
+        if closed.phase() == Phase::Closed && (needs_nobody || may_wait || lacks_only_server(&closed)) {
             self.order_count(&closed, publishes).await?;
         }
-        if has_nothing_to_count(&closed) || closed.awaits_paper() {
+        self.finish_count(&closed, publishes, may_reveal).await
+    }
+
+    /// Records a person's decision of the tie for which a count waits, and goes on with the count. It is safe to repeat.
+    pub async fn decide_tie(&self, election: &Arc<ElectionState>, decision: NewTieDecision) -> Result<(), Problem> {
+        self.record_decision(election, decision).await?;
+        self.resume_count(election.id()).await
+    }
+
+    /// Goes on with a count that has waited for a decision, as far as closing would have taken it. A revealing result stays held.
+    pub(crate) async fn resume_count(&self, id: ElectionId) -> Result<(), Problem> {
+        let closed = self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))?;
+        if !matches!(closed.phase(), Phase::Closed | Phase::Tallied) {
+            return Ok(());
+        }
+        // The scheduler would publish these a moment later.
+        let publishes_itself = closed.definition().timing == Timing::Fixed || closed.meeting_id().is_some();
+        let publishes = publishes_itself || self.is_publication_ordered(id).await?;
+        if is_decrypted_by_servers(closed.definition()) || lacks_only_server(&closed) {
+            self.wait_for_servers(&closed).await?;
+        }
+        self.finish_count(&closed, publishes, false).await
+    }
+
+    /// Certifies and publishes the result of an election that was like `closed` before the server had its turn, unless it waits.
+    async fn finish_count(&self, closed: &ElectionState, publishes: bool, may_reveal: bool) -> Result<(), Problem> {
+        let id = closed.id();
+        let now = || self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id));
+        if has_nothing_to_count(closed) || closed.awaits_paper() || closed.awaits_final_roll() {
             return Ok(());
         }
         let decrypted = now()?;
-        if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() {
+        if decrypted.phase() == Phase::Closed && decrypted.tally().is_some() && self.open_tie(&decrypted).await?.is_none() {
             self.certify_result(id).await?;
         }
         let counted = now()?;
@@ -163,24 +195,21 @@ impl Elections {
     /// Counts a closed election and submits the report's digest, unless somebody else has. The authorities certify it if their own
     /// count agrees.
     pub async fn certify_result(&self, id: ElectionId) -> Result<(), Problem> {
-        let chain = self.ledgers.chains().of(id);
-        let snapshot = chain.replica.state();
+        let snapshot = self.ledgers.chains().of(id).replica.state();
         let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
         if has_reached(election, Phase::Tallied)? {
             return Ok(());
         }
+        if election.awaits_final_roll() {
+            return Err(Code::RollNotFinal.into());
+        }
         if election.awaits_paper() {
             return Err(Code::PaperUnfinished.into());
         }
-        let seed = match (election.lot_seed(), election.closed_height()) {
-            (Some(seed), _) => seed,
-            // The closing block is the newest one. Otherwise its child would have set the seed.
-            (None, Some(height)) => {
-                let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
-                Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0)
-            }
-            (None, None) => return Err(Problem::new(Code::WrongPhase, "the election is not closed")),
-        };
+        if self.open_tie(election).await?.is_some() {
+            return Err(Code::TieOpen.into());
+        }
+        let seed = self.lot_seed(election).await?;
         let needed = election.definition().secrecy.trustees().map_or(0, |trustees| trustees.threshold);
         let report = election.result(seed).ok_or_else(|| {
             let valid = election.sealed().map_or(0, |sealed| sealed.parts().len());

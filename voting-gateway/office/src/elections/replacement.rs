@@ -9,7 +9,7 @@
 
 use voting_api::{NewReplacement, ReplacedElection, ReplacementNote};
 use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Timing, Trustees};
-use voting_core::entry::{Act, MAX_REASON_BYTES};
+use voting_core::entry::{Act, Determination, MAX_REASON_BYTES};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
@@ -154,6 +154,11 @@ fn has_changed_since(earlier: &ElectionState, draft: &ElectionState) -> bool {
         earlier.roll_extensions().last().map(|added| added.position),
         earlier.withdrawals().last().map(|withdrawal| withdrawal.position),
         earlier.corrections().last().map(|made| made.position),
+        earlier
+            .determinations()
+            .iter()
+            .rfind(|made| matches!(made.determination, Determination::Strike { .. }))
+            .map(|made| made.position),
     ];
     changes.into_iter().flatten().max() > draft.acts().first().map(|act| act.position)
 }

@@ -16,7 +16,7 @@ use voting_cluster::shutdown;
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{Phase, Precedence, Timing};
 use voting_core::entry::{Entry, TrusteeAct};
-use voting_core::ids::ElectionId;
+use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{Duty, ElectionState, Restore};
 use voting_core::time::Timestamp;
 
@@ -86,7 +86,8 @@ impl Elections {
     async fn take_turn(&self, id: ElectionId) -> Result<(), Problem> {
         while let Some(election) = self.ledgers.chains().election(id) {
             if has_nothing_to_count(&election) {
-                let reason = if election.voted() == 0 { NO_BALLOTS } else { TOO_FEW_BALLOTS };
+                let has_nobody_voted = election.voted() + election.determinations().struck_ballots() == 0;
+                let reason = if has_nobody_voted { NO_BALLOTS } else { TOO_FEW_BALLOTS };
                 return self.cancel(id, reason.to_owned()).await;
             }
             let Some(duty) = server_duty(&election) else { break };
@@ -115,10 +116,9 @@ impl Elections {
     /// Sends the steps that are due for the trustee with this key. Returns whether there were any.
     pub async fn act_as_trustee(&self, election: Arc<ElectionState>, key: SigningKey) -> Result<bool, Problem> {
         let (id, signer) = (election.id(), key.clone());
-        let permit = match election.closed_height() {
+        let permit = match ballots_fixed_at(&election) {
             Some(height) => {
-                // A restore must not be able to change the ballots after they were decrypted. Paper can change them after the close.
-                let height = election.paper().and(election.acts().last()).map_or(height, |act| act.position.height);
+                // A restore must not be able to change the ballots after they were decrypted.
                 self.ledgers.require_safe(id, height).await?;
                 Some(Arc::clone(&self.counts).acquire_owned().await.map_err(Problem::internal)?)
             }
@@ -160,6 +160,12 @@ impl Elections {
         let id = election.id();
         self.server_key(election).await?;
         self.custody.set_order(id, CountOrder { publishes, restores: election.restores().len() }).await?;
+        self.wait_for_servers(election).await
+    }
+
+    /// Waits a while for what the server and its partner can do in a closed election.
+    pub(super) async fn wait_for_servers(&self, election: &Arc<ElectionState>) -> Result<(), Problem> {
+        let id = election.id();
         self.work_for_server.notify_one();
         let (mut heights, began) = (self.ledgers.chains().of(id).replica.heights(), Instant::now());
         let expects_partner = self.expects_partner(election).await?;
@@ -192,6 +198,13 @@ impl Elections {
     }
 }
 
+/// Returns a height by which a closed election's ballots were fixed. Paper and strikes can take some out after the close.
+pub fn ballots_fixed_at(election: &ElectionState) -> Option<Height> {
+    let closed_at = election.closed_height()?;
+    let can_change_later = election.paper().is_some() || election.terms().allow_striking();
+    Some(election.acts().last().filter(|_| can_change_later).map_or(closed_at, |act| act.position.height))
+}
+
 /// Whether the server's part is the only one that a closed election still lacks.
 pub(super) fn lacks_only_server(election: &ElectionState) -> bool {
     let Some((trustees, sealed)) = election.definition().secrecy.trustees().zip(election.sealed()) else { return false };
@@ -208,6 +221,7 @@ pub(super) fn has_nothing_to_count(election: &ElectionState) -> bool {
     let is_below_minimum = || definition.secrecy.trustees().is_some_and(|trustees| election.voted() < trustees.min_ballots);
     election.phase() == Phase::Closed
         && !election.is_meeting()
+        && !election.awaits_final_roll()
         && has_no_paper
         && is_decrypted_by_servers(definition)
         && (election.voted() == 0 || (has_partner(definition) && is_below_minimum()))
@@ -239,9 +253,9 @@ fn restores_to_acknowledge(election: &ElectionState) -> Option<usize> {
     let could_have_closed = |restore: &Restore| {
         restore.precedes_close() && (definition.timing != Timing::Fixed || restore.timestamp >= election.closes_at())
     };
-    // Where paper wins, a lost settlement may have taken out other online ballots.
-    let could_have_settled =
-        |restore: &Restore| restore.phase == Phase::Closed && election.terms().paper() == Some(Precedence::PaperWins);
+    // A lost strike may have taken out other online ballots, and so may a lost settlement where paper wins.
+    let takes_ballots_out = election.terms().allow_striking() || election.terms().paper() == Some(Precedence::PaperWins);
+    let could_have_settled = |restore: &Restore| restore.phase == Phase::Closed && takes_ballots_out;
     let last = election.restores().iter().rposition(|restore| could_have_closed(restore) || could_have_settled(restore))?;
     let (threshold, active) = (definition.secrecy.trustees()?.threshold, election.sealed()?.ceremony().active().len());
     (threshold == 1 || active > usize::from(threshold) || has_partner(definition)).then_some(last + 1)

@@ -8,6 +8,7 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Clock, Store};
 
 use super::custody::Custody;
+use super::open_ties::OpenTies;
 use super::opened::OpenedBallots;
 use crate::buckets::{Buckets, per_hour, per_minute};
 use crate::files::Files;
@@ -41,10 +42,11 @@ pub struct Elections {
     /// Ballots that replace another where a partner keeps them all, by election and voter.
     pub(super) replacement_rates: Buckets<(ElectionId, Pseudonym)>,
     pub(super) opened_ballots: OpenedBallots,
+    pub(super) open_ties: OpenTies,
     pub(super) custody: Custody,
     /// Wakes the server's work as a trustee, if this gateway is on duty.
     pub(super) work_for_server: Notify,
-    /// Limits the mixes and decryptions that this gateway computes at once.
+    /// Limits the mixes, decryptions and searches for a tie that this gateway computes at once.
     pub(super) counts: Arc<Semaphore>,
 }
 
@@ -75,6 +77,7 @@ impl Elections {
             first_ballot_rates: Buckets::new(per_minute(limits.ballots_per_voter)),
             replacement_rates: Buckets::new(per_hour(1, MAX_REPLACEMENTS_AT_ONCE)),
             opened_ballots: OpenedBallots::default(),
+            open_ties: OpenTies::default(),
             custody: Custody::new(store, secret),
             work_for_server: Notify::new(),
             counts: Arc::new(Semaphore::new(MAX_COUNTS)),

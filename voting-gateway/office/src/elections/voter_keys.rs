@@ -40,6 +40,9 @@ impl Elections {
                 .ledgers
                 .ensure(election, &mut |now| {
                     let roll = now.election()?;
+                    if roll.determinations().is_struck(&voter) {
+                        return Err(Problem::new(Code::VoterStruck, "you have been struck from the roll, so you cannot vote"));
+                    }
                     let record = roll.voter(&voter);
                     weight = record.as_ref().map_or(entitlement.weight, |record| record.weight);
                     let entry = match &record {

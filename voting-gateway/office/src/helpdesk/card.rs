@@ -129,7 +129,9 @@ impl Helpdesk {
     /// Says how a voter's link can get to them.
     pub(super) async fn way_to(&self, election: &ElectionState, voter: &Voter) -> Result<CardLink, Problem> {
         let (can_send, has_called) = (self.mail.can_send().await?, self.mail.call_to_resend(election).await?.is_some());
+        let is_struck = self.rolls.is_struck(election, &voter.label).await?;
         Ok(match election.phase() {
+            _ if is_struck => CardLink::Struck,
             _ if voter.key.is_some() => CardLink::OwnKey,
             Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled => CardLink::Over,
             _ if election.frozen_roll().is_some() => CardLink::Frozen,

@@ -9,7 +9,7 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::mail::Deed;
 use crate::problem::Problem;
-use crate::roll::{Correction, Voter};
+use crate::roll::{Correction, Voter, typed_label};
 
 impl Helpdesk {
     /// Mails a voter their link, in the words of the last invitation. It also tries an address that has failed before.
@@ -61,6 +61,9 @@ impl Helpdesk {
 
     /// Gives a voter a new link. Their earlier ones stop working.
     pub async fn replace_link(&self, election: &ElectionState, label: &str, account: &Account) -> Result<Voter, Problem> {
+        if self.rolls.is_struck(election, &typed_label(label)).await? {
+            return Err(Code::VoterStruck.into());
+        }
         let correction = Correction { has_new_link: true, ..Correction::default() };
         let voter = self.rolls.correct_voter(election.id(), label, &correction).await?;
         self.mail.note_help(election.id(), &voter.label, Some(name_of(account)), Deed::LinkReplaced).await?;

@@ -10,7 +10,7 @@ use super::pause::PAUSE_PATH;
 use super::queue::{self, ACTIVE_PREFIX, Delivery, GLOBAL_TAG, LINK_TAG, Mailing, MailingState};
 use super::service::Mail;
 use super::template::Kind;
-use super::{nominations, outbox, proxy_mail, trustees};
+use super::{nominations, outbox, proxy_mail, strike_mail, trustees};
 use crate::roll::{PATH_PREFIX, Voter};
 use crate::secrets::sha256_hex;
 use crate::store::{BUCKETS, delete_all, delete_where};
@@ -61,7 +61,7 @@ impl Mail {
             deleted += delete_where(store, GLOBAL_TAG, prefix, names_it).await?;
         }
         let relayed = BUCKETS.chars().map(|digit| format!("{RELAYED_TAG}:{digit}"));
-        let shared = [LINK_TAG, proxy_mail::TAG, nominations::TAG, trustees::record::TAG, outbox::TAG];
+        let shared = [LINK_TAG, proxy_mail::TAG, nominations::TAG, strike_mail::TAG, trustees::record::TAG, outbox::TAG];
         for tag in shared.map(str::to_owned).into_iter().chain(relayed) {
             deleted += delete_where(store, &tag, "", names_it).await?;
         }

@@ -33,6 +33,7 @@ mod service;
 #[cfg_attr(not(feature = "smtp"), path = "../absent/mail_setup.rs")]
 mod setup;
 mod standalone;
+mod strike_mail;
 mod trial;
 mod troubles;
 pub mod trustees;

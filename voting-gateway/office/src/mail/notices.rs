@@ -28,6 +28,7 @@ use super::proxy_mail::{self, ProxyMail};
 use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, sortable_time, tag, truncate_reason};
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::service::Mail;
+use super::strike_mail::{self, StrikeMail};
 use super::template::{Kind, Language};
 use super::trustees::{self, KeyDeletion, TurnMail};
 use super::{Letter, PostError, Retry, compose};
@@ -81,6 +82,7 @@ enum Notice {
     Proxy(ProxyMail),
     Nomination(NominationMail),
     Guest(GuestMail),
+    Strike(StrikeMail),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -141,6 +143,27 @@ impl Mail {
         self.queue_notice(Notice::Nomination(mail)).await
     }
 
+    /// Queues a mail to each voter who has been struck. With the same time `at`, a repetition adds none that is still waiting.
+    pub(crate) async fn tell_of_strike(&self, election: ElectionId, labels: &[&str], at: Timestamp) -> Result<(), Problem> {
+        if !self.can_send().await? {
+            return Ok(());
+        }
+        let queued = |label: &&str| {
+            let notice = Notice::Strike(StrikeMail { election, label: (*label).to_owned() });
+            single(
+                strike_mail::TAG,
+                at,
+                &sha256_hex(&format!("{election} {label}")),
+                &QueuedNotice { notice, tries: 0, claim: None },
+            )
+        };
+        for some in labels.chunks(BATCH_LEN) {
+            let ops = some.iter().map(queued).collect::<Result<_, _>>()?;
+            self.store.batch(ops).await?;
+        }
+        Ok(())
+    }
+
     pub(super) async fn send_key_deletion(&self, mail: KeyDeletion) -> Result<(), Problem> {
         self.queue_notice(Notice::KeyDeletion(mail)).await
     }
@@ -160,6 +183,7 @@ impl Mail {
             Notice::Proxy(_) => proxy_mail::TAG,
             Notice::Nomination(_) => nominations::TAG,
             Notice::Guest(_) => GUARD_TAG,
+            Notice::Strike(_) => strike_mail::TAG,
             Notice::Person { .. } | Notice::Recorded { .. } => GLOBAL_TAG,
         };
         let waiting = QueuedNotice { notice, tries: 0, claim: None };
@@ -232,6 +256,7 @@ impl Sender {
         has_sent |= self.send_due(LINK_TAG, stop).await?;
         has_sent |= self.send_due(proxy_mail::TAG, stop).await?;
         has_sent |= self.send_due(nominations::TAG, stop).await?;
+        has_sent |= self.send_due(strike_mail::TAG, stop).await?;
         has_sent |= self.send_due(trustees::record::TAG, stop).await?;
         let state = self.mail.ledgers.chains().snapshot();
         for (key, found) in self.mail.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
@@ -406,11 +431,15 @@ impl Sender {
             Notice::Nomination(news) => news.compose(&self.mail).await,
             Notice::Link(link) => link.compose(&self.mail).await,
             Notice::Guest(guest) => guest.open(&self.mail),
+            Notice::Strike(strike) => strike.compose(&self.mail).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
                 let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();
                 let Some(election) = self.mail.ledgers.chains().election(*election).filter(|_| is_reached) else { return Ok(None) };
                 let Some(secret) = self.mail.rolls.keyring().load(election.id()).await? else { return Ok(None) };
+                if election.determinations().is_struck(&secret.pseudonym(label)) {
+                    return Ok(None);
+                }
                 compose::letter(&self.mail, (&election, &secret), &voter, Kind::Recorded, None, *language).await.map(Some)
             }
         }

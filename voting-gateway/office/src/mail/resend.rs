@@ -88,7 +88,7 @@ impl Mail {
 
     async fn queue_links(&self, election: &ElectionState, address: &str) -> Result<(), Problem> {
         for voter in self.rolls.voters_at(election, address, MAX_VOTERS_AT_ADDRESS).await? {
-            if voter.key.is_none() && voter.undeliverable.is_none() {
+            if voter.key.is_none() && voter.undeliverable.is_none() && !self.rolls.is_struck(election, &voter.label).await? {
                 self.mail_link(election.id(), &voter, None).await?;
             }
         }
@@ -108,6 +108,9 @@ impl Mail {
         let voter = self.rolls.voter(election, label).await?.filter(has_link);
         let (Some(voter), Some(election)) = (voter, self.ledgers.chains().election(election)) else { return Ok(None) };
         let Some(secret) = self.rolls.keyring().load(election.id()).await? else { return Ok(None) };
+        if election.determinations().is_struck(&secret.pseudonym(&voter.label)) {
+            return Ok(None);
+        }
         let must_invite = is_ordered && takes_votes(election.phase());
         if !must_invite && let Some(call) = self.call_to_resend(&election).await? {
             let letter = self.call_letter((&election, &secret), &voter, &call.words, call.language, false).await?;

@@ -617,6 +617,10 @@ impl Sender {
                 _ => {}
             }
         }
+        let had_it = before.is_some_and(|before| before.became == DeliveryStatus::Sent);
+        if election.determinations().is_struck(&round.secret.pseudonym(&voter.label)) {
+            return if had_it { Plan::Keep } else { Plan::LeaveOut(SkipReason::StruckOut) };
+        }
         if !matches!(kind, Kind::Invitation | Kind::Reminder | Kind::Correction) {
             return Plan::Write(kind);
         }
@@ -628,7 +632,6 @@ impl Sender {
             // Those without a question get their link too: they may yet be given a proxy.
             (Outstanding::OwnBallot | Outstanding::Proxies | Outstanding::NoQuestion, _) => return Plan::Write(kind),
         };
-        let had_it = before.is_some_and(|before| before.became == DeliveryStatus::Sent);
         if had_it { Plan::Keep } else { Plan::LeaveOut(reason) }
     }
 

@@ -55,6 +55,9 @@ impl Paper {
 
     /// Makes the marks final, unless their number is not the `expected` one.
     pub async fn settle(&self, id: ElectionId, expected: Option<u64>) -> Result<(), Problem> {
+        if self.election(id)?.awaits_final_roll() {
+            return Err(Code::RollNotFinal.into());
+        }
         let due = |paper: &PaperState| match expected {
             Some(expected) if expected != paper.marked() => {
                 let detail =
@@ -106,6 +109,10 @@ impl Paper {
                 self.rolls.by_label(roll_id(election), text).await?
             };
             match found {
+                Ok(voter) if self.rolls.is_struck(election, &voter.label).await? => {
+                    let message = format!("`{}` has been struck from the roll: set their envelope aside unopened", voter.label);
+                    unknown.push((Code::VoterStruck, LineError { line: at as u64 + 1, message }));
+                }
                 Ok(voter) => voters.extend(seen.insert(voter.label.clone()).then_some(voter)),
                 Err((code, message)) => unknown.push((code, LineError { line: at as u64 + 1, message })),
             }

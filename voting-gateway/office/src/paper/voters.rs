@@ -25,7 +25,7 @@ impl Paper {
         let (id, paper) = (roll_id(election), paper_of(election)?);
         let secret = self.rolls.secret(id).await?;
         let is_shown = |label: &str| match filter {
-            PaperFilter::All => true,
+            PaperFilter::All => !election.determinations().is_struck(&secret.pseudonym(label)),
             PaperFilter::Marked => paper.is_marked(&secret.pseudonym(label)),
             PaperFilter::SetAside => election.is_paper_set_aside(&secret.pseudonym(label)),
         };
@@ -42,6 +42,9 @@ impl Paper {
             let Some((last, _)) = page.last() else { break };
             after = Some(last.clone());
             for (_, voter) in &page {
+                if self.rolls.is_struck(election, &voter.label).await? {
+                    continue;
+                }
                 let (contests, weight) = (self.contests_of(election, voter), Some(voter.weight));
                 let version = versions.entry(contests.clone()).or_insert(PaperVersion { contests, voters: 0, weight });
                 version.voters += 1;

@@ -356,10 +356,13 @@ pub fn check_changeable(election: &ElectionState) -> Result<(), Problem> {
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
         Phase::Draft | Phase::Ready => Ok(()),
-        phase => Err(Problem::new(
-            Code::WrongPhase,
-            format!("{}; its roll is fixed, and nobody was added or removed", crate::problem::standing(phase)),
-        )),
+        phase => {
+            let may_strike =
+                election.terms().allow_striking() && !election.determinations().is_roll_final() && !phase.is_finished();
+            let way_out = if may_strike { ". Once voting has opened, two organisers can strike a voter from it" } else { "" };
+            let standing = crate::problem::standing(phase);
+            Err(Problem::new(Code::WrongPhase, format!("{standing}; its roll is fixed, and nobody was added or removed{way_out}")))
+        }
     }
 }
 

@@ -57,18 +57,21 @@ impl Rolls {
         Ok(list.voters.into_iter().map(known_as).collect())
     }
 
-    /// Visits every voter of a roll that is to be copied.
+    /// Visits every voter of a roll that is to be copied, except those who have been struck from it.
     pub(super) async fn read_whole(&self, id: ElectionId, visit: &mut (dyn FnMut(Voter) + Send)) -> Result<(), Problem> {
         // Half of a pending change must not be copied.
         let _one_at_a_time = self.lock.lock().await;
         self.end_pending(id).await?;
-        let mut after = None::<String>;
+        let (election, mut after) = (self.ledgers.chains().election(id), None::<String>);
         loop {
             let voters = self.page(id, after.as_deref(), READ_BATCH_LEN).await?;
             let Some((last, _)) = voters.last() else { return Ok(()) };
             after = Some(last.clone());
             for (_, voter) in voters {
-                visit(voter);
+                match &election {
+                    Some(election) if self.is_struck(election, &voter.label).await? => {}
+                    _ => visit(voter),
+                }
             }
             jobs::pulse();
         }

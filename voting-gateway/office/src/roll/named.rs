@@ -55,6 +55,9 @@ impl Rolls {
     pub async fn voter_with_link(&self, election: &ElectionState, label: &str) -> Result<Voter, Problem> {
         self.ledgers.check_not_erased(election.id())?;
         let voter = self.by_label(election.id(), label).await?.map_err(|(code, detail)| Problem::new(code, detail))?;
+        if self.is_struck(election, &voter.label).await? {
+            return Err(Code::VoterStruck.into());
+        }
         if voter.key.is_some() {
             return Err(Code::OwnKey.into());
         }

@@ -91,6 +91,12 @@ impl Rolls {
         Ok(self.keyring.loaded(election)?.pseudonym(label))
     }
 
+    /// Whether the voter with this label has been struck from an election's roll. The store still has them.
+    pub async fn is_struck(&self, election: &ElectionState, label: &str) -> Result<bool, Problem> {
+        let all = election.determinations();
+        Ok(all.struck().voters > 0 && all.is_struck(&self.secret(election.id()).await?.pseudonym(label)))
+    }
+
     /// Returns the voter with this label.
     pub async fn voter(&self, election: ElectionId, label: &str) -> Result<Option<Voter>, StoreError> {
         find(self.store.as_ref(), election, label).await

@@ -122,6 +122,9 @@ impl Rolls {
         let id = election.id();
         self.ledgers.check_not_erased(id)?;
         let voter = self.by_label(id, label).await?.map_err(|(code, detail)| Problem::new(code, detail))?;
+        if self.is_struck(election, &voter.label).await? {
+            return Err(Code::VoterStruck.into());
+        }
         if voter.key.is_some() {
             let detail =
                 "this voter's key was made offline, so the server cannot make a link for them: they need the one with their key";

@@ -32,8 +32,10 @@ fn fullest(mailings: &[Mailing]) -> Option<&Mailing> {
 
 /// Counts the voters with an address who have had no invitation, in a mailing or by itself.
 pub(super) async fn missed(mail: &Mail, election: ElectionId, mailings: &[Mailing], reach: Reach) -> Result<u64, Problem> {
-    let served = fullest(mailings)
-        .map_or(0, |Mailing { counts, .. }| counts.sent + counts.left_out.get(&SkipReason::Voted).copied().unwrap_or_default());
+    let served = fullest(mailings).map_or(0, |Mailing { counts, .. }| {
+        let need_none = [SkipReason::Voted, SkipReason::StruckOut].into_iter().filter_map(|reason| counts.left_out.get(&reason));
+        counts.sent + need_none.sum::<u64>()
+    });
     let missed = reach.by_mail.saturating_sub(served);
     if missed == 0 || is_inviting(mailings) {
         return Ok(0);

@@ -58,9 +58,10 @@ pub(super) fn step(election: &ElectionState, now: Timestamp) -> Option<TodayItem
         Phase::Ready if is_guarded(election) => TodayKind::Announce,
         _ if election.is_meeting() => return sitting(election, now),
         Phase::Scheduled if is_by_hand && definition.opens_at <= now => TodayKind::OpenVoting,
-        Phase::Open if is_by_hand && (election.closes_at() <= now || election.voted() >= election.roll_size()) => {
+        Phase::Open if is_by_hand && (election.closes_at() <= now || election.voted() >= election.roll().voters) => {
             TodayKind::CloseVoting
         }
+        Phase::Closed if election.awaits_final_roll() => TodayKind::FinalRoll,
         Phase::Closed if election.awaits_paper() => TodayKind::CountPaper,
         Phase::Closed if is_by_hand && definition.secrecy.trustees().is_none() && election.paper().is_none() => {
             TodayKind::CountVotes
@@ -101,7 +102,7 @@ pub(super) fn progress(election: &ElectionState, call: Option<&OpenCall>) -> Tod
         Phase::Open => {
             let mut item = timed(TodayKind::Voting, election, election.closes_at());
             item.count = Some(election.voted());
-            item.roll_size = Some(election.roll_size());
+            item.roll_size = Some(election.roll().voters);
             item
         }
         _ => item(TodayKind::Counting, election),

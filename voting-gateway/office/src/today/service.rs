@@ -23,6 +23,7 @@ use crate::partner::Stop;
 use crate::problem::Problem;
 use crate::proposals::Request;
 use crate::roll::Rolls;
+use crate::striking::Strikes;
 
 /// Mailing a result, and publishing a meeting's held figures, are optional. Who has not done it after this long does not want to.
 const AFTERMATH: Duration = DAY.saturating_mul(14);
@@ -37,6 +38,7 @@ pub struct Desk<'a> {
     pub mail: &'a Mail,
     pub nominations: &'a Nominations,
     pub rolls: &'a Rolls,
+    pub strikes: &'a Strikes,
 }
 
 /// What is the same for all elections.
@@ -76,7 +78,8 @@ impl Desk<'_> {
             if !election.is_meeting() && stop.is_some_and(|stop| stop.remedy.is_cancellation()) {
                 continue;
             }
-            match self.next_step(&election, now) {
+            let tie = self.has_open_tie(&election).await?.then(|| item(TodayKind::DecideTie, &election));
+            match tie.or_else(|| self.next_step(&election, now)) {
                 Some(next) => today.needs.push(next),
                 // It is not being counted.
                 None if stop.is_some() && election.phase() == Phase::Closed => {}
@@ -121,6 +124,18 @@ impl Desk<'_> {
         if are_trustees_awaited { Some(item(TodayKind::TrusteesAwaited, election)) } else { step(election, now) }
     }
 
+    /// Whether the count of an election, or of one of a meeting's votes, waits for a person to decide a tie.
+    async fn has_open_tie(&self, election: &Arc<ElectionState>) -> Result<bool, Problem> {
+        let mut counts = self.ledgers.votes_of(election);
+        counts.push(Arc::clone(election));
+        for count in counts {
+            if self.elections.open_tie(&count).await?.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     /// Says whether an election's partner has stopped, or a count is waiting for it.
     fn with_partner(&self, election: &Arc<ElectionState>, standing: &GuardStanding) -> Option<TodayItem> {
         if standing.is_stopped || Stop::anywhere(standing).is_some() {
@@ -142,6 +157,7 @@ impl Desk<'_> {
             let requests = self.elections.withdrawal_requests(id).await?;
             items.extend(counted(TodayKind::ApproveWithdrawal, election, awaiting(&requests, account)));
         }
+        items.extend(counted(TodayKind::ApproveStrike, election, self.strikes.awaiting(election, account).await?));
         let waiting = self.nominations.waiting(id).await?;
         items.extend(counted(TodayKind::DecideNominations, election, waiting as u64));
         // They cannot be closed while one waits.

@@ -1,0 +1,77 @@
+//! Finds the tie for which a count waits, and records a person's decision of it.
+
+use std::sync::Arc;
+
+use voting_api::NewTieDecision;
+use voting_core::count::bylaws::TieDecision;
+use voting_core::count::findings::OpenTie;
+use voting_core::election::MAX_TITLE_BYTES;
+use voting_core::entry::Determination;
+use voting_core::ids::Digest;
+use voting_core::state::ElectionState;
+use voting_core::text::check_line;
+
+use super::service::Elections;
+use crate::codes::Code;
+use crate::problem::Problem;
+
+impl Elections {
+    /// Returns the tie for which a count waits, with the index of its contest. Each state is counted once, on a thread that may block.
+    pub async fn open_tie(&self, election: &Arc<ElectionState>) -> Result<Option<(u16, OpenTie)>, Problem> {
+        if !election.may_have_open_tie() {
+            return Ok(None);
+        }
+        let known = self.open_ties.of(election.digest());
+        known.get_or_try_init(|| self.find_tie(Arc::clone(election))).await.cloned()
+    }
+
+    async fn find_tie(&self, election: Arc<ElectionState>) -> Result<Option<(u16, OpenTie)>, Problem> {
+        let seed = self.lot_seed(&election).await?;
+        let permit = Arc::clone(&self.counts).acquire_owned().await.map_err(Problem::internal)?;
+        let found = tokio::task::spawn_blocking(move || {
+            let _permit = permit;
+            election.open_tie_with(seed)
+        });
+        found.await.map_err(Problem::internal)
+    }
+
+    /// Returns what a closed election's lots are drawn from.
+    pub(super) async fn lot_seed(&self, election: &ElectionState) -> Result<Digest, Problem> {
+        match (election.lot_seed(), election.closed_height()) {
+            (Some(seed), _) => Ok(seed),
+            // The closing block is the newest one. Otherwise its child would have set the seed.
+            (None, Some(height)) => {
+                let block = self.ledgers.chains().of(election.id()).ledger.block(height).await.map_err(Problem::internal)?;
+                Ok(Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0))
+            }
+            (None, None) => Err(Problem::new(Code::WrongPhase, "the election is not closed")),
+        }
+    }
+
+    /// Records a decision of the open tie, unless the ledger has it already.
+    pub(super) async fn record_decision(&self, election: &Arc<ElectionState>, new: NewTieDecision) -> Result<(), Problem> {
+        let (contest, by) = (new.contest, new.by.trim());
+        check_line(by, MAX_TITLE_BYTES).map_err(|error| {
+            Problem::new(Code::InvalidReason, format!("the note on who decided {error}; everybody will read it"))
+        })?;
+        let is_meant = |among: &Vec<u16>| new.among.as_ref().is_none_or(|seen| seen == among);
+        let open = self.open_tie(election).await?.filter(|(of, tie)| *of == contest && is_meant(&tie.among)).map(|(_, tie)| tie);
+        let fitting = open.as_ref().and_then(|tie| Some(tie.decide(new.picked.clone(), by)).filter(|it| tie.is_decided_by(it)));
+        let Some(decision) = fitting else {
+            let is_repeated = |made: &TieDecision| made.picked == new.picked && made.by == by && is_meant(&made.among);
+            let is_recorded = election.determinations().decisions_in(contest).any(is_repeated);
+            return if is_recorded { Ok(()) } else { Err(misfit(open.as_ref())) };
+        };
+        let act = Determination::Tie { contest, decision: decision.clone() }.into_act();
+        let is_recorded = |now: &ElectionState| now.determinations().decisions_in(contest).any(|made| *made == decision);
+        self.ledgers.act_unless(election.id(), act, &is_recorded).await
+    }
+}
+
+/// Says why a decision does not fit the tie that it is meant for, or that there is no such tie.
+fn misfit(tie: Option<&OpenTie>) -> Problem {
+    let Some(OpenTie { places, among, .. }) = tie else {
+        return Problem::new(Code::NoSuchTie, "the count is not waiting for this tie; somebody else may have decided it");
+    };
+    Problem::new(Code::NoSuchTie, format!("pick exactly {places} of the {} who are tied, each only once", among.len()))
+}

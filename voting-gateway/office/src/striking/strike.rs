@@ -1,0 +1,87 @@
+//! A proposal to strike voters, and whether an election can take it.
+
+use serde::{Deserialize, Serialize};
+use voting_api::TooFewLeft;
+use voting_core::election::Phase;
+use voting_core::entry::StruckVoter;
+use voting_core::state::ElectionState;
+
+use crate::codes::Code;
+use crate::keyring::ElectionSecret;
+use crate::problem::{Problem, standing};
+use crate::proposals::Proposal;
+
+/// A proposal to strike voters from the roll.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Strike {
+    pub(super) voters: Vec<Named>,
+    /// The public reason.
+    pub(super) reason: String,
+}
+
+/// A voter, as the roll had them at the time of the request.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Named {
+    pub(super) label: String,
+    pub(super) name: String,
+    /// Their weight and groups, as a certification states them.
+    pub(super) entitlement: u64,
+    /// Whether they can be told by email.
+    pub(super) by_mail: bool,
+}
+
+impl Proposal for Strike {
+    const PATH_PREFIX: &'static str = "strike:";
+}
+
+impl Strike {
+    /// Returns those who are not struck yet, in the order of their pseudonyms. The order of a request might name them.
+    pub(super) fn remaining(&self, election: &ElectionState, secret: &ElectionSecret) -> Vec<StruckVoter> {
+        let all = self.voters.iter().map(|voter| StruckVoter::new(secret.pseudonym(&voter.label), voter.entitlement));
+        let mut remaining: Vec<_> = all.filter(|voter| !election.determinations().is_struck(&voter.pseudonym)).collect();
+        remaining.sort_by_key(|voter| voter.pseudonym);
+        remaining
+    }
+
+    /// Checks that the ledger would accept it. The ledger's own refusal could not say which voter is in the way.
+    pub(super) fn check(&self, election: &ElectionState, secret: &ElectionSecret) -> Result<(), Problem> {
+        check_may_strike(election)?;
+        for Named { label, .. } in &self.voters {
+            let voter = secret.pseudonym(label);
+            if election.paper().is_some_and(|paper| paper.is_marked(&voter)) {
+                let advice = "set their envelope aside unopened, and take back the mark first";
+                return Err(Problem::new(Code::InvalidStrike, format!("`{label}` is marked as having voted on paper: {advice}")));
+            }
+            if election.frozen_roll().is_some() && election.voter(&voter).is_none() {
+                let detail = format!("`{label}` had no key when the roll was frozen, and so is not on it: leave them out");
+                return Err(Problem::new(Code::InvalidStrike, detail));
+            }
+        }
+        let remaining = self.remaining(election, secret);
+        if !remaining.is_empty() {
+            election.check_strike(&remaining, &self.reason)?;
+        }
+        Ok(())
+    }
+
+    /// Says whether it would take out ballots, and leave too few for a decryption.
+    pub(super) fn too_few(&self, election: &ElectionState, secret: &ElectionSecret) -> Option<TooFewLeft> {
+        let needed = election.definition().secrecy.trustees()?.min_ballots;
+        let has_ballot = |voter: &&StruckVoter| election.voter(&voter.pseudonym).is_some_and(|record| record.counted.is_some());
+        let taken_out = self.remaining(election, secret).iter().filter(has_ballot).count() as u64;
+        TooFewLeft::of(election.voted().saturating_sub(taken_out), needed).filter(|_| taken_out > 0)
+    }
+}
+
+/// Checks that anybody can be struck from an election's roll now.
+pub(super) fn check_may_strike(election: &ElectionState) -> Result<(), Problem> {
+    let too_soon = |detail: &str| Err(Problem::new(Code::WrongPhase, detail));
+    match election.phase() {
+        Phase::Draft | Phase::Ready => too_soon("the election is not announced yet: remove voters from its roll directly"),
+        _ if !election.terms().allow_striking() => Err(Code::StrikingNotAnnounced.into()),
+        _ if election.determinations().is_roll_final() => Err(Code::RollFinal.into()),
+        Phase::Scheduled => too_soon("voters can be struck once voting has opened"),
+        Phase::Open | Phase::Closed => Ok(()),
+        phase => Err(Problem::new(Code::WrongPhase, format!("{}: nobody can be struck from its roll any more", standing(phase)))),
+    }
+}
