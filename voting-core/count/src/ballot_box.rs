@@ -29,6 +29,9 @@ pub struct BallotBox {
     pub tie_order: Vec<u16>,
     /// Whether an unranked candidate means "no opinion" instead of "last".
     pub has_no_opinions: bool,
+    /// The most candidates that a ballot may mark or score, if there is a limit. Only [`BallotBox::count_under`] applies it: a ballot
+    /// with more is invalid.
+    pub most_marks: Option<u16>,
     /// The default seed of the lots, such as the hash of a file. In a new box it is zero, so anyone can foresee them.
     pub digest: Digest,
 }
@@ -62,6 +65,7 @@ impl BallotBox {
             excluded: Vec::new(),
             tie_order: Vec::new(),
             has_no_opinions: false,
+            most_marks: None,
             digest: Digest::ZERO,
         }
     }

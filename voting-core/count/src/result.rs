@@ -88,7 +88,11 @@ impl Count {
             Method::Ranked(_) => self.ballots.valid().into(),
             Method::Sums(_) => self.outcome.totals.iter().map(|total| total.units).max().unwrap_or_default(),
         };
-        Decision::of(self.outcome.elected().next().is_some(), self.verdict, most)
+        let has_noes = self.findings.iter().flat_map(|findings| &findings.against).any(|noes| *noes > 0);
+        match Decision::of(self.outcome.elected().next().is_some(), self.verdict, most) {
+            Decision::NoVotes if has_noes => Decision::NoMajority,
+            decision => decision,
+        }
     }
 
     /// Returns a candidate's name, or `?` if there is no such index.

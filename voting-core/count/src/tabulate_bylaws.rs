@@ -3,8 +3,11 @@
 use crate::bylaws::{BallotKind, Base, Bylaws, Flaw, TieDecision, TieStep};
 use crate::names::Ineligible;
 use crate::pipeline::{Crowd, Figures, Pipeline};
+use crate::ranking::Tier;
 use crate::tabulate::{Prepared, highest, marks, numbers, scores};
-use crate::{BallotBox, BallotForm, Ballots, Contest, Count, Method, Profile, Rules, RulesError, ScoreBallot, Ties, Totals};
+use crate::{
+    BallotBox, BallotForm, Ballots, Contest, Count, Method, Profile, RankedBallot, Rules, RulesError, ScoreBallot, Ties, Totals,
+};
 
 type Result<T> = std::result::Result<T, RulesError>;
 
@@ -18,7 +21,7 @@ impl BallotBox {
     /// # Errors
     /// [`RulesError`] if the rules do not fit the ballots.
     pub fn count_under(&self, rules: &Rules, bylaws: &Bylaws, decisions: &[TieDecision]) -> Result<Count> {
-        if bylaws.is_empty() {
+        if bylaws.is_empty() && self.most_marks.is_none() {
             return self.count(rules);
         }
         if rules.thresholds.required().is_some() && !rules.method.takes_thresholds() {
@@ -66,7 +69,8 @@ impl BallotBox {
         };
         let has_steps = !bylaws.ties.is_empty() && !prepared.thresholds.is_motion() && rules.ties.is_none();
         let thresholds = if has_steps { prepared.thresholds.with_ties(Ties::Lot) } else { prepared.thresholds };
-        Contest { seats: prepared.seats, max_score, thresholds, withdrawn: prepared.ineligible.all.clone(), ..plain }
+        let max = self.most_marks.map_or(plain.max, |most| most.min(prepared.options));
+        Contest { seats: prepared.seats, max, max_score, thresholds, withdrawn: prepared.ineligible.all.clone(), ..plain }
     }
 
     fn figures(&self, rules: &Rules, bylaws: &Bylaws, contest: &Contest, prepared: &Prepared) -> Result<(Totals, Figures)> {
@@ -77,6 +81,8 @@ impl BallotBox {
         let (totals, figures) = match (method.implementation(), &self.ballots) {
             (Method::Ranked(_), Ballots::Scores(_)) => return Err(RulesError::NeedsRankings(method)),
             (Method::Ranked(counting), Ballots::Rankings(ballots)) => {
+                let fits = |most| ballots.iter().all(|ballot| ballot.ranking.options().count() <= usize::from(most));
+                Flaw::unless(self.most_marks.is_none_or(fits), "marks", "some ballots rank more candidates than the rules allow")?;
                 let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
                 let profile = Profile::read(settings, counting, *options, &ineligible.withdrawn, rankings)
                     .ok_or(RulesError::TooManyBallots)?;
@@ -84,7 +90,9 @@ impl BallotBox {
                 (numbers(&profile), Figures::default().with_profile(profile))
             }
             (_, Ballots::Rankings(_)) if method.form() == BallotForm::Scores => return Err(RulesError::NeedsScores(method)),
-            _ if !bylaws.all_bounds(contest).is_empty() => of_sums(self.bounded(bylaws, contest, ineligible)?),
+            _ if self.most_marks.is_some() || !bylaws.all_bounds(contest).is_empty() => {
+                of_sums(self.bounded(bylaws, contest, ineligible)?)
+            }
             (_, Ballots::Rankings(ballots)) => {
                 of_sums(marks(method, *options, ineligible, ballots).map(|(totals, sums)| (totals, sums.options))?)
             }
@@ -103,8 +111,8 @@ impl BallotBox {
         let (bounds, lists, options) = (bylaws.all_bounds(contest), bylaws.list_indexes(contest), contest.options.len());
         let (mut totals, mut sums) = (Totals::default(), vec![0u64; bylaws.cells(contest).options.len()]);
         let mut cells = sums.clone();
-        let mut add = |count: u64, given: &mut dyn Iterator<Item = (u16, u16)>| {
-            let (mut is_blank, mut is_too_high) = (true, false);
+        let mut add = |count: u64, is_spoilt: bool, given: &mut dyn Iterator<Item = (u16, u16)>| {
+            let (mut is_blank, mut is_too_high) = (!is_spoilt, is_spoilt);
             cells.fill(0);
             for (option, score) in given.filter(|(option, _)| usize::from(*option) < options && !ineligible.all.contains(option)) {
                 let at = usize::from(option);
@@ -112,14 +120,18 @@ impl BallotBox {
                     kind if kind.is_yes_no() => cells[if score > 0 { at } else { options + at }] = 1,
                     BallotKind::StrikeOuts if score > 0 => (cells[at], cells[options + usize::from(lists[at])]) = (1, 1),
                     BallotKind::StrikeOuts => continue,
-                    _ => (cells[at], is_too_high) = (score.into(), is_too_high || score > contest.max_score),
+                    _ => (cells[at], is_too_high) = (score.into(), is_too_high || score > contest.max_score.max(1)),
                 }
                 is_blank = false;
             }
             totals.ballots = totals.ballots.checked_add(count).ok_or(RulesError::TooManyBallots)?;
+            let has_too_many = |most| cells[..options].iter().filter(|cell| **cell > 0).count() > usize::from(most);
             if is_blank {
                 totals.blank += count;
-            } else if is_too_high || !bounds.iter().all(|bound| bound.holds(1, |cell| cells[usize::from(cell)])) {
+            } else if is_too_high
+                || self.most_marks.is_some_and(has_too_many)
+                || !bounds.iter().all(|bound| bound.holds(1, |cell| cells[usize::from(cell)]))
+            {
                 totals.invalid += count;
             } else {
                 for (sum, cell) in sums.iter_mut().zip(&cells) {
@@ -130,11 +142,12 @@ impl BallotBox {
         };
         match &self.ballots {
             Ballots::Scores(ballots) => {
-                ballots.iter().try_for_each(|ScoreBallot { count, scores }| add(*count, &mut scores.iter().copied()))?
+                ballots.iter().try_for_each(|ScoreBallot { count, scores }| add(*count, false, &mut scores.iter().copied()))?
             }
-            Ballots::Rankings(ballots) => {
-                ballots.iter().try_for_each(|ballot| add(ballot.count, &mut ballot.ranking.options().map(|option| (option, 1))))?
-            }
+            Ballots::Rankings(ballots) => ballots.iter().try_for_each(|RankedBallot { count, ranking }| {
+                let is_spoilt = ranking.tiers().next().is_some_and(Tier::is_overvoted);
+                add(*count, is_spoilt, &mut ranking.options().map(|option| (option, 1)))
+            })?,
         }
         Ok((totals, sums))
     }

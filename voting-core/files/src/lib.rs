@@ -51,7 +51,7 @@ pub mod workbooks;
 #[cfg(feature = "tables")]
 pub use ballots::{Advice, BallotFile, Format, ReadError, ReadOptions};
 #[cfg(feature = "reports")]
-pub use report::{FileCount, FileCountError};
+pub use report::{FileCount, FileCountError, FileCounter};
 #[cfg(feature = "tables")]
 pub use source::{OpenError, Source, read};
 

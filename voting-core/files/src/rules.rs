@@ -20,12 +20,16 @@ mod labels;
 mod method_name;
 mod spellings;
 
+use std::collections::HashSet;
+
 use serde::Serialize;
 use voting_count::bylaws::{BallotKind, Bylaws, Flaw, FurtherMethod, Lists};
 use voting_count::{BallotForm, Contest, CountMethodId, Unranked};
 
 pub use self::document::MAX_RULES_BYTES;
 pub use self::error::RulesFileError;
+#[cfg(feature = "reports")]
+pub(crate) use self::labels::add_columns;
 pub use self::labels::{MAX_LABELS_BYTES, read_labels};
 pub use self::method_name::{MethodName, UnknownMethod};
 
@@ -112,6 +116,18 @@ impl RulesFile {
         self.bylaws.ballot.is_for_people_on_lists() || self.method.is_some_and(|method| method.carrier().is_list_method())
     }
 
+    /// Returns the options that its candidates make in a contest with this method: their lists if voters choose one, or else their
+    /// names.
+    #[must_use]
+    pub fn options(&self, method: CountMethodId) -> Vec<String> {
+        let (candidates, label) = (&self.bylaws.candidates, spellings::key(&self.bylaws.lists.clone().unwrap_or_default().label));
+        let labels = candidates.iter().filter(|_| method.is_list_method()).flat_map(|person| &person.labels);
+        let mut seen = HashSet::new();
+        let lists = labels.filter(|(name, list)| spellings::key(name) == label && seen.insert(spellings::key(list)));
+        let lists: Vec<String> = lists.map(|(_, list)| list.clone()).collect();
+        if lists.is_empty() { candidates.iter().map(|candidate| candidate.name.clone()).collect() } else { lists }
+    }
+
     /// Returns the bylaws for a contest with these options. Names and labels are matched whatever their capitals and spacing.
     /// [`Bylaws::check`] still has to accept the result.
     ///
@@ -135,7 +151,7 @@ impl RulesFile {
 
     fn check_keys(&self) -> Result<(), Flaw> {
         let method = self.contest_method(None);
-        let reason = "a motion is counted for and against, so it takes no other method or ballot";
+        let reason = "a motion has two options, for and against, and is counted by plurality";
         let is_plain = method == Some(CountMethodId::Plurality) && self.bylaws.ballot == BallotKind::Usual;
         Flaw::unless(!self.motion || is_plain, "motion", reason)?;
         let reason = "only the method `score`, or a ballot for `people` on lists, has points";

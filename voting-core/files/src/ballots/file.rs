@@ -156,6 +156,10 @@ pub enum Format {
     HartVerity,
     /// A tally sheet of Debian's vote engine.
     DebianTally,
+    /// A table with a column per candidate, and yes, no or an abstention in the cells.
+    CsvAnswersPerCandidate,
+    /// A table with a row per candidate, which has their list and their total of votes.
+    CsvListTotals,
 }
 
 impl Format {
@@ -167,6 +171,8 @@ impl Format {
             Self::CsvRanks => "CSV, a column per rank",
             Self::CsvCandidates => "CSV, a column per candidate with ranks",
             Self::CsvScores => "CSV, a column per candidate with scores",
+            Self::CsvAnswersPerCandidate => "CSV, a column per candidate with yes or no",
+            Self::CsvListTotals => "CSV, a row per candidate with their list and votes",
             Self::CsvGrid => "CSV, a column per candidate and rank",
             Self::CsvAnswers => "CSV, the choices of a voter in one cell",
             Self::CsvLines => "CSV, a line per candidate of a ballot",

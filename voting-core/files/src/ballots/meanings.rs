@@ -8,6 +8,8 @@ use serde::Deserialize;
 pub struct Meanings {
     /// Which number beside a candidate is the best. If unset, 1 is the best rank, and a file that looks otherwise is refused.
     pub best: Option<Best>,
+    /// Whether each voter says yes, no or nothing for each candidate.
+    pub(crate) are_answers: bool,
 }
 
 impl Meanings {

@@ -81,7 +81,7 @@ pub fn read(file: &mut (impl Read + Seek), options: &ReadOptions) -> Result<Ball
 /// [`ReadError`] with the position, the problem and advice.
 pub fn read_with(file: &mut (impl Read + Seek), options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut input = Input::open(file)?;
-    let mut file = detect_and_read(&mut input, options, meanings.best)?;
+    let mut file = detect_and_read(&mut input, options, meanings)?;
     check_meanings(&file, meanings)?;
     if let Some(encoding) = input.assumed {
         file.notes.push(Note(format!("read as {encoding}; if names look wrong, save the file in UTF-8")));
@@ -100,22 +100,22 @@ pub(crate) fn check_meanings(file: &BallotFile, meanings: &Meanings) -> Result<(
     Ok(())
 }
 
-fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     match records::read(input, options)? {
         Some(records) => Ok(records),
-        None => read_table_or_text(input, options, best)?.without_non_votes(&options.candidates),
+        None => read_table_or_text(input, options, meanings)?.without_non_votes(&options.candidates),
     }
 }
 
-fn read_table_or_text(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+fn read_table_or_text(input: &mut Input<'_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     if input.is_packed() {
         let mut bytes = Vec::new();
         input.bytes()?.read_to_end(&mut bytes)?;
-        return table::read_workbook(&bytes, options, best);
+        return table::read_workbook(&bytes, options, meanings);
     }
     let head = input.head()?;
     match TEXT_FORMATS.iter().find(|(detect, _)| detect(&head)) {
         Some((_, read)) => read(&mut input.text()?, options),
-        None => foreign::refusal(&head).map_or_else(|| table::read_text(input, options, best), Err),
+        None => foreign::refusal(&head).map_or_else(|| table::read_text(input, options, meanings), Err),
     }
 }

@@ -30,7 +30,7 @@ impl ReadOptions {
     }
 
     /// Returns the options, except the method, as command-line values. Lists are comma-separated unless a name contains a comma.
-    pub(super) fn to_arguments(&self) -> Vec<(Setting, String)> {
+    pub(crate) fn to_arguments(&self) -> Vec<(Setting, String)> {
         let lists = [
             (Setting::Candidates, &self.candidates),
             (Setting::CandidateColumns, &self.candidate_columns),

@@ -1,5 +1,7 @@
 //! Builds the `voting count` command line that reproduces a count.
 
+use voting_count::bylaws::{Bylaws, TieStep};
+use voting_count::findings::{Findings, Reason};
 use voting_count::{
     Comparison, Contest, Majority, MajorityBase, QuorumOf, RequiredMajority, Roll, Setting, Settings, Thresholds, Ties,
 };
@@ -77,12 +79,19 @@ pub(super) fn to_repeat(counted: &FileCount) -> String {
     for (setting, value) in &counted.read_options {
         command.option(setting.name(), value);
     }
-    command.option("method", counted.method);
+    command.option("method", counted.bylaws.method_name(counted.method));
     command.optional("rules", counted.statute.map(|statute| statute.name));
     command.settings(&counted.settings, |option| counted.name(option));
-    command.seats(counted.seats, counted.withdrawals().into_iter().map(|option| counted.name(option)));
-    command.thresholds(counted.thresholds, default_ties(counted.method, &counted.candidates));
-    command.optional("ties", counted.draws_list_ties.then_some("lot"));
+    command.seats(counted.seats, counted.withdrawals());
+    let says_ties = counted.explained.arguments.iter().any(|(option, _)| option == "ties");
+    let usual_ties = if says_ties || !counted.bylaws.ties.is_empty() {
+        counted.thresholds.ties()
+    } else {
+        default_ties(counted.method, &counted.candidates)
+    };
+    command.thresholds(counted.thresholds, usual_ties);
+    counted.explained.arguments.iter().for_each(|(option, value)| command.option(option, value));
+    command.optional("ties", (counted.draws_list_ties && !says_ties).then_some("lot"));
     command.optional("reopen", counted.thresholds.reopen().map(|option| counted.name(option)));
     command.optional("roll", counted.roll);
     command.optional("roll-weight", counted.roll_weight);
@@ -99,8 +108,37 @@ pub(super) fn to_repeat(counted: &FileCount) -> String {
 /// differ from the election's.
 #[must_use]
 pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool) -> String {
+    for_contest(file, contest, Bylaws::none(), roll, is_weighted).finish(is_weighted)
+}
+
+/// Like [`command_for`], for a contest whose bylaws are in `rules_file`. It also repeats what the `findings` took from elsewhere: who
+/// held another office, and whom a person picked in a tie.
+#[must_use]
+pub fn command_under(
+    (file, rules_file): (&str, &str),
+    (contest, bylaws): (&Contest, &Bylaws),
+    findings: Option<&Findings>,
+    roll: Roll,
+    is_weighted: bool,
+) -> String {
+    let mut command = for_contest(file, contest, bylaws, roll, is_weighted);
+    command.option("rules", rules_file);
+    let passed_over = findings.iter().flat_map(|findings| &findings.passed_over);
+    for holder in passed_over.filter(|passed| matches!(passed.reason, Reason::OtherOffice { .. })) {
+        command.option("withdrawn", &holder.who.name);
+    }
+    let options = contest.options.iter().map(|option| option.name.as_str());
+    let names = if bylaws.apportions(contest) { bylaws.list_names(contest) } else { options.collect() };
+    for tie in findings.iter().flat_map(|findings| &findings.ties).filter(|tie| tie.ended_by == TieStep::Person) {
+        let picked = tie.picked.iter().filter(|picked| tie.narrowed_to.contains(picked));
+        picked.for_each(|picked| command.optional("decide", names.get(usize::from(*picked))));
+    }
+    command.finish(is_weighted)
+}
+
+fn for_contest(file: &str, contest: &Contest, bylaws: &Bylaws, roll: Roll, is_weighted: bool) -> Command {
     let mut command = Command::of(file);
-    command.option("method", contest.method);
+    command.option("method", bylaws.method_name(contest.method));
     let name = |option: &u16| contest.options.get(usize::from(*option)).map(|option| option.name.as_str());
     command.settings(&contest.settings(), |option| name(&option).unwrap_or("?"));
     command.seats(contest.seats, contest.withdrawn.iter().filter_map(name));
@@ -112,19 +150,21 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     if ballots::has_non_votes(&names) {
         names.iter().for_each(|name| command.option(ballots::Setting::Candidates.name(), name));
     }
-    command.thresholds(effective, default_ties(contest.method, &names));
+    // `--ties` would replace the steps of the bylaws.
+    let has_own_ties = !bylaws.ties.is_empty() || bylaws.ballot.is_for_people_on_lists();
+    command.thresholds(effective, if has_own_ties { effective.ties() } else { default_ties(contest.method, &names) });
     let side = |option: u16| side_among(name(&option)?, names.iter().map(String::as_str));
     let is_evident = (side(0), side(1)) == (Some(Side::For), Some(Side::Against));
     command.optional(ballots::Setting::For.name(), name(&0).filter(|_| thresholds.is_motion() && !is_evident));
     command.optional("reopen", thresholds.reopen().as_ref().and_then(name));
     let is_of_roll =
         thresholds.required().is_some_and(|required| matches!(required.base(), MajorityBase::Entitled | MajorityBase::Present));
-    if thresholds.quorum_percent > 0 || is_of_roll {
+    if thresholds.quorum_percent > 0 || is_of_roll || !bylaws.conditions.is_empty() {
         command.option("roll", roll.voters);
         command.optional("roll-weight", roll.weight.filter(|_| is_weighted));
     }
     command.optional("max-score", Some(contest.max_score).filter(|highest| *highest > 0));
-    command.finish(is_weighted)
+    command
 }
 
 /// Quotes a word for a POSIX shell, if needed.

@@ -12,7 +12,12 @@ impl Source {
     /// # Errors
     /// [`FileCountError`] if the choice changes the winners, or if [it is unknown](BallotFile::with_for) which answer means for.
     pub fn settle_doubts(self, rules: &Rules) -> Result<Self> {
-        let source = self.settle_columns(rules)?;
+        self.settle_doubts_by(rules, &|source| source.count(rules))
+    }
+
+    /// Like [`Source::settle_doubts`], for another way to `count`.
+    pub(super) fn settle_doubts_by(self, rules: &Rules, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
+        let source = self.settle_columns(count)?;
         let has_marks = rules.method == CountMethodId::Plurality && matches!(source.file.ballots, Ballots::Rankings(_));
         if !(rules.thresholds.is_motion() && has_marks) {
             return Ok(source);
@@ -21,7 +26,7 @@ impl Source {
         Ok(Self { file, ..source })
     }
 
-    fn settle_columns(self, rules: &Rules) -> Result<Self> {
+    fn settle_columns(self, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
         if self.file.doubts.is_empty() {
             return Ok(self);
         }
@@ -33,7 +38,7 @@ impl Source {
         let columns: Vec<String> =
             options.iter().filter_map(|option| with.file.candidates.get(usize::from(*option)).cloned()).collect();
         // Either count can fail: removing the columns may leave no candidates.
-        let [one, other] = [&with, &without].map(|source| source.clone().count(rules));
+        let [one, other] = [&with, &without].map(|source| count(source.clone()));
         let elected = |counted: &FileCount| {
             let mut elected: Vec<String> = counted.elected().into_iter().map(str::to_owned).collect();
             elected.sort_unstable();

@@ -1,7 +1,8 @@
 //! Errors from counting a ballot file.
 
 use thiserror::Error;
-use voting_count::{CountMethodId, RulesError};
+use voting_count::text::join_with_and;
+use voting_count::{CountMethodId, RulesError, TiePurpose};
 
 use crate::ballots::{Format, ReadError};
 
@@ -41,6 +42,27 @@ pub enum FileCountError {
     /// RCTab's format cannot show this method's rounds.
     #[error("{0} has no rounds that transfer one candidate's votes at a time")]
     NoRounds(CountMethodId),
+    /// RCTab's format would show a count that the rules have overruled.
+    #[error("the rules have changed who is elected, which these rounds cannot show")]
+    Overruled,
+    /// The rules let a person decide a tie, and nobody has.
+    #[error("{} are tied, and the rules let a person decide {}", join_with_and(.among), decided(*.purpose, *.places))]
+    OpenTie {
+        /// The names of the tied.
+        among: Vec<String>,
+        /// How many of them must be picked.
+        places: u16,
+        /// What they are picked for.
+        purpose: TiePurpose,
+    },
+    /// A decision picks somebody who is not tied.
+    #[error("`{name}` cannot be picked: {}", tied(.among))]
+    NotTied {
+        /// The name in the decision.
+        name: String,
+        /// Those who could be picked instead. There are none if no tie is left.
+        among: Vec<String>,
+    },
     /// Serialization failed, which no known input causes.
     #[error("the report cannot be written as JSON: {0}")]
     Json(String),
@@ -61,7 +83,9 @@ impl FileCountError {
                 "delete the rows of those who abstained, and take the majority of all ballots, as with \
                  `--majority more-than-1/2 --majority-of with-abstentions`"
             }
-            Self::NoRounds(_) => "choose another kind of report",
+            Self::NoRounds(_) | Self::Overruled => "choose another kind of report",
+            Self::OpenTie { .. } => "count again with that person's decision",
+            Self::NotTied { .. } => "correct the decision, or leave it out",
             Self::Json(_) => "report this",
         };
         remedy.to_owned()
@@ -70,4 +94,21 @@ impl FileCountError {
 
 fn who(elected: &[String]) -> String {
     if elected.is_empty() { "nobody".to_owned() } else { elected.join(", ") }
+}
+
+fn decided(purpose: TiePurpose, places: u16) -> String {
+    match (purpose, places) {
+        (TiePurpose::Exclusion, _) => "who is excluded".to_owned(),
+        (TiePurpose::Surplus, _) => "whose surplus is transferred first".to_owned(),
+        (_, 1) => "which of them comes first".to_owned(),
+        (_, places) => format!("which {places} of them come first"),
+    }
+}
+
+fn tied(among: &[String]) -> String {
+    if among.is_empty() {
+        "no tie waits for a decision".to_owned()
+    } else {
+        format!("the choice is among {}", join_with_and(among))
+    }
 }

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use serde::Serialize;
 use voting_count::{BallotBox, Count, CountMethodId, Digest, MajorityBase, Round, Rules, RulesError, Ties};
 
+use super::explained::Explained;
 use super::{FileCountError, Result};
 use crate::ballots::{Finding, Format, Note, Setting, are_two_sides};
 use crate::source::Source;
@@ -17,6 +18,7 @@ pub struct FileCount {
     /// The options that the user gave for reading the file, and for its irregular marks.
     pub(super) read_options: Vec<(Setting, String)>,
     pub(super) count: Count,
+    pub(super) explained: Explained,
 }
 
 /// The file that was counted.
@@ -35,24 +37,38 @@ impl Source {
     /// # Errors
     /// [`FileCountError`] if the rules do not fit the file.
     pub fn count(self, rules: &Rules) -> Result<FileCount> {
-        let source = self.settle_doubts(rules)?;
+        self.settle_doubts(rules)?.count_by(rules, true, |ballots, rules| Ok(ballots.count(rules)?))
+    }
+
+    /// Counts a file that has no doubts left. `has_usual_ties` says whether the names of the options may choose the rule for ties.
+    pub(super) fn count_by(
+        self,
+        rules: &Rules,
+        has_usual_ties: bool,
+        count: impl FnOnce(BallotBox, &Rules) -> Result<Count>,
+    ) -> Result<FileCount> {
         let has_blanks = |base| matches!(base, MajorityBase::WithAbstentions | MajorityBase::Entitled | MajorityBase::Present);
         let ignores_blanks = rules.thresholds.required().is_some_and(|required| !has_blanks(required.base()));
-        let is_against_all = |note: &Note| matches!(note.finding(), Finding::AgainstAll { .. });
-        if ignores_blanks && !rules.thresholds.is_motion() && source.file.notes.iter().any(is_against_all) {
+        if ignores_blanks && !rules.thresholds.is_motion() && self.has_ballots_against_all() {
             return Err(FileCountError::AgainstAll);
         }
-        let title = rules.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&source));
-        let (format, read_options) = (source.file.format, source.file.said.clone());
-        let file = File { name: source.name.clone(), sha256: source.digest, format, taken_for: source.file.describe_format() };
+        let title = rules.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&self));
+        let (format, read_options) = (self.file.format, self.file.said.clone());
+        let file = File { name: self.name.clone(), sha256: self.digest, format, taken_for: self.file.describe_format() };
         let has_order = !rules.tie_order.is_empty() || !rules.settings.tie_order.is_empty();
         // Lists need no default, and an explicit lot would override their votes.
-        let usual = (!has_order && !rules.method.is_list_method()).then(|| default_ties(rules.method, &source.file.candidates));
-        match BallotBox::from(source).count(&Rules { ties: rules.ties.or(usual), ..rules.clone() }) {
-            Ok(count) => Ok(FileCount { title, file, read_options, count }),
-            Err(RulesError::NeedsScores(method)) => Err(FileCountError::NoScores { format, method }),
-            Err(error) => Err(error.into()),
+        let needs_default = has_usual_ties && !has_order && !rules.method.is_list_method();
+        let usual = needs_default.then(|| default_ties(rules.method, &self.file.candidates));
+        match count(self.into(), &Rules { ties: rules.ties.or(usual), ..rules.clone() }) {
+            Ok(count) => Ok(FileCount { title, file, read_options, count, explained: Explained::default() }),
+            Err(FileCountError::Rules(RulesError::NeedsScores(method))) => Err(FileCountError::NoScores { format, method }),
+            Err(error) => Err(error),
         }
+    }
+
+    /// Whether some ballots that are listed as blank say no to everybody.
+    pub(super) fn has_ballots_against_all(&self) -> bool {
+        self.file.notes.iter().map(Note::finding).any(|finding| matches!(finding, Finding::AgainstAll { .. }))
     }
 }
 
@@ -71,8 +87,10 @@ impl FileCount {
     }
 
     /// Returns the candidates who have withdrawn, without the pooled write-ins.
-    pub(super) fn withdrawals(&self) -> Vec<u16> {
-        self.withdrawn.iter().copied().filter(|option| !self.excluded.contains(option)).collect()
+    pub(super) fn withdrawals(&self) -> Vec<&str> {
+        let options = self.withdrawn.iter().filter(|option| !self.excluded.contains(option)).map(|option| self.name(*option));
+        let people = self.explained.people.iter().filter(|person| person.withdrawn).map(|person| person.name.as_str());
+        if self.bylaws.ballot.is_for_people_on_lists() { people.collect() } else { options.collect() }
     }
 
     /// Returns the winners in order of election. Re-open nominations is not one.

@@ -34,6 +34,8 @@ struct Node {
     colour: &'static str,
     /// The option's index, if the band is a single option.
     option: Option<usize>,
+    /// Whether it has a seat in the end. The rules may have overruled the rounds.
+    is_winner: bool,
     /// Votes per stage.
     votes: Vec<f64>,
     /// Votes per stage, formatted for labels.
@@ -62,11 +64,12 @@ fn nodes(counted: &FileCount, stages: &[Stage<'_>]) -> Vec<Node> {
         name: name.to_owned(),
         colour,
         option,
+        is_winner: option.is_some_and(|option| counted.keeps_seat(option as u16)),
         votes: amounts.iter().map(|amount| float(*amount)).collect(),
         figures: amounts.iter().map(|amount| shortened(*amount)).collect(),
     };
     let votes = |option: usize| stages.iter().map(|stage| stage.cells[option].votes).collect::<Vec<_>>();
-    let order = &counted.outcome.order;
+    let order = &counted.in_count();
     let shown = if order.len() <= MAX_SEPARATE_OPTIONS + 1 { order.len() } else { MAX_SEPARATE_OPTIONS };
     let (own, others) = order.split_at(shown);
     let own = own.iter().enumerate().map(|(at, option)| (at, *option, usize::from(*option)));
@@ -222,7 +225,7 @@ impl<'a> Strip<'a> {
                 let end = x + BAR_WIDTH;
                 let _ = write!(svg, "<path class=\"q\" d=\"M{x:.1} {line:.1}H{end:.1}\"/>");
             }
-            if standing == Some(Standing::Elected(at)) {
+            if standing == Some(Standing::Elected(at)) && node.is_winner {
                 let (x, y) = (x + BAR_WIDTH / 2.0, y + (high / 2.0).min(9.0) + 3.5);
                 let _ = write!(svg, "<text class=\"e\" x=\"{x:.1}\" y=\"{y:.1}\">✓</text>");
             }

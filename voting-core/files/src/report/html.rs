@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use voting_count::Step;
 
+use super::explained::Person;
 use super::file_count::FileCount;
 use super::flow::{self, float};
 use super::markup::{colour, escape};
@@ -25,15 +26,17 @@ pub(super) fn page(counted: &FileCount) -> String {
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n<title>{title}</title>\n<style>\n{STYLE}</style>\n</head>\n<body>\n\
          <header>\n<p class=\"kicker\">Report of the count</p>\n<h1>{title}</h1>\n<p class=\"lead\">{}</p>\n</header>\n",
-        escape(counted.method.title())
+        escape(counted.method_title())
     );
     page.push_str(&figures(counted));
     page.push_str(&winners(counted, &stages));
     page.push_str(&result(counted, &stages));
+    page.push_str(&people(counted));
+    page.push_str(&rules(counted));
     if counted.has_transfers() {
         page.push_str(&rounds(counted, &stages));
     }
-    if counted.method.is_list_method() {
+    if counted.has_seats_by_averages() {
         page.push_str(&seats(counted));
     }
     page.push_str(&pairs(counted));
@@ -97,12 +100,13 @@ fn result(counted: &FileCount, stages: &[Stage<'_>]) -> String {
         let status = if status.is_empty() { status } else { format!("<span class=\"{tag}\">{}</span>", escape(&status)) };
         let beginning = stages.first().and_then(|stage| stage.cells.get(usize::from(*option))).map(|cell| cell.votes.to_string());
         // A pool of write-ins had votes, which have moved on before the first stage.
-        let beginning = if counted.excluded.contains(option) { Some(String::new()) } else { beginning };
+        let beginning = if counted.excluded.contains(option) || counted.is_left_out(*option) { Some(String::new()) } else { beginning };
         let beginning = beginning.filter(|_| transfers).map(|votes| format!("<td>{votes}</td>")).unwrap_or_default();
         let share = counted.share(*option).map(|share| format!("{share} %")).unwrap_or_default();
         let share = counted.share_base.map(|_| format!("<td>{share}</td>")).unwrap_or_default();
+        let further: String = counted.further_figures(*option).iter().map(|(_, figure)| format!("<td>{figure}</td>")).collect();
         format!(
-            "<tr><td>{}</td><td class=\"wide\"><span class=\"bar\" style=\"--c:{};width:{:.2}%\"></span></td>{beginning}<td>{}</td>{share}<td class=\"left\">{status}</td></tr>\n",
+            "<tr><td>{}</td><td class=\"wide\"><span class=\"bar\" style=\"--c:{};width:{:.2}%\"></span></td>{beginning}<td>{}</td>{further}{share}<td class=\"left\">{status}</td></tr>\n",
             escape(counted.name(*option)),
             colour(at),
             100.0 * length(*option) / most,
@@ -111,11 +115,34 @@ fn result(counted: &FileCount, stages: &[Stage<'_>]) -> String {
     }).collect();
     let beginning = if transfers { "<th>first preferences</th>" } else { "" };
     let share = if counted.share_base.is_some() { "<th>share</th>" } else { "" };
+    let further: String = counted.further_figures(0).iter().map(|(heading, _)| format!("<th>{heading}</th>")).collect();
     format!(
-        "<h2>Result</h2>\n<div class=\"scroll\"><table class=\"bars\">\n<thead><tr><th>{}</th><th></th>{beginning}<th>{}</th>{share}<th></th></tr></thead>\n<tbody>\n{rows}</tbody>\n</table></div>\n",
+        "<h2>Result</h2>\n<div class=\"scroll\"><table class=\"bars\">\n<thead><tr><th>{}</th><th></th>{beginning}<th>{}</th>{further}{share}<th></th></tr></thead>\n<tbody>\n{rows}</tbody>\n</table></div>\n",
         phrases::option(counted.method),
-        counted.method.decides_by()
+        counted.decides_by()
     )
+}
+
+/// Renders the people on the lists.
+fn people(counted: &FileCount) -> String {
+    let people = &counted.explained.people;
+    let Some(first) = people.first() else { return String::new() };
+    let row = |person: &Person| {
+        let (list, name, votes) = (escape(&person.list), escape(&person.name), person.votes.as_deref().unwrap_or_default());
+        let status = if person.elected { "<span class=\"tag\">elected</span>".to_owned() } else { person.status() };
+        format!("<tr><td>{list}</td><td class=\"left\">{name}</td><td>{votes}</td><td class=\"left\">{status}</td></tr>\n")
+    };
+    format!(
+        "<h2>People</h2>\n<div class=\"scroll\"><table>\n<thead><tr><th>list</th><th class=\"left\">candidate</th><th>{}</th><th></th></tr></thead>\n<tbody>\n{}</tbody>\n</table></div>\n",
+        if first.votes.is_some() { "votes" } else { "" },
+        people.iter().map(row).collect::<String>()
+    )
+}
+
+/// Reads the organisation's own rules back.
+fn rules(counted: &FileCount) -> String {
+    let rules: String = counted.explained.rules.iter().map(|rule| format!("<li>{}</li>\n", escape(rule))).collect();
+    if rules.is_empty() { rules } else { format!("<h2>Rules</h2>\n<ul>\n{rules}</ul>\n") }
 }
 
 /// Renders the stages as a diagram, a list and tables.
@@ -139,9 +166,11 @@ fn rounds(counted: &FileCount, stages: &[Stage<'_>]) -> String {
         if let Some(quota) = stage.round.quota.filter(|_| varies) {
             let _ = write!(text, "; {} {quota}", phrases::quota(counted.method));
         }
-        if !stage.round.elected.is_empty() {
-            let _ = write!(text, " <span class=\"tag\">elected</span> {}", escape(&phrases::names(counted, &stage.round.elected)));
+        let (elected, overruled) = counted.elected_in(stage.round);
+        if !elected.is_empty() {
+            let _ = write!(text, " <span class=\"tag\">elected</span> {}", escape(&phrases::names(counted, &elected)));
         }
+        text.push_str(&escape(&overruled));
         text.push_str("</li>\n");
     }
     text.push_str("</ol>\n");
@@ -156,7 +185,7 @@ fn rounds(counted: &FileCount, stages: &[Stage<'_>]) -> String {
 /// Renders the share of each vote that the winners keep in Meek's method.
 fn keep_factors(counted: &FileCount) -> String {
     let Some(round) = counted.last_round().filter(|round| !round.keep.is_empty()) else { return String::new() };
-    let shares = counted.outcome.elected().filter_map(|option| {
+    let shares = counted.elected_by_method().filter_map(|option| {
         let share = round.keep.get(usize::from(option))?;
         Some(format!("{} {share}", escape(counted.name(option))))
     });
@@ -176,12 +205,12 @@ fn sheet(counted: &FileCount, stages: &[(usize, &Stage<'_>)]) -> String {
         let _ = write!(text, "<th{across}>{number}. {}</th>", phrases::step_short(&stage.round.step));
     }
     text.push_str("</tr></thead>\n<tbody>\n");
-    for option in &counted.outcome.order {
+    for option in &counted.in_count() {
         let at = usize::from(*option);
         let _ = write!(text, "<tr><td>{}</td>", escape(counted.name(*option)));
         for (number, stage) in stages {
             let class = match stage.standing.get(at) {
-                Some(Standing::Elected(elected)) if elected + 1 == *number => "in",
+                Some(Standing::Elected(elected)) if elected + 1 == *number && counted.keeps_seat(*option) => "in",
                 Some(Standing::Excluded(_)) if stage.cells[at].votes.units == 0 => "gone",
                 _ => "",
             };
@@ -316,7 +345,7 @@ fn pairs(counted: &FileCount) -> String {
 }
 
 fn matrix(counted: &FileCount, title: &str, values: &[u64]) -> String {
-    let (size, order) = (counted.candidates.len(), &counted.outcome.order);
+    let (size, order) = (counted.candidates.len(), counted.in_count());
     let value = |a: u16, b: u16| values.get(usize::from(a) * size + usize::from(b)).copied().unwrap_or(0);
     let most = values.iter().max().copied().unwrap_or(0).max(1) as f64;
     let numbered: Vec<(usize, u16)> = (1..).zip(order.iter().copied()).collect();
@@ -362,8 +391,9 @@ fn ties(counted: &FileCount) -> String {
 fn reproduction(counted: &FileCount) -> String {
     let rows: String =
         phrases::heading(counted).iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{}</dd>\n", escape(value))).collect();
+    let and_rules = if counted.explained.arguments.is_empty() { "" } else { ", and the same rules and labels," };
     format!(
-        "<section class=\"proof\">\n<h2>Count it again</h2>\n<dl>\n{rows}</dl>\n<p>Whoever has a file with this hash gets this result, to the last digit:</p>\n<pre><code>{}</code></pre>\n</section>\n\
+        "<section class=\"proof\">\n<h2>Count it again</h2>\n<dl>\n{rows}</dl>\n<p>Whoever has a file with this hash{and_rules} gets this result, to the last digit:</p>\n<pre><code>{}</code></pre>\n</section>\n\
          <div class=\"sign\"><div>Returning officer</div><div>Witness</div><div>Date</div></div>\n\
          <footer>{}, counted by voting {}</footer>\n",
         escape(&command::to_repeat(counted)),

@@ -5,6 +5,7 @@ use serde_json::{Map, Value, json};
 use voting_count::{Amount, Decision, ListTie, Majority, Outcome, QuorumOf, RequiredMajority, Setting, Ties, Verdict};
 
 use super::Seed;
+use super::explained::Person;
 use super::file_count::{File, FileCount};
 use super::{FileCountError, Result, command};
 
@@ -17,9 +18,12 @@ struct Report<'a> {
     title: &'a str,
     file: &'a File,
     method: &'static str,
-    /// The name of the statute.
+    /// The organisation's own rules, or else the name of the statute.
     #[serde(skip_serializing_if = "Option::is_none")]
-    rules: Option<&'static str>,
+    rules: Option<Value>,
+    /// The name of the statute, if own rules have taken its place above.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    statute: Option<&'static str>,
     #[serde(skip_serializing_if = "Map::is_empty")]
     settings: Map<String, Value>,
     seats: u16,
@@ -31,7 +35,9 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     max_score: Option<u16>,
     lots: Value,
-    ties: Ties,
+    /// None if the rules have steps for ties.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ties: Option<Ties>,
     decision: Decision,
     /// The number of votes that is 100 percent.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -49,6 +55,13 @@ struct Report<'a> {
     write_ins: Vec<&'a str>,
     /// In the order of the file.
     options: Vec<Line<'a>>,
+    /// The people on the lists.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    people: &'a [Person],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    findings: Option<&'a Value>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    explanations: Vec<&'a String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     verdict: Option<VerdictJson>,
     outcome: &'a Outcome,
@@ -126,12 +139,18 @@ pub(super) fn json(counted: &FileCount) -> Result<String> {
         withdrawn: counted.withdrawn.contains(&option),
         place: counted.outcome.order.iter().position(|other| *other == option).map(|at| at + 1),
     };
+    let (explained, statute) = (&counted.explained, counted.statute.map(|statute| statute.name));
+    let has_usual_ties = counted.bylaws.ties.is_empty() || counted.draws_list_ties;
+    // Rounds do not show who has dropped out.
+    let all_compete = counted.findings.iter().all(|findings| findings.passed_over.is_empty());
+    let list_ties = if has_usual_ties && all_compete { counted.outcome.list_ties(counted.method) } else { Vec::new() };
     let report = Report {
         version: VERSION,
         title: &counted.title,
         file: &counted.file,
-        method: counted.method.as_str(),
-        rules: counted.statute.map(|statute| statute.name),
+        method: counted.bylaws.method_name(counted.method),
+        rules: explained.document.clone().or(statute.map(Value::from)),
+        statute: statute.filter(|_| explained.document.is_some()),
         settings: settings(counted),
         seats: counted.seats,
         ballots: Ballots {
@@ -145,7 +164,7 @@ pub(super) fn json(counted: &FileCount) -> Result<String> {
         roll_weight: counted.roll_weight.map(|weight| weight.to_string()),
         max_score: counted.max_score,
         lots,
-        ties: counted.thresholds.ties(),
+        ties: has_usual_ties.then(|| counted.thresholds.ties()),
         decision: counted.decision(),
         share_of: counted.share_base.map(|base| base.to_string()),
         elected: counted.elected(),
@@ -153,9 +172,12 @@ pub(super) fn json(counted: &FileCount) -> Result<String> {
         vacant_seats: counted.thresholds.reopen().map(|_| counted.vacant_seats()),
         write_ins: counted.excluded.iter().map(|option| counted.name(*option)).collect(),
         options: (0u16..).zip(&counted.candidates).map(|(option, _)| line(option)).collect(),
-        verdict: counted.verdict.map(judged),
+        people: &explained.people,
+        findings: explained.findings.as_ref(),
+        explanations: explained.result.iter().chain(&explained.ties).collect(),
+        verdict: counted.verdict.filter(|_| counted.findings.is_none()).map(judged),
         outcome: &counted.outcome,
-        list_ties: counted.outcome.list_ties(counted.method).iter().map(list_tie).collect(),
+        list_ties: list_ties.iter().map(list_tie).collect(),
         command: command::to_repeat(counted),
     };
     let text = serde_json::to_string_pretty(&report);

@@ -6,13 +6,19 @@
 //!                          └───html──▶ a page, with ──flow──▶ a picture of the transfers
 //! ```
 //!
+//! A [`FileCounter`] reads and counts under an organisation's own [rules](crate::rules).
+//!
 //! Every report ends with the `voting count` command that repeats it.
 
+mod by_lists;
 mod columns;
 mod command;
+mod counter;
 mod doubts;
 mod error;
+mod explained;
 mod file_count;
+mod findings;
 mod flow;
 mod html;
 mod json;
@@ -24,7 +30,8 @@ mod text;
 use voting_count::{Rules, Seed};
 
 pub use self::columns::fields;
-pub use self::command::command_for;
+pub use self::command::{command_for, command_under};
+pub use self::counter::FileCounter;
 pub use self::error::FileCountError;
 use self::error::Result;
 pub use self::file_count::FileCount;
@@ -65,9 +72,12 @@ impl FileCount {
         phrases::elected_line(self)
     }
 
-    /// Returns the winners' names in order of election.
+    /// Returns the winners' names in order of election. If people stand on lists, these are the people.
     #[must_use]
     pub fn elected(&self) -> Vec<&str> {
+        if self.bylaws.lists.is_some() {
+            return self.count.elected();
+        }
         self.winners().map(|option| self.name(option)).collect()
     }
 

@@ -39,8 +39,9 @@ pub(super) fn heading(counted: &FileCount) -> Vec<(&'static str, String)> {
         ("file", file.name.clone()),
         ("format", file.taken_for.clone()),
         ("SHA-256", file.sha256.to_string()),
-        ("method", format!("{} ({})", counted.method.title(), counted.method)),
+        ("method", format!("{} ({})", counted.method_title(), counted.bylaws.method_name(counted.method))),
     ];
+    rows.extend(counted.explained.name.clone().map(|name| ("rules", name)));
     rows.extend(settings_rows(counted));
     rows.extend([("seats", counted.seats.to_string()), (options(counted.method), standing.to_string())]);
     if counted.thresholds.is_motion() {
@@ -48,7 +49,7 @@ pub(super) fn heading(counted: &FileCount) -> Vec<(&'static str, String)> {
     }
     let withdrawals = counted.withdrawals();
     if !withdrawals.is_empty() {
-        rows.push(("withdrawn", names(counted, &withdrawals)));
+        rows.push(("withdrawn", withdrawals.join(", ")));
     }
     if let Some(option) = counted.thresholds.reopen() {
         rows.push(("re-opens nominations", counted.name(option).to_owned()));
@@ -65,6 +66,9 @@ pub(super) fn heading(counted: &FileCount) -> Vec<(&'static str, String)> {
     }
     if let Some(highest) = counted.max_score {
         rows.push(("scores", format!("0 to {highest}")));
+    }
+    if let Some(most) = counted.explained.marks {
+        rows.push(("marks", format!("at most {most} on a ballot")));
     }
     if let Some(quota) = fixed_quota(counted) {
         rows.push(("quota", quota.to_string()));
@@ -104,6 +108,8 @@ pub(super) fn conclusion(counted: &FileCount) -> Option<String> {
         Decision::Elected if counted.winners().next().is_none() => return Some("Nobody is elected.".to_owned()),
         Decision::Elected => return None,
         Decision::NoQuorum => "The quorum was missed.",
+        // The explanations say which rule stood in the way.
+        Decision::NoMajority | Decision::Tied if counted.findings.is_some() => "",
         Decision::NoMajority => "The majority was missed.",
         Decision::Tied => "It is a tie, and a tie fails.",
         Decision::NoVotes => "There are no votes.",
@@ -116,7 +122,7 @@ pub(super) fn conclusion(counted: &FileCount) -> Option<String> {
         _ if counted.thresholds.is_motion() => "The motion is rejected.",
         _ => "The motion has failed.",
     };
-    Some(format!("{outcome} {why}"))
+    Some(format!("{outcome} {why}").trim_end().to_owned())
 }
 
 /// Says how many seats stay vacant because re-open nominations has won them.
@@ -142,14 +148,18 @@ pub(super) fn elected_line(counted: &FileCount) -> String {
         seats if counted.method.is_list_method() => format!("{} ({})", counted.name(option), pluralize(seats, "seat", "seats")),
         _ => counted.name(option).to_owned(),
     };
-    let elected: Vec<_> = counted.winners().map(won).collect();
+    let elected: Vec<_> = match counted.bylaws.lists {
+        Some(_) => counted.count.elected().into_iter().map(str::to_owned).collect(),
+        None => counted.winners().map(won).collect(),
+    };
     let line = match counted.is_carried() {
         Some(true) => "the motion is carried".to_owned(),
         Some(false) => "the motion is not carried".to_owned(),
         None if elected.is_empty() => "nobody is elected".to_owned(),
         None => format!("elected: {}", elected.join(", ")),
     };
-    match counted.vacant_seats() {
+    let vacant = counted.findings.as_ref().filter(|_| counted.is_carried().is_none()).map(|findings| findings.vacant);
+    match vacant.unwrap_or(counted.vacant_seats()) {
         0 => line,
         seats => format!("{line}; {} vacant", pluralize(seats, "seat stays", "seats stay")),
     }
@@ -182,6 +192,9 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
 
 /// Describes every tie and how it was broken, in the order of the count.
 pub(super) fn ties(counted: &FileCount) -> Vec<String> {
+    if counted.findings.is_some() {
+        return counted.explained.ties.clone();
+    }
     if counted.method.is_list_method() {
         return counted.outcome.equal_averages(counted.method).iter().map(|found| list_tie(counted, found)).collect();
     }
@@ -248,6 +261,7 @@ fn tie(counted: &FileCount, tie: &Tie) -> String {
 /// Formats an option's final total: a dash if it was excluded, nothing if it withdrew.
 pub(super) fn final_total(counted: &FileCount, option: u16, standing: Option<Standing>) -> String {
     match counted.outcome.totals.get(usize::from(option)) {
+        _ if counted.is_left_out(option) => String::new(),
         Some(total) if total.units == 0 && matches!(standing, Some(Standing::Excluded(_))) => "–".to_owned(),
         Some(total) if !counted.withdrawn.contains(&option) => total.to_string(),
         _ => String::new(),
@@ -261,6 +275,9 @@ pub(super) fn status(counted: &FileCount, option: u16, standing: Option<Standing
     }
     if counted.withdrawn.contains(&option) {
         return "withdrawn".to_owned();
+    }
+    if let Some(status) = counted.status_by_rules(option, standing) {
+        return status;
     }
     match (counted.won(option), standing) {
         (0, Some(Standing::Excluded(stage))) => format!("excluded, stage {}", stage + 1),
@@ -282,10 +299,11 @@ fn answer(counted: &FileCount) -> Option<String> {
     Some(format!("The answer is “{winner}”, so the proposal is {fate}."))
 }
 
-/// Describes the winning answer, the quorum and the majority, in one sentence each.
+/// Describes the winning answer, the quorum, the majority and whatever else the rules have led to, in one sentence each.
 pub(super) fn verdict(counted: &FileCount) -> Vec<String> {
     let mut sentences = Vec::from_iter(answer(counted));
-    let Some(verdict) = counted.verdict else { return sentences };
+    sentences.extend(counted.explained.result.iter().cloned());
+    let Some(verdict) = counted.verdict.filter(|_| counted.findings.is_none()) else { return sentences };
     if counted.thresholds.quorum_percent > 0 {
         let reached = if verdict.is_quorate() { "reached" } else { "missed: nobody is elected" };
         let (percent, cast) = (counted.thresholds.quorum_percent, verdict.ballots);

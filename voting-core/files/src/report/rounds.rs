@@ -14,12 +14,15 @@ pub(super) fn rounds(counted: &FileCount) -> Result<String> {
     if !Setting::EarlierStages.fits(counted.method) {
         return Err(FileCountError::NoRounds(counted.method));
     }
+    if counted.is_overruled() {
+        return Err(FileCountError::Overruled);
+    }
     let stages = stages(&counted.outcome);
     let mut elected = vec![false; counted.candidates.len()];
     let results = stages.iter().enumerate().map(|(at, stage)| {
         let tally: Map<String, Value> = (0u16..)
             .zip(&stage.cells)
-            .filter(|(option, _)| !counted.withdrawn.contains(option) && !is_out(stage, *option))
+            .filter(|(option, _)| !counted.withdrawn.contains(option) && !counted.is_left_out(*option) && !is_out(stage, *option))
             .map(|(option, cell)| (counted.name(option).to_owned(), text(cell.votes)))
             .collect();
         json!({

@@ -3,6 +3,7 @@
 use voting_count::Step;
 
 use super::columns::{fields, grid, table};
+use super::explained::Person;
 use super::file_count::FileCount;
 use super::{command, phrases};
 use crate::sheet::{Cell, Stage, Standing, stages};
@@ -17,12 +18,14 @@ pub(super) fn text(counted: &FileCount) -> String {
     let last = stages.last().map(|stage| stage.standing.as_slice());
     let mut text =
         format!("{}\n{}\n\n{}", counted.title, "═".repeat(counted.title.chars().count()), fields(&phrases::heading(counted)));
+    section(&mut text, "Rules", &counted.explained.rules.join("\n"));
     section(&mut text, "Result", &result(counted, last));
+    section(&mut text, "People", &people(counted));
     if counted.has_transfers() {
         section(&mut text, "Stages", &steps(counted));
         section(&mut text, "Votes", &sheet(counted, &stages));
     }
-    if counted.method.is_list_method() {
+    if counted.has_seats_by_averages() {
         section(&mut text, "Seats", &seats(counted));
     }
     section(&mut text, "Comparisons in pairs", &pairs(counted));
@@ -47,6 +50,7 @@ fn result(counted: &FileCount, standing: Option<&[Standing]>) -> String {
     let line = |option: u16| {
         let standing = standing.filter(|_| counted.has_transfers()).and_then(|all| all.get(usize::from(option)).copied());
         let mut columns = vec![phrases::final_total(counted, option, standing)];
+        columns.extend(counted.further_figures(option).into_iter().map(|(_, figure)| figure));
         if counted.share_base.is_some() {
             columns.push(counted.share(option).map(|share| format!("{share} %")).unwrap_or_default());
         }
@@ -60,7 +64,8 @@ fn result(counted: &FileCount, standing: Option<&[Standing]>) -> String {
         row.extend(line(*option));
         row
     });
-    let mut headings = vec![format!("     {}", phrases::option(counted.method)), counted.method.decides_by().to_owned()];
+    let mut headings = vec![format!("     {}", phrases::option(counted.method)), counted.decides_by().to_owned()];
+    headings.extend(counted.further_figures(0).into_iter().map(|(heading, _)| heading.to_owned()));
     headings.extend(counted.share_base.map(|_| "share".to_owned()));
     headings.push(String::new());
     let mut text = grid(headings, rows);
@@ -68,13 +73,24 @@ fn result(counted: &FileCount, standing: Option<&[Standing]>) -> String {
     text.push('\n');
     if let Some(conclusion) = phrases::conclusion(counted) {
         text.push_str(&format!("\n{conclusion}"));
-    } else if filled < u64::from(counted.seats) {
+    } else if filled < u64::from(counted.seats) && counted.findings.is_none() {
         text.push_str(&format!("\n{filled} of {} seats are filled.", counted.seats));
     }
     for sentence in phrases::vacancies(counted).into_iter().chain(phrases::verdict(counted)) {
         text.push_str(&format!("\n{sentence}"));
     }
     text
+}
+
+/// The people on the lists.
+fn people(counted: &FileCount) -> String {
+    let people = &counted.explained.people;
+    let row =
+        |person: &Person| [person.list.clone(), person.name.clone(), person.votes.clone().unwrap_or_default(), person.status()];
+    match people.first().map(|person| person.votes.is_some()) {
+        None => String::new(),
+        Some(has_votes) => table(["list", "candidate", if has_votes { "votes" } else { "" }, ""], people.iter().map(row)),
+    }
 }
 
 /// Describes each stage in one line.
@@ -86,14 +102,16 @@ fn steps(counted: &FileCount) -> String {
         if let Some(quota) = round.quota.filter(|_| varies) {
             text.push_str(&format!("; {} {quota}", phrases::quota(counted.method)));
         }
-        if !round.elected.is_empty() {
-            text.push_str(&format!("; elected: {}", phrases::names(counted, &round.elected)));
+        let (elected, overruled) = counted.elected_in(round);
+        if !elected.is_empty() {
+            text.push_str(&format!("; elected: {}", phrases::names(counted, &elected)));
         }
+        text.push_str(&overruled);
         text.push('\n');
     }
     let one = |at: usize| counted.last_round().and_then(|round| round.keep.get(at)).copied();
     let kept =
-        counted.outcome.elected().filter_map(|option| Some(format!("{} {}", counted.name(option), one(usize::from(option))?)));
+        counted.elected_by_method().filter_map(|option| Some(format!("{} {}", counted.name(option), one(usize::from(option))?)));
     let kept: Vec<_> = kept.collect();
     if !kept.is_empty() {
         text.push_str(&format!("     shares kept at the end: {}\n", kept.join(", ")));
@@ -127,11 +145,12 @@ fn sheet(counted: &FileCount, stages: &[Stage<'_>]) -> String {
         };
         let (_, last) = stages[stages.len() - 1];
         let mut rows: Vec<Vec<String>> = Vec::new();
-        for option in &counted.outcome.order {
+        for option in &counted.in_count() {
             let at = usize::from(*option);
             let out = |stage: &Stage<'_>| matches!(stage.standing.get(at), Some(Standing::Excluded(_)));
             let cell = |stage: &Stage<'_>| (stage.cells[at], out(stage));
             let status = match last.standing.get(at) {
+                Some(Standing::Elected(_)) if !counted.keeps_seat(*option) => "passed over".to_owned(),
                 Some(Standing::Elected(stage)) => format!("elected in {}", stage + 1),
                 Some(Standing::Excluded(stage)) => format!("excluded in {}", stage + 1),
                 _ => String::new(),
@@ -188,7 +207,7 @@ fn pairs(counted: &FileCount) -> String {
 }
 
 fn matrix(counted: &FileCount, title: &str, cells: &[u64]) -> String {
-    let (size, order) = (counted.candidates.len(), &counted.outcome.order);
+    let (size, order) = (counted.candidates.len(), counted.in_count());
     let numbered: Vec<(usize, u16)> = (1..).zip(order.iter().copied()).collect();
     let tables = numbered.chunks(OPTIONS_PER_TABLE).map(|columns| {
         let headings =

@@ -8,7 +8,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
-use crate::ballots::people::{names_a_person, person_column};
+use crate::ballots::people::{MAX_TITLE_ROWS, names_a_person, person_column};
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -16,8 +16,6 @@ use crate::table::{Row, Table};
 pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
 /// More columns than any list of candidates has.
 const MAX_COLUMNS: usize = 100;
-/// The rows among which the headings are looked for.
-const MAX_TITLE_ROWS: usize = 20;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
 const GIVEN_NAMES: [&str; 6] = ["firstname", "givenname", "forename", "vorname", "prénom", "nombre"];

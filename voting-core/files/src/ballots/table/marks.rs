@@ -21,11 +21,11 @@ use crate::ballots::{
 use crate::blt::clip;
 
 /// The columns accepted as candidates.
-struct CandidateColumns {
-    columns: Vec<usize>,
-    names: Vec<String>,
-    doubts: Vec<Doubt>,
-    notes: Vec<Note>,
+pub(super) struct CandidateColumns {
+    pub(super) columns: Vec<usize>,
+    pub(super) names: Vec<String>,
+    pub(super) doubts: Vec<Doubt>,
+    pub(super) notes: Vec<Note>,
 }
 
 /// Reads a table with one column per candidate.
@@ -162,7 +162,7 @@ pub(super) fn scores_from_the_lowest() -> ReadError {
     ReadError::ambiguous(Setting::Method, what, Advice::CountBy(CountMethodId::Borda))
 }
 
-fn wrong(row: &Row, column: usize, what: impl std::fmt::Display) -> ReadError {
+pub(super) fn wrong(row: &Row, column: usize, what: impl std::fmt::Display) -> ReadError {
     let cell = clip(row.cell(column));
     ReadError::new(Reason::Wrong, format_args!("field {}: `{cell}` {what}", column + 1), "correct the file").at(row.line)
 }
@@ -204,7 +204,7 @@ pub(super) fn append_rank(ranking: &mut RankingWriter, named: &mut Vec<u16>, tie
 }
 
 /// Selects the candidates: the user's list, or else every plausible column. Only ranks can show that a column does not belong.
-fn select_candidates(
+pub(super) fn select_candidates(
     rows: &Rows<'_, '_, '_>,
     columns: &[Column],
     options: &ReadOptions,

@@ -20,6 +20,7 @@ mod sums;
 mod survey;
 mod ticks;
 mod vocabulary;
+mod yes_no;
 
 use std::collections::HashMap;
 use std::hash::BuildHasher as _;
@@ -28,7 +29,7 @@ use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
 use super::input::{Input, decode_error};
-use super::{Advice, BallotFile, Best, Format, Note, ReadError, ReadOptions, Reason, Setting};
+use super::{Advice, BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::table::Table;
 
 /// Number of rows examined to classify the columns.
@@ -37,12 +38,12 @@ const SAMPLE_ROWS: usize = 300;
 const MAX_ITEMS_IN_NOTE: usize = 5;
 
 /// Reads delimited text.
-pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
-    read(&mut Sheet::of_text(input)?, options, best)
+pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
+    read(&mut Sheet::of_text(input)?, options, meanings)
 }
 
 /// Reads the sheet of a workbook that has ballots.
-pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut sheets = Table::sheets(bytes).map_err(decode_error)?;
     if let Some(wanted) = &options.sheet {
         let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
@@ -55,12 +56,12 @@ pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions, best: Option<Be
             );
         };
         let (_, table) = sheets.swap_remove(at);
-        return read(&mut Sheet::Workbook(table), options, best).map(in_workbook);
+        return read(&mut Sheet::Workbook(table), options, meanings).map(in_workbook);
     }
     let names: Vec<String> = sheets.iter().map(|(name, _)| name.clone()).collect();
     let (mut found, mut refused) = (Vec::new(), None);
     for (name, table) in sheets {
-        match read(&mut Sheet::Workbook(table), options, best) {
+        match read(&mut Sheet::Workbook(table), options, meanings) {
             Ok(file) => found.push((name, file)),
             Err(error) => refused = refused.or(Some(error)),
         }
@@ -89,7 +90,7 @@ fn in_workbook(file: BallotFile) -> BallotFile {
     BallotFile { is_workbook: true, ..file }
 }
 
-fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut first = Vec::with_capacity(SAMPLE_ROWS);
     sheet.rows(&mut |row| {
         first.push(row.clone());
@@ -98,21 +99,22 @@ fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, best: Option<Best>) ->
     if first.is_empty() {
         return Err(ReadError::new(Reason::Unknown, "the file is empty", "check that it is the right file"));
     }
-    let plan = plan(&first, options, best).map_err(|error| error.with_format(Format::CsvCandidates))?;
-    let format = plan.format(options);
-    read_by(sheet, &plan, options, best).map_err(|error| error.with_format(format))
+    let plan = plan(&first, options, meanings).map_err(|error| error.with_format(Format::CsvCandidates))?;
+    let format = if meanings.are_answers { Format::CsvAnswersPerCandidate } else { plan.format(options) };
+    read_by(sheet, &plan, options, meanings).map_err(|error| error.with_format(format))
 }
 
-fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, best: Option<Best>) -> Result<BallotFile, ReadError> {
+fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let survey = Survey::of(sheet, plan, options)?;
     let mut ballots = Rows { sheet, plan, survey: &survey, duplicates: vec![HashMap::new(); plan.voters.len()] };
     let mut file = match &plan.layout {
         Layout::Ranks(columns) => named::ranks(&mut ballots, columns, options)?,
         Layout::OneCell(column) => named::one_cell(&mut ballots, *column, options)?,
-        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, options, best)?,
+        Layout::Candidates(columns) if meanings.are_answers => yes_no::answers(&mut ballots, columns, options)?,
+        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, options, meanings.best)?,
         Layout::Grid { columns, contest } => marks::grid(&mut ballots, columns, contest, options)?,
         Layout::Lines { voter, rank, candidate, score } => {
-            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options, best)?
+            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options, meanings.best)?
         }
     };
     let duplicate_notes = ballots.duplicate_notes();

@@ -11,8 +11,8 @@ use super::super::answers::{Side, side};
 use super::cells::{Mark, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
-use super::vocabulary::{Heading, answer, folded, in_brackets, is_summary_label};
-use crate::ballots::{Advice, Best, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use super::vocabulary::{Heading, answer, folded, in_brackets, is_neutral, is_summary_label};
+use crate::ballots::{Advice, Best, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 
 /// Most columns: enough for a grid of every candidate with several ranks, and metadata.
@@ -83,7 +83,7 @@ struct ColumnStats {
 }
 
 impl ColumnStats {
-    fn at(rows: &[&Row], column: usize) -> Self {
+    fn at(rows: &[&Row], column: usize, are_answers: bool) -> Self {
         let mut stats = Self { counts_up: true, least: u64::MAX, ..Self::default() };
         for cell in rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty()) {
             stats.ayes += usize::from(side(cell) == Some(Side::For));
@@ -99,7 +99,7 @@ impl ColumnStats {
                 }
                 Mark::Tick => stats.numbers += 1,
                 Mark::Nothing | Mark::NoOpinion => stats.answers += 1,
-                Mark::Other if answer(cell).is_some() => stats.answers += 1,
+                Mark::Other if answer(cell).is_some() || (are_answers && is_neutral(cell)) => stats.answers += 1,
                 Mark::Other => {
                     stats.texts += 1;
                     stats.typos +=
@@ -133,9 +133,12 @@ struct Table<'a> {
     options: &'a ReadOptions,
     /// Whether the numbers are scores or the like, which can be higher than any rank.
     has_scale: bool,
+    /// Whether the ballot is known to have yes and no for each candidate.
+    are_answers: bool,
 }
 
-pub(super) fn plan(rows: &[Row], options: &ReadOptions, best: Option<Best>) -> Result<Plan, ReadError> {
+pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> Result<Plan, ReadError> {
+    let Meanings { best, are_answers } = *meanings;
     let head = Head::of(rows, &options.candidates)?;
     let below: Vec<&Row> = rows
         .iter()
@@ -150,9 +153,9 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, best: Option<Best>) -> R
         ));
     }
     let kinds = head.names.iter().map(|name| Heading::of(name)).collect();
-    let column_stats = (0..head.names.len()).map(|column| ColumnStats::at(&below, column)).collect();
+    let column_stats = (0..head.names.len()).map(|column| ColumnStats::at(&below, column, are_answers)).collect();
     let has_scale = options.expects_scores() || best == Some(Best::Highest);
-    let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale };
+    let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers };
     table.reconsider_headings();
     let named_weight = options.weight_column.as_ref().and_then(|name| table.find(name, Setting::WeightColumn).ok());
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
@@ -250,6 +253,9 @@ impl Table<'_> {
         if !self.options.candidate_columns.is_empty() {
             let columns = found(&self.options.candidate_columns, Setting::CandidateColumns)?;
             return Ok(Layout::Candidates(columns.into_iter().map(|at| self.column(at, false)).collect()));
+        }
+        if let Some(columns) = if self.are_answers { self.candidates()? } else { None } {
+            return Ok(Layout::Candidates(columns));
         }
         match &self.head.kind {
             Kind::Grid(marks) => return self.grid(marks),
@@ -405,7 +411,8 @@ impl Table<'_> {
         let is_one = |column: usize| {
             let stats = self.stats(column);
             // A candidate may get a `No` from everybody.
-            let is_answered = worded.len() > 1 && (stats.has_words() || stats.ayes > 0);
+            let is_answered = (worded.len() > 1 || self.are_answers) && (stats.has_words() || stats.ayes > 0);
+            let is_answered = is_answered || (self.are_answers && stats.texts == 0);
             let has_marks = stats.has_numbers() || is_answered || (stats.texts == 0 && stats.numbers + stats.answers < most);
             !self.name(column).is_empty()
                 && match self.kinds.get(column) {
@@ -415,8 +422,10 @@ impl Table<'_> {
                 }
         };
         let columns: Vec<usize> = (0..self.kinds.len()).filter(|column| is_one(*column)).collect();
-        let is_sure =
-            |column: &usize| self.stats(*column).has_numbers() && self.kinds.get(*column) != Some(&Heading::MaybeMetadata);
+        let is_sure = |column: &usize| {
+            let has_marks = self.stats(*column).has_numbers() || (self.are_answers && self.stats(*column).has_words());
+            has_marks && self.kinds.get(*column) != Some(&Heading::MaybeMetadata)
+        };
         if !columns.iter().any(is_sure) {
             return Ok(None);
         }

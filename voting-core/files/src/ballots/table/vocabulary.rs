@@ -518,6 +518,11 @@ fn rank_of(heading: &str) -> Option<Heading> {
     Some(Heading::Rank { rank, question: others.collect::<Vec<_>>().join(" ") })
 }
 
+/// Whether a cell abstains between yes and no. Anywhere else, such a word may be an option of its own.
+pub(super) fn is_neutral(cell: &str) -> bool {
+    matches!(folded(cell).as_str(), "neutral" | "neutre" | "neutro" | "neutrale" | "neutraal" | "neither" | "undecided")
+}
+
 /// Whether a cell labels a summary row, such as `Total`.
 pub(super) fn is_summary_label(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {

@@ -1,0 +1,170 @@
+//! Reads and counts a file of ballots under an organisation's own rules.
+
+mod decisions;
+mod reading;
+
+use voting_count::bylaws::{BallotKind, Base, Bylaws, Flaw, Measure};
+use voting_count::{BallotBox, Ballots, CountMethodId, Rules, RulesError, Ties};
+
+use super::explained::Explained;
+use super::{FileCount, FileCountError, Result, by_lists};
+use crate::ballots::{Format, Note, listed};
+use crate::rules::RulesFile;
+use crate::source::Source;
+
+/// Counts a file under a [`RulesFile`]. If that is empty, the count is that of [`Source::count`], except that seats may stay vacant and
+/// that a table of totals names the people on its lists.
+///
+/// ```
+/// use voting_ballot_files::ballots::Meanings;
+/// use voting_ballot_files::rules::RulesFile;
+/// use voting_ballot_files::{FileCounter, ReadOptions};
+/// use voting_count::{CountMethodId, Rules};
+///
+/// let file = RulesFile::read(b"seats = 2\nconditions = [{ measure = 'votes', needs = '35%' }]")?;
+/// let mut counter = FileCounter::new(Rules::of(CountMethodId::Dhondt), file);
+/// let table = "list;candidate;votes\nRed;Ada;30\nRed;Bob;36\nBlue;Cyd;34\n";
+/// let source = counter.read("council.csv", table.as_bytes(), &ReadOptions::default(), &Meanings::default())?;
+/// assert_eq!(counter.count(source)?.elected(), ["Bob", "Ada"]);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct FileCounter {
+    /// The instructions, completed from the file of rules.
+    pub rules: Rules,
+    /// The names that a person has picked in ties, in the order of the count. In a tie for exclusion, it is who leaves.
+    pub decided: Vec<String>,
+    /// Who picked them and how, in words for the report.
+    pub decided_by: Option<String>,
+    /// The options of `voting count` that give these rules, without their dashes, each with its value. The report's command ends with
+    /// them. By default it names a file `rules.toml`.
+    pub arguments: Vec<(String, String)>,
+    file: RulesFile,
+}
+
+impl FileCounter {
+    /// The file's method replaces that of `rules`. In everything else, the file only fills in what `rules` leave open.
+    #[must_use]
+    pub fn new(mut rules: Rules, mut file: RulesFile) -> Self {
+        let arguments = Vec::from_iter((file != RulesFile::default()).then(|| ("rules".to_owned(), "rules.toml".to_owned())));
+        file.method = file.method.or_else(|| {
+            let needs_one = file.bylaws.ballot.is_for_people_on_lists() || file.contest_method(None).is_none();
+            needs_one.then_some(rules.method.into())
+        });
+        rules.method = file.contest_method(None).unwrap_or(rules.method);
+        (rules.seats, rules.max_score) = (rules.seats.or(file.seats), rules.max_score.or(file.points));
+        rules.settings.unranked = rules.settings.unranked.or(file.unranked);
+        if file.motion {
+            (rules.thresholds, rules.ties) = (rules.thresholds.as_motion(), Some(Ties::Fail));
+        }
+        Self { rules, decided: Vec::new(), decided_by: None, arguments, file }
+    }
+
+    /// See [`Source::settle_doubts`]. It also adds [notes](crate::BallotFile::notes) on rules that may do less than the user expects.
+    ///
+    /// # Errors
+    /// [`FileCountError`].
+    pub fn settle_doubts(&self, source: Source) -> Result<Source> {
+        let mut source = source.settle_doubts_by(&self.rules, &|source| self.count(source))?;
+        let notes = self.bylaws(&source).map(|bylaws| notes(&bylaws, &source.file.candidates));
+        source.file.notes.extend(notes.unwrap_or_default());
+        Ok(source)
+    }
+
+    /// Settles the file's doubts and counts it.
+    ///
+    /// # Errors
+    /// [`FileCountError`] if the rules do not fit the file, or if a tie waits for a decision.
+    pub fn count(&self, source: Source) -> Result<FileCount> {
+        let source = source.settle_doubts_by(&self.rules, &|source| self.count(source))?;
+        if self.file.motion && self.rules.method != CountMethodId::Plurality {
+            return Err(RulesError::Motion.into());
+        }
+        let bylaws = self.bylaws(&source).map_err(RulesError::from)?;
+        self.check(&source, &bylaws)?;
+        let rules = Rules { withdrawn: self.withdrawn(&bylaws), ..self.rules.clone() };
+        // One mark is what these methods count anyway, and they take it from a ranking too.
+        let marks = self.file.marks.filter(|marks| *marks > 1 || !rules.method.is_single_choice());
+        let has_usual_ties = bylaws.ties.is_empty() && !bylaws.ballot.is_for_people_on_lists();
+        let mut counted = source.count_by(&rules, has_usual_ties, |mut ballots: BallotBox, rules| {
+            ballots.most_marks = marks;
+            self.count_with_decisions(&ballots, rules, &bylaws)
+        })?;
+        if counted.findings.is_some() {
+            let arguments = self.arguments.iter().cloned().chain(self.arguments_for_decisions()).collect();
+            counted.explained = Explained { name: self.file.name.clone(), marks, arguments, ..Explained::of(&counted) };
+            by_lists::restate(&mut counted.count);
+            counted.count.draws_list_ties = counted.method.is_list_method() && rules.ties == Some(Ties::Lot);
+            counted.explained.findings = serde_json::to_value(&counted.findings).ok();
+        }
+        if bylaws.ballot == BallotKind::YesNoByShare {
+            counted.count.share_base = None; // a second share would only mislead
+        }
+        Ok(counted)
+    }
+
+    fn bylaws(&self, source: &Source) -> Result<Bylaws, Flaw> {
+        let mut bylaws = self.file.bylaws_for(&source.file.candidates)?;
+        let method = self.rules.method;
+        let seats =
+            self.rules.seats.or(source.file.seats).filter(|_| !method.fills_one_seat() && !self.rules.thresholds.is_motion());
+        bylaws.allows_vacancies =
+            !self.file.apportions() && seats.is_some_and(|seats| usize::from(seats) > source.file.candidates.len());
+        Ok(bylaws)
+    }
+
+    /// Refuses the rules that this file would seem to follow, but cannot.
+    fn check(&self, source: &Source, bylaws: &Bylaws) -> Result<()> {
+        let refuse_unless = |holds, field, reason| Flaw::unless(holds, field, reason).map_err(RulesError::from);
+        let reason = "these rules count every voter once, but the ballots are to be weighted";
+        refuse_unless(!(self.file.by_head && self.rules.is_weighted), "by_head", reason)?;
+        let has_answers = matches!(&source.file.ballots, Ballots::Scores(ballots)
+            if ballots.iter().flat_map(|ballot| &ballot.scores).all(|(_, score)| *score <= 1));
+        let reason = "this file does not say who voted no; it needs a column for each candidate, with yes or no in its cells";
+        refuse_unless(has_answers || !bylaws.ballot.is_yes_no(), "ballot", reason)?;
+        let counts_voters = bylaws.conditions.iter().any(|condition| !condition.measure.is_per_option());
+        let reason = "a table of totals does not say how many people voted, so it cannot show a quorum";
+        refuse_unless(!counts_voters || source.file.format != Format::CsvListTotals, "conditions", reason)?;
+        if let Some(method) = bylaws.method.filter(|_| bylaws.ballot.is_for_people_on_lists()).map(|method| method.carrier()) {
+            match (self.rules.ties, self.rules.thresholds.demands()) {
+                (Some(Ties::Fail), _) => return Err(RulesError::TiesCannotFail(method).into()),
+                (_, true) => return Err(RulesError::NoThresholds(method).into()),
+                _ => {}
+            }
+        }
+        let mut conditions = bylaws.conditions.iter().filter(|condition| condition.measure.needs_ballots());
+        let ignores_blanks =
+            conditions.any(|condition| condition.measure == Measure::ValidBallots || condition.base() == Some(Base::Cast));
+        if ignores_blanks && !self.rules.thresholds.is_motion() && source.has_ballots_against_all() {
+            return Err(FileCountError::AgainstAll);
+        }
+        Ok(())
+    }
+
+    /// Where the options are people, a list withdraws with all of them.
+    fn withdrawn(&self, bylaws: &Bylaws) -> Vec<String> {
+        let people_of = |name: &String| {
+            let is_list = |list: &str| bylaws.ballot.is_for_people_on_lists() && list.to_lowercase() == name.to_lowercase();
+            let people = bylaws.candidates.iter().filter(|person| bylaws.list_of(person).is_some_and(is_list));
+            let people: Vec<String> = people.map(|person| person.name.clone()).collect();
+            if people.is_empty() || bylaws.labels_of(name).is_some() { vec![name.clone()] } else { people }
+        };
+        self.rules.withdrawn.iter().flat_map(people_of).collect()
+    }
+}
+
+fn notes(bylaws: &Bylaws, options: &[String]) -> Vec<Note> {
+    let mut labels: Vec<&str> =
+        bylaws.limits.iter().filter(|limit| limit.value.is_none()).map(|limit| limit.label.as_str()).collect();
+    labels.dedup();
+    let unlabelled = |label: &str| {
+        let lacks_it = |name: &&String| bylaws.labels_of(name).and_then(|labels| labels.get(label)).is_none();
+        let names: Vec<String> = options.iter().filter(lacks_it).cloned().collect();
+        (1..options.len())
+            .contains(&names.len())
+            .then(|| format!("no `{label}` is given for {}, so no limit on it applies to them", listed(&names)))
+    };
+    let one_office = "a file has one question, so nobody is known to hold another office; count those who do as withdrawn";
+    labels.into_iter().filter_map(unlabelled).chain(bylaws.one_office.then(|| one_office.to_owned())).map(Note).collect()
+}

@@ -1,0 +1,52 @@
+//! Applies a person's decisions to the ties that wait for them.
+
+use voting_count::bylaws::Bylaws;
+use voting_count::findings::OpenTie;
+use voting_count::text::tidied;
+use voting_count::{BallotBox, Count, Rules};
+
+use super::FileCounter;
+use crate::report::{FileCountError, Result};
+
+/// What the report says if nobody has said who decided.
+const UNNAMED: &str = "as stated for this count";
+
+impl FileCounter {
+    /// Counts again for each tie. Every turn uses up a name, so there are no more turns than names.
+    pub(super) fn count_with_decisions(&self, ballots: &BallotBox, rules: &Rules, bylaws: &Bylaws) -> Result<Count> {
+        let (mut decisions, mut names) = (Vec::new(), self.decided.iter());
+        loop {
+            let count = ballots.count_under(rules, bylaws, &decisions)?;
+            let Some(tie) = count.findings.as_ref().and_then(|findings| findings.open_tie.as_ref()) else {
+                return names
+                    .next()
+                    .map_or(Ok(count), |name| Err(FileCountError::NotTied { name: name.clone(), among: Vec::new() }));
+            };
+            let picked = pick(&count, tie, &mut names)?;
+            decisions.push(tie.decide(picked, tidied(self.decided_by.as_deref().unwrap_or(UNNAMED))));
+        }
+    }
+
+    pub(super) fn arguments_for_decisions(&self) -> impl Iterator<Item = (String, String)> {
+        let names = self.decided.iter().map(|name| ("decide".to_owned(), name.clone()));
+        names.chain(self.decided_by.clone().map(|by| ("decided-by".to_owned(), by)))
+    }
+}
+
+/// Takes as many names as the tie has places.
+fn pick<'a>(count: &Count, tie: &OpenTie, names: &mut impl Iterator<Item = &'a String>) -> Result<Vec<u16>> {
+    let name_of = |index: u16| {
+        let list = count.findings.as_ref().and_then(|findings| findings.lists.get(usize::from(index)));
+        list.map_or(count.name(index), |list| &list.who.name).to_owned()
+    };
+    let names_of = |indexes: &[u16]| indexes.iter().copied().map(name_of).collect();
+    let (mut left, mut picked) = (tie.among.clone(), Vec::new());
+    for _ in 0..tie.places.max(1) {
+        let open = || FileCountError::OpenTie { among: names_of(&tie.among), places: tie.places, purpose: tie.purpose };
+        let name = names.next().ok_or_else(open)?;
+        let alike = || left.iter().position(|index| name_of(*index).to_lowercase() == tidied(name).to_lowercase());
+        let found = left.iter().position(|index| name_of(*index) == *name).or_else(alike);
+        picked.push(left.remove(found.ok_or_else(|| FileCountError::NotTied { name: name.clone(), among: names_of(&left) })?));
+    }
+    Ok(picked)
+}
