@@ -112,6 +112,7 @@ const fn cause(kind: GuardAlarmKind) -> &'static str {
         GuardAlarmKind::UnknownVoter => "result-partner-cause-unknown-voter",
         GuardAlarmKind::OtherTerms => "result-partner-cause-other-terms",
         GuardAlarmKind::ClosedEarly => "result-partner-cause-closed-early",
+        GuardAlarmKind::MostStruck => "result-partner-cause-most-struck",
         GuardAlarmKind::TooFewVoters => "result-partner-cause-too-few-voters",
         GuardAlarmKind::InvalidHistory => "result-partner-cause-invalid-history",
         GuardAlarmKind::Vanished => "result-partner-cause-vanished",

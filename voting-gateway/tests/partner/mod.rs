@@ -8,3 +8,4 @@ mod pairing;
 mod refusals;
 mod restores;
 mod site;
+mod striking;

@@ -69,7 +69,7 @@ impl Partners {
             let count_waits = if is_meeting {
                 self.ledgers.votes_of(root).iter().any(|vote| awaits_decryption(vote))
             } else {
-                awaits_decryption(root)
+                awaits_decryption(root) && !root.awaits_final_roll()
             };
             let (is_present, title) = (self.presence(&pairing.id).0, root.definition().title.clone());
             reliances.push(Reliance {

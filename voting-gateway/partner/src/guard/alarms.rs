@@ -31,7 +31,11 @@ impl Alarm {
         explanation(kind).clone_into(&mut shown.detail);
         shown.can_accept = matches!(
             kind,
-            GuardAlarmKind::Restored | GuardAlarmKind::RolledBack | GuardAlarmKind::ClosedEarly | GuardAlarmKind::PartnerRestored
+            GuardAlarmKind::Restored
+                | GuardAlarmKind::RolledBack
+                | GuardAlarmKind::ClosedEarly
+                | GuardAlarmKind::MostStruck
+                | GuardAlarmKind::PartnerRestored
         );
         Self { shown, is_passing: false }
     }
@@ -122,12 +126,16 @@ const fn explanation(kind: GuardAlarmKind) -> &'static str {
              The partner will not decrypt, so the election must be cancelled and held again."
         }
         GuardAlarmKind::UnknownVoter => {
-            "Somebody has a key or a paper ballot who is not on the roll that was fixed at the announcement, and was not added in public. \
+            "Somebody has a key or a paper ballot, or was struck, who is not on the roll that was fixed at the announcement, and was not added in public. \
              The partner will not decrypt, so the election must be cancelled and held again."
         }
         GuardAlarmKind::OtherTerms => {
             "The election does not name the partner and its key as agreed, so the partner takes no part. \
              The election must be cancelled and held again."
+        }
+        GuardAlarmKind::MostStruck => {
+            "More than half of the ballots were taken out by striking their voters from the roll. That could expose how the others \
+             voted, so the partner decrypts only if its administrator accepts this."
         }
         GuardAlarmKind::ClosedEarly => {
             "By the partner's clock, voting was closed before its deadline. Check both clocks. \

@@ -9,7 +9,7 @@ use voting_core::board::BoardTree;
 use voting_core::bundle::{BundleBlock, BundleItem, Closing, Opening, StatePath};
 use voting_core::codec::Canonical as _;
 use voting_core::election::Phase;
-use voting_core::entry::{Act, Entry, PaperStep};
+use voting_core::entry::{Act, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Height, Pseudonym};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
@@ -44,7 +44,7 @@ pub(super) struct History {
 pub(super) struct Seen {
     /// The blocks that have any.
     pub(super) marks: Vec<Mark>,
-    /// Each pseudonym that was certified or marked, with the weight and groups that it was given.
+    /// Each pseudonym that was certified, marked or struck, with the weight and groups that it was given.
     pub(super) claims: BTreeSet<(Pseudonym, u64)>,
     pub(super) boards: BTreeMap<ElectionId, BoardTree>,
     deeds: Deeds,
@@ -163,6 +163,10 @@ impl Seen {
             Entry::Act(signed) if election.meeting_id().is_none() => {
                 if let Act::Paper(PaperStep::Mark { voters }) = &signed.content.act {
                     self.claims.extend(voters.iter().map(|mark| (mark.pseudonym, mark.entitlement)));
+                }
+                // Striking invented voters, or inflating their weights, would lower the quorum.
+                if let Some(Determination::Strike { voters, .. }) = signed.content.act.determination() {
+                    self.claims.extend(voters.iter().map(|voter| (voter.pseudonym, voter.entitlement)));
                 }
             }
             _ => {}

@@ -89,6 +89,7 @@ impl Following {
             }
             record.title.clone_from(&election.definition().title);
             record.phase = election.phase();
+            record.struck = election.determinations().struck().voters;
             record.is_announced |= election.was_announced();
             Ok(())
         };
@@ -175,6 +176,10 @@ impl Following {
         let is_fixed = election.definition().timing == Timing::Fixed;
         if is_fixed && election.closed_height().is_some() && now.saturating_add(CLOCK_TOLERANCE) < election.closes_at() {
             found.push(Alarm::new(GuardAlarmKind::ClosedEarly, b"", now));
+        }
+        // By striking all other voters, home could have the ballots of a few decrypted by themselves.
+        if election.determinations().struck_ballots() > election.voted() && !election.duties().is_empty() {
+            found.push(Alarm::new(GuardAlarmKind::MostStruck, b"", now));
         }
         if let Some(restored) = own_restore.filter(|restored| Some(*restored) > record.known_restore)
             && record.sealed_key.is_some()

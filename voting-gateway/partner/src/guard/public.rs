@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::BoxStream;
-use voting_api::{GuardedBallot, GuardedCount, GuardedElection, RollExtensionModel, RollUnits};
+use voting_api::{GuardedBallot, GuardedCount, GuardedElection, RollExtensionModel, RollUnits, StruckModel};
 use voting_core::codec::Canonical as _;
 use voting_core::ids::{BallotHash, ElectionId};
 use voting_core::state::ElectionState;
@@ -148,7 +148,8 @@ impl Guard {
         shown.partner_name = home.own_name;
         shown.key = record.key.map(|key| key.to_string()).unwrap_or_default();
         shown.followed_until = public.replayed.last.timestamp.to_string();
-        shown.roll_size = election.roll_size();
+        shown.roll_size = election.roll().voters;
+        shown.struck = StruckModel::of(election);
         shown.roll_pinned_at = record.roll.pinned_at.map(|at| at.to_string());
         shown.is_roll_late = record.roll.is_late;
         shown.roll_extensions = election.roll_extensions().iter().map(RollExtensionModel::from).collect();

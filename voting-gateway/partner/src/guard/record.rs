@@ -79,6 +79,9 @@ pub(crate) struct Guarded {
     pub(crate) statements: BTreeMap<ElectionId, Statement>,
 
     pub(crate) roll: RollRecord,
+    /// The number of voters whom home has struck from it.
+    #[serde(default)]
+    pub(crate) struck: u64,
     pub(crate) pass: Option<String>,
     pub(crate) units: RollUnits,
 
@@ -117,6 +120,7 @@ impl Guarded {
             statements: BTreeMap::new(),
             roll: RollRecord::default(),
             pass: None,
+            struck: 0,
             units: RollUnits::default(),
             alarms: Alarms::default(),
             waits_for: None,
@@ -134,6 +138,7 @@ impl Guarded {
         standing.waits_for = self.waits_for;
         standing.alarms = self.alarms.shown();
         standing.objections = self.objections;
+        standing.struck = (self.struck > 0).then_some(self.struck);
         standing.awaits_scrutineer = self.awaits_scrutineer;
         standing.key_destroyed_at = self.key_destroyed_at.map(|at| at.to_string());
         standing.erased_at = self.erased_at.map(|at| at.to_string());

@@ -56,7 +56,7 @@ impl Voters {
             && declared.weight.is_none_or(|most| weights.fold(0, u64::saturating_add) <= most)
     }
 
-    /// Holds the ledger's certifications and paper marks against the roll. `size` is what the ledger declares.
+    /// Holds the ledger's certifications, paper marks and strikes against the roll. `size` is what the ledger declares.
     pub(super) fn judge(&self, claims: &BTreeSet<(Pseudonym, u64)>, size: u64) -> Verdict {
         let mut strangers: BTreeSet<&Pseudonym> = BTreeSet::new();
         for (voter, claimed) in claims {

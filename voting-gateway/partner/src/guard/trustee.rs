@@ -17,6 +17,7 @@ use super::follow::Following;
 use super::history::Replayed;
 use super::history::{own_entries, read_page};
 use super::record::{Decrypted, Guarded, history_name};
+use crate::elections::ballots_fixed_at;
 use crate::elections::partnered::too_few_voters;
 use crate::problem::Problem;
 use crate::secrets::random_bytes;
@@ -142,10 +143,5 @@ const fn duty_of(step: &TrusteeStep) -> Duty {
 }
 
 fn promise_of(election: &ElectionState) -> Option<Decrypted> {
-    // Paper can take online ballots out after the close.
-    let settled_at = election.paper().and(election.acts().last()).map(|act| act.position.height);
-    Some(Decrypted {
-        ballots_hash: election.sealed()?.ballots_hash()?.to_string(),
-        fixed_at: settled_at.or(election.closed_height())?,
-    })
+    Some(Decrypted { ballots_hash: election.sealed()?.ballots_hash()?.to_string(), fixed_at: ballots_fixed_at(election)? })
 }

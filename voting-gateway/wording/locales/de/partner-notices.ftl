@@ -8,6 +8,7 @@ mail-guarded-deed-proxy-ballot = Für Sie wurde in Vollmacht ein Stimmzettel abg
 mail-guarded-deed-proxy-ballots = Für Sie wurden in Vollmacht Stimmzettel abgegeben
 mail-guarded-deed-paper = Es wurde vermerkt, dass Sie auf Papier abgestimmt haben
 mail-guarded-deed-paper-undone = Der Vermerk über Ihren Papierstimmzettel wurde zurückgenommen
+mail-guarded-deed-struck = Sie wurden aus dem Wählerverzeichnis gestrichen, Ihre Stimme zählt daher nicht
 mail-guarded-times = { $event } ({ $count }-mal)
 mail-guarded-holder = { $event }, und zwar an { $holder }
 mail-guarded-last-holder = { $event }, zuletzt an { $holder }

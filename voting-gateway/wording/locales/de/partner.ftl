@@ -21,6 +21,7 @@ result-partner-cause-changed-weight = Stimmgewicht oder Gruppen einer Person wic
 result-partner-cause-unknown-voter = Jemand hatte einen Schlüssel oder einen Papierstimmzettel, stand aber bei der Ankündigung nicht im Wählerverzeichnis und wurde auch nicht öffentlich nachgetragen.
 result-partner-cause-other-terms = Die Abstimmung nannte den Partner und seinen Schlüssel nicht wie vereinbart.
 result-partner-cause-closed-early = Nach der Uhr des Partners wurde die Abstimmung vor Ablauf der Frist beendet.
+result-partner-cause-most-struck = Mehr als die Hälfte der Stimmzettel wurde aus der Zählung genommen, weil die Wählenden aus dem Wählerverzeichnis gestrichen wurden.
 result-partner-cause-too-few-voters = Eine Frage hatten weniger als drei verschiedene Personen beantwortet. Ihr Ergebnis hätte gezeigt, wie sie gestimmt haben.
 result-partner-cause-invalid-history = Der Partner konnte nicht bestätigen, was der Wahlserver geschickt hatte.
 result-partner-cause-vanished = Der Wahlserver hatte dem Partner gemeldet, dass er diese Abstimmung nicht mehr kennt.

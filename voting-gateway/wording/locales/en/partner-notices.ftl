@@ -11,6 +11,7 @@ mail-guarded-deed-proxy-ballot = Your proxy cast a ballot for you
 mail-guarded-deed-proxy-ballots = Your proxy cast ballots for you
 mail-guarded-deed-paper = You were marked as having voted on paper
 mail-guarded-deed-paper-undone = The mark for your paper ballot was removed
+mail-guarded-deed-struck = You were struck from the roll, so no ballot of yours counts
 mail-guarded-times = { $event } ({ $count } times)
 mail-guarded-holder = { $event }: { $holder }
 mail-guarded-last-holder = { $event }, most recently { $holder }

@@ -27,6 +27,7 @@ result-partner-cause-changed-weight = A voter’s weight or groups differed from
 result-partner-cause-unknown-voter = Someone had a key or a paper ballot, but was neither on the roll at the announcement nor added to it publicly.
 result-partner-cause-other-terms = The vote did not name the partner and its key as agreed.
 result-partner-cause-closed-early = By the partner’s clock, voting was closed before its deadline.
+result-partner-cause-most-struck = More than half of the ballots were taken out by striking their voters from the roll.
 result-partner-cause-too-few-voters = Fewer than three different people had answered a question, so its result would have shown how they voted.
 result-partner-cause-invalid-history = The partner could not verify what the voting server had sent.
 result-partner-cause-vanished = The voting server had told the partner that it no longer knew this vote.

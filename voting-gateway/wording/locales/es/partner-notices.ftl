@@ -8,6 +8,7 @@ mail-guarded-deed-proxy-ballot = Su representante ha emitido una papeleta por us
 mail-guarded-deed-proxy-ballots = Su representante ha emitido papeletas por usted
 mail-guarded-deed-paper = Se ha anotado que usted ha votado en papel
 mail-guarded-deed-paper-undone = Se ha retirado la anotación de su voto en papel
+mail-guarded-deed-struck = Se le ha excluido del censo, por lo que su voto no cuenta
 mail-guarded-times = { $event } ({ $count } veces)
 mail-guarded-holder = { $event }, a favor de { $holder }
 mail-guarded-last-holder = { $event }, la última a favor de { $holder }

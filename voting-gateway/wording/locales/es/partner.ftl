@@ -21,6 +21,7 @@ result-partner-cause-changed-weight = El peso o los grupos de un votante no coin
 result-partner-cause-unknown-voter = Alguien tenía una clave o una papeleta en papel sin figurar en el censo al anunciarse la votación ni haber sido añadido públicamente.
 result-partner-cause-other-terms = La votación no nombraba a la entidad asociada y su clave según lo acordado.
 result-partner-cause-closed-early = Según el reloj de la entidad asociada, la votación se cerró antes de plazo.
+result-partner-cause-most-struck = Más de la mitad de las papeletas se han retirado del recuento porque sus votantes fueron excluidos del censo.
 result-partner-cause-too-few-voters = Menos de tres personas distintas habían respondido a una pregunta, y su resultado habría revelado su voto.
 result-partner-cause-invalid-history = La entidad asociada no pudo verificar lo que había enviado el servidor de votación.
 result-partner-cause-vanished = El servidor de votación había comunicado a la entidad asociada que ya no conocía esta votación.

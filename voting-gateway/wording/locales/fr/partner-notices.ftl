@@ -8,6 +8,7 @@ mail-guarded-deed-proxy-ballot = Votre mandataire a déposé un bulletin pour vo
 mail-guarded-deed-proxy-ballots = Votre mandataire a déposé des bulletins pour vous
 mail-guarded-deed-paper = Un vote sur papier a été noté à votre nom
 mail-guarded-deed-paper-undone = La mention de votre vote sur papier a été retirée
+mail-guarded-deed-struck = Votre nom a été radié de la liste électorale, votre vote ne compte donc pas
 mail-guarded-times = { $event } ({ $count } fois)
 mail-guarded-holder = { $event } à { $holder }
 mail-guarded-last-holder = { $event }, en dernier lieu à { $holder }

@@ -21,6 +21,7 @@ result-partner-cause-changed-weight = Le poids ou les groupes d’un électeur d
 result-partner-cause-unknown-voter = Une personne avait une clé ou un bulletin papier sans avoir figuré sur la liste à l’annonce du vote ni y avoir été ajoutée publiquement.
 result-partner-cause-other-terms = Le vote ne désignait pas le partenaire et sa clé comme convenu.
 result-partner-cause-closed-early = D’après l’horloge du partenaire, le vote a été clos avant l’échéance.
+result-partner-cause-most-struck = Plus de la moitié des bulletins ont été écartés parce que leurs auteurs ont été radiés de la liste électorale.
 result-partner-cause-too-few-voters = Moins de trois personnes différentes avaient répondu à une question, dont le résultat aurait révélé leur vote.
 result-partner-cause-invalid-history = Le partenaire n’a pas pu vérifier ce que le serveur de vote avait envoyé.
 result-partner-cause-vanished = Le serveur de vote avait indiqué au partenaire qu’il ne connaissait plus ce vote.

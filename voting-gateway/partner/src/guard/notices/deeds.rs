@@ -3,7 +3,7 @@
 use imbl::{OrdMap, Vector};
 use voting_core::crypto::{PublicKey, Signature};
 use voting_core::election::Phase;
-use voting_core::entry::{Act, AttendanceChange, Entry, PaperStep};
+use voting_core::entry::{Act, AttendanceChange, Determination, Entry, PaperStep};
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::state::ElectionState;
 
@@ -16,11 +16,13 @@ pub(super) enum Deed {
     ProxyBallot,
     PaperMark,
     PaperUnmark,
+    /// Not their own deed, but they must hear of it from somebody other than home.
+    Strike,
 }
 
 impl Deed {
-    pub(super) const ALL: [Self; 6] =
-        [Self::KeyChange, Self::Proxy, Self::Ballot, Self::ProxyBallot, Self::PaperMark, Self::PaperUnmark];
+    pub(super) const ALL: [Self; 7] =
+        [Self::KeyChange, Self::Proxy, Self::Ballot, Self::ProxyBallot, Self::PaperMark, Self::PaperUnmark, Self::Strike];
 }
 
 /// The deeds in one member's name.
@@ -99,6 +101,9 @@ impl Deeds {
                     voters.iter().for_each(|mark| self.add(mark.pseudonym, Deed::PaperMark, &signed.signature, root));
                 }
                 Act::Paper(PaperStep::Unmark { voter }) => self.add(*voter, Deed::PaperUnmark, &signed.signature, root),
+                act if let Some(Determination::Strike { voters, .. }) = act.determination() => {
+                    voters.iter().for_each(|voter| self.add(voter.pseudonym, Deed::Strike, &signed.signature, root));
+                }
                 Act::Attendance(steps) => {
                     for step in steps {
                         if let AttendanceChange::Grant { holder } = step.change {

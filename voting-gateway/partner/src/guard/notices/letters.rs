@@ -134,6 +134,7 @@ const fn wording(deed: Deed) -> &'static str {
         Deed::ProxyBallot => "mail-guarded-deed-proxy-ballot",
         Deed::PaperMark => "mail-guarded-deed-paper",
         Deed::PaperUnmark => "mail-guarded-deed-paper-undone",
+        Deed::Strike => "mail-guarded-deed-struck",
     }
 }
 

@@ -34,6 +34,7 @@ impl Objector {
         recorded.key_changes = done.count(Deed::KeyChange);
         recorded.proxies = done.count(Deed::Proxy);
         recorded.paper_marks = done.paper_marks();
+        recorded.struck = (done.count(Deed::Strike) > 0).then_some(true);
         let mut shown = self.contact;
         shown.recorded = Some(recorded);
         shown
@@ -65,6 +66,7 @@ impl Guard {
         notice.key_changes = done.count(Deed::KeyChange);
         notice.proxies = done.count(Deed::Proxy);
         notice.paper_marks = done.paper_marks();
+        notice.struck = (done.count(Deed::Strike) > 0).then_some(true);
         notice.proxy_holder = approved.name_of(done.holder);
         notice.votes = votes_of(&replayed, pseudonym, |vote| vote.definition().title.clone());
         Ok(notice)
