@@ -2,6 +2,9 @@
 //!
 //! `voting_core` supplies the names, values and help of count methods, their settings and statutes.
 
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
 use clap::ValueEnum;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use voting_ballot_files::BallotFile;
@@ -45,9 +48,9 @@ impl MarkArgs {
 /// Settings of the count method that apply to all ballots.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SettingArgs {
-    /// Count according to this statute; other options override it
-    #[arg(long, value_name = "NAME", value_parser = statutes())]
-    rules: Option<&'static Statute>,
+    /// A file with your own rules, in TOML or JSON, or the name of a statute; other options override it
+    #[arg(long, value_name = "FILE|NAME", value_parser = RulesParser)]
+    rules: Option<RulesChoice>,
     #[arg(long = Setting::Unranked.name(), value_name = Setting::Unranked.values(), help = Setting::Unranked.about())]
     unranked: Option<Unranked>,
     #[arg(long = Setting::EarlierStages.name(), value_name = Setting::EarlierStages.values(), help = Setting::EarlierStages.about())]
@@ -59,12 +62,22 @@ pub(crate) struct SettingArgs {
 impl SettingArgs {
     /// Returns the given method, or else the statute's.
     pub(crate) fn method(&self, given: Option<CountMethodId>) -> Option<CountMethodId> {
-        given.or(self.rules.map(|statute| statute.method))
+        given.or(self.statute().map(|statute| statute.method))
+    }
+
+    fn statute(&self) -> Option<&'static Statute> {
+        if let Some(RulesChoice::Statute(statute)) = self.rules { Some(statute) } else { None }
+    }
+
+    /// Returns the file that `--rules` names, unless it names a statute.
+    pub(crate) fn rules_file(&self) -> Option<&Path> {
+        if let Some(RulesChoice::File(path)) = &self.rules { Some(path) } else { None }
     }
 
     /// Returns the rules for electronic ballots.
     pub(crate) fn rules(self, method: CountMethodId) -> Rules {
-        let Self { rules: statute, unranked, earlier_stages, tie_order } = self;
+        let statute = self.statute();
+        let Self { unranked, earlier_stages, tie_order, .. } = self;
         let settings = Settings { unranked, earlier_stages, ..Settings::default() };
         Rules { statute, settings, tie_order, ..Rules::of(method) }
     }
@@ -82,10 +95,45 @@ pub(crate) fn methods() -> impl TypedValueParser<Value = CountMethodId> {
     PossibleValuesParser::new(CountMethodId::ALL.map(value)).try_map(|name| name.parse::<CountMethodId>())
 }
 
-/// Parses a statute. The help cites each one's source.
-fn statutes() -> impl TypedValueParser<Value = &'static Statute> {
+/// The value of `--rules`.
+#[derive(Debug, Clone)]
+enum RulesChoice {
+    Statute(&'static Statute),
+    File(PathBuf),
+}
+
+/// The statutes, each with its source.
+fn statute_values() -> impl Iterator<Item = PossibleValue> {
     let value = |statute: Statute| PossibleValue::new(statute.name).help(format!("{}: {}", statute.elections, statute.source));
-    PossibleValuesParser::new(STATUTES.map(value)).try_map(|name| Statute::named(&name).ok_or("there is no such statute"))
+    STATUTES.into_iter().map(value)
+}
+
+fn statutes() -> impl TypedValueParser<Value = RulesChoice> {
+    let named = |name: String| Statute::named(&name).map(RulesChoice::Statute).ok_or("there is no such statute");
+    PossibleValuesParser::new(statute_values()).try_map(named)
+}
+
+/// Narrows `--rules` for a command that takes no file of rules.
+pub(crate) fn only_statutes(rules: clap::Arg) -> clap::Arg {
+    rules.help("Count according to this statute; other options override it").value_name("NAME").value_parser(statutes())
+}
+
+/// Accepts any file, and still lets the help list the statutes.
+#[derive(Clone)]
+struct RulesParser;
+
+impl TypedValueParser for RulesParser {
+    type Value = RulesChoice;
+
+    fn parse_ref(&self, command: &clap::Command, arg: Option<&clap::Arg>, value: &OsStr) -> Result<RulesChoice, clap::Error> {
+        let (path, text) = (Path::new(value), value.to_string_lossy());
+        let is_file = Statute::named(&text).is_none() && (path.exists() || text.contains(['.', '/', '\\']));
+        if is_file { Ok(RulesChoice::File(path.to_owned())) } else { statutes().parse_ref(command, arg, value) }
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(statute_values()))
+    }
 }
 
 /// The trustees of a sealed election.
@@ -172,6 +220,7 @@ macro_rules! choices {
         }
     };
 }
+pub(crate) use choices;
 
 choices!(BaseChoice for MajorityBase {
     /// The votes cast, excluding abstentions and other blank ballots

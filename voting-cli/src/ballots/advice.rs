@@ -2,6 +2,7 @@
 
 use voting_ballot_files::ballots::{Note, listed};
 use voting_ballot_files::{Advice, FileCountError};
+use voting_count::bylaws::Flaw;
 use voting_count::{CountMethodId, RulesError};
 
 use crate::exit::CliError;
@@ -71,7 +72,10 @@ impl From<FileCountError> for CliError {
                 "name the columns that have candidates with --candidate-columns, or the candidates with --candidates".into()
             }
             FileCountError::Motion(ref error) => with_options(&error.advice),
-            FileCountError::NoRounds(_) => "choose another --output, such as json".into(),
+            FileCountError::NoRounds(_) | FileCountError::Overruled => "choose another --output, such as json".into(),
+            FileCountError::OpenTie { places: 1, .. } => "count again, and add --decide NAME with the one that they pick".into(),
+            FileCountError::OpenTie { .. } => "count again, and add --decide NAME for each one that they pick".into(),
+            FileCountError::NotTied { .. } => "correct --decide; the names are used in the order in which the ties arise".into(),
             _ => error.remedy(),
         };
         Self::usage(error, next)
@@ -96,7 +100,9 @@ fn remedy(error: &RulesError) -> String {
         }
         RulesError::OneSeatOnly { .. } => format!("leave --seats out, or choose {}", alternatives(&methods)),
         RulesError::Seats { most, .. } => format!("choose --seats from 1 to {most}"),
-        RulesError::NoThresholds(_) => format!("leave --majority and --quorum out, or choose --method {}", alternatives(&methods)),
+        RulesError::NoThresholds(_) => {
+            format!("leave --majority out, or choose --method {}", alternatives(&methods))
+        }
         RulesError::Reopen(_) => "leave --reopen out, or choose a --method for candidates".into(),
         RulesError::Motion => "say --method plurality and --seats 1".into(),
         RulesError::RollUnknown => "give the number with --roll N".into(),
@@ -112,8 +118,27 @@ fn remedy(error: &RulesError) -> String {
         }
         RulesError::MeaninglessSetting { .. } => format!("leave it out, or choose --method {}", methods.join(", ")),
         RulesError::NoOpinion { .. } => format!("choose --method {}, or say --unranked last", alternatives(&methods)),
+        RulesError::Bylaws(flaw) => remedy_for(flaw),
         other => other.remedy(),
     }
+}
+
+/// A rule may come from a file or from an option.
+fn remedy_for(flaw: &Flaw) -> String {
+    let option = match flaw.field.split(['[', '.']).next().unwrap_or_default() {
+        "stv_limits" => "--stv-limits",
+        "limits" => "--at-most, --at-least or --labels",
+        "candidates" => "--labels or --candidates",
+        "conditions" => "--quorum or --threshold",
+        "ties" => "--ties",
+        "quota" => "--quota",
+        "method" => "--method",
+        "substitutes" => "--substitutes",
+        "named_seats" | "seats" => "--seats",
+        "by_head" => "--weighted",
+        _ => return format!("correct `{}` in the file of rules", flaw.field),
+    };
+    format!("check {option}, or `{}` in a file of rules", flaw.field)
 }
 
 /// Joins names as `a, b or c`.

@@ -7,7 +7,7 @@ use std::io;
 use std::path::Path;
 
 use voting_ballot_files::ballots::{Meanings, Reason};
-use voting_ballot_files::{OpenError, ReadError, ReadOptions, Source};
+use voting_ballot_files::{FileCounter, OpenError, ReadError, ReadOptions, Source};
 
 use crate::exit::{CliError, Result};
 use crate::output::Output;
@@ -23,6 +23,21 @@ pub(crate) fn read(path: &Path, reading: &ReadOptions, meanings: &Meanings, out:
     } else {
         Source::open_with(path, reading, meanings)
     };
+    reported(path, read, out)
+}
+
+/// Like [`read`], for a count whose rules may say what kind of ballot to expect.
+pub(crate) fn read_for(counter: &mut FileCounter, path: &Path, columns: &Columns, out: &Output) -> Result<Source> {
+    let (reading, meanings) = (columns.reading(counter.rules.method), columns.meanings());
+    let read = if path == Path::new("-") {
+        counter.read(path, io::stdin().lock(), &reading, &meanings)
+    } else {
+        counter.open(path, &reading, &meanings)
+    };
+    reported(path, read, out)
+}
+
+fn reported(path: &Path, read: Result<Source, OpenError>, out: &Output) -> Result<Source> {
     match read {
         Ok(source) => {
             out.note(format!("{} is read as {}", path.display(), source.file.describe_format()));

@@ -17,7 +17,7 @@ use crate::ballots::{self, Columns};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::{Output, fields, pluralize, table};
-use crate::rules::{MarkArgs, PaperArgs, SealingArgs, SettingArgs, methods};
+use crate::rules::{MarkArgs, PaperArgs, SealingArgs, SettingArgs, methods, only_statutes};
 
 /// Import a file of ballots as an election, and compare the result (organisers).
 ///
@@ -39,6 +39,7 @@ Examples:
   voting import ward1.blt --method scottish-stv --sealed           sealed and mixed by the server
   voting import ward1.blt --trustee Ann=KEY --trustee Ben=KEY      sealed; waits for the trustees
   voting import ward1.blt --new                      once more, as another election")]
+#[command(mut_arg("rules", only_statutes))]
 pub(crate) struct Args {
     /// The file, in any format that `voting count` reads
     file: PathBuf,

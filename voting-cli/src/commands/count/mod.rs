@@ -3,7 +3,10 @@
 use std::path::PathBuf;
 
 use serde_json::json;
-use voting_count::{Contest, CountMethodId, MAX_SCORE, Rules, Seed, Thresholds, Ties};
+use voting_ballot_files::FileCounter;
+use voting_ballot_files::rules::{MethodName, RulesFile};
+use voting_count::bylaws::Bar;
+use voting_count::{Contest, MAX_SCORE, MajorityBase, QuorumOf, Rules, Seed, Thresholds, Ties};
 
 use crate::ballots::{self, Columns};
 use crate::context::Context;
@@ -12,7 +15,8 @@ use crate::files;
 use crate::majority::MajorityArgs;
 use crate::naming::find_listed_option;
 use crate::output::{Format, sanitize};
-use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs, TiesChoice, methods};
+use crate::own_rules::{HEADING, OwnRules, Quorum, Shared, TieRule, any_methods, parse_threshold};
+use crate::rules::{MarkArgs, PaperArgs, QuorumOfChoice, SettingArgs};
 
 /// Count a file of ballots, by any method, without a server
 ///
@@ -35,6 +39,9 @@ Examples:
   voting count board.blt --method meek-stv --reopen 'Re-open nominations'
   voting count shares.csv --method plurality --majority absolute --weighted --roll-weight 10000
   voting count lists.blt --method dhondt --seats 12 --seed 'drawn in public: 4 8 15 16 23 42'
+  voting count lists.csv --method dhondt --seats 12 --threshold 4/100
+  voting count board.csv --method schulze --seats 5 --labels people.csv --at-most employer=2
+  voting count council.csv --rules works-council.toml --labels people.csv
 
 Ties:
   Where all candidates are answers, such as Yes and No, a tie fails; between people and lists a lot
@@ -46,6 +53,10 @@ Ties:
   Of lists with equal averages, the one with more votes comes first. With --ties lot, the lot or the
   tie order settles that too.
 
+  --ties also takes steps, separated by commas: any of earlier-stages, first-stages, more-votes,
+  beats-more and lowest:LABEL, and then one of lot, listed, person and fail. With person, the count
+  stops and names the tied; count again with --decide.
+
 Fields of --output json:
   Votes and ballots are decimal strings, to preserve precision. Indices start at 0. The parameters
   title, method, seats, rules, roll, roll_weight and max_score appear where they apply.
@@ -56,10 +67,11 @@ Fields of --output json:
   ballots    total, valid, blank, invalid; with --weighted they are weights, and heads is the number
   lots       seed, and its source in from: file, seed or text. A given text becomes the seed by
              SHA-256 with the tag voting/count-seed/v1
-  ties       lot or fail
-  decision   elected, no_quorum, no_majority, tied or no_votes
+  ties       lot or fail, unless your own rules have steps for them
+  decision   elected, no_quorum, no_majority (also if your own rules let nobody win), tied or
+             no_votes
   share_of   the votes that equal 100%
-  elected    names, in order of election
+  elected    names, in order of election; the people, if lists have any
   carried    with --motion: true or false. The options are then for and against, in this order
   vacant_seats
              with --reopen: the seats that it won. It is never among the elected
@@ -79,13 +91,23 @@ Fields of --output json:
   list_ties[]
              if any: equal averages of lists, where more votes come first: round, options, picked,
              and decides_a_seat
-  command    repeats the count")]
+  command    repeats the count
+
+  Under your own rules, verdict is left out, the rounds show whom the method alone elected, and
+  the options of a list election are its lists. There are also:
+
+  rules      the rules, as a document that --rules reads; the name of a statute is then in statute
+  findings   conditions, seated, substitutes, passed_over, shortfalls, lists, quota, against (no
+             votes), ties and vacant; its figures are plain numbers
+  explanations
+             the findings in sentences
+  people[]   on lists: name, list, votes, elected, withdrawn, passed_over, substitute (from 1)")]
 pub(crate) struct Args {
     /// The file of ballots
     file: PathBuf,
-    /// The count method. A motion needs none
-    #[arg(long, value_name = "METHOD", value_parser = methods())]
-    method: Option<CountMethodId>,
+    /// The count method. A motion needs none, and --rules may name one
+    #[arg(long, value_name = "METHOD", value_parser = any_methods())]
+    method: Option<MethodName>,
     #[command(flatten)]
     paper: PaperArgs,
     #[command(flatten)]
@@ -105,14 +127,14 @@ pub(crate) struct Args {
     #[arg(long, conflicts_with = "reopen")]
     motion: bool,
     /// The answer that supports the motion, if the file has other words than those like Yes and No
-    #[arg(long = "for", value_name = "ANSWER", requires = "motion", allow_hyphen_values = true)]
+    #[arg(long = "for", value_name = "ANSWER", allow_hyphen_values = true)]
     in_favour: Option<String>,
     #[command(flatten)]
     majority: MajorityArgs,
-    /// Percentage of the roll that must have voted (plurality, approval and score)
-    #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=100))]
-    quorum: u8,
-    /// The total that --quorum is a percentage of
+    /// The share of the roll that must have voted: a percentage such as 25 or 33.33, or a fraction such as 1/3
+    #[arg(long, value_name = "SHARE")]
+    quorum: Option<Quorum>,
+    /// The total that --quorum is a share of
     #[arg(long, value_enum, value_name = "WHAT", default_value_t = QuorumOfChoice::Voters)]
     quorum_of: QuorumOfChoice,
     /// How many voters are on the roll
@@ -124,9 +146,10 @@ pub(crate) struct Args {
     /// Total weight of the roll
     #[arg(long, value_name = "N", requires = "weighted")]
     roll_weight: Option<u64>,
-    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot; between lists, more votes and then lot]
-    #[arg(long, value_enum, value_name = "WHAT")]
-    ties: Option<TiesChoice>,
+    /// The rule for ties: lot, fail, or steps such as beats-more,lot [default: fail between answers like Yes and No, otherwise lot;
+    /// between lists, more votes and then lot]
+    #[arg(long, value_name = "STEPS")]
+    ties: Option<TieRule>,
     /// Highest score of the scale [default: the highest in the file]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=i64::from(MAX_SCORE)))]
     max_score: Option<u16>,
@@ -142,58 +165,36 @@ pub(crate) struct Args {
     /// Overwrite an existing file
     #[arg(long)]
     force: bool,
+    /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
+    #[arg(long, value_name = "SHARE", value_parser = parse_threshold, help_heading = HEADING)]
+    threshold: Option<Bar>,
+    #[command(flatten)]
+    own: OwnRules,
+    /// The one who is picked in a tie that a person decides; may be given several times
+    #[arg(long, value_name = "NAME", help_heading = HEADING)]
+    decide: Vec<String>,
+    /// Who decided and how, for the report
+    #[arg(long, value_name = "WORDS", requires = "decide", help_heading = HEADING)]
+    decided_by: Option<String>,
     #[command(flatten)]
     columns: Columns,
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
-    let method = args.settings.method(args.method).or(args.motion.then_some(CountMethodId::Plurality));
-    let method = method.ok_or_else(|| {
-        CliError::usage(
-            "no count method is given",
-            "add --motion for a motion, or else --method or --rules; `voting count --help` lists the methods",
-        )
-    })?;
-    let required = args.majority.required()?;
-    if required.is_some_and(|required| required.base() == voting_core::count::MajorityBase::Present) {
-        return Err(CliError::usage(
-            "a file does not say who was present",
-            "say --majority-of entitled, and give their number with --roll",
-        ));
-    }
-    if args.motion && args.ties.map(Ties::from).is_some_and(|ties| ties != Ties::Fail) {
-        return Err(CliError::usage("a tied motion is rejected, so no lot is drawn", "leave out --ties"));
-    }
-    let mut source = ballots::read(&args.file, &args.columns.reading(method), &args.columns.meanings(), &context.out)?;
+    let mut counter = counter(&args)?;
+    let mut source = ballots::read_for(&mut counter, &args.file, &args.columns, &context.out)?;
     source.file = args.marks.apply_to(source.file);
     if let Some(answer) = &args.in_favour {
         source.file = source.file.with_for(answer);
     }
-    let thresholds = Thresholds { quorum_percent: args.quorum, ..Thresholds::default() }.with_quorum_of(args.quorum_of.into());
-    let mut rules = Rules {
-        seats: args.seats,
-        withdrawn: args.withdrawn,
-        thresholds: required.map_or(thresholds, |required| thresholds.with_required(required)),
-        ties: args.motion.then_some(Ties::Fail).or(args.ties.map(Ties::from)),
-        roll: args.roll,
-        is_weighted: args.weighted,
-        roll_weight: args.roll_weight,
-        max_score: args.max_score,
-        seed: args.seed.as_deref().map_or(Seed::File, Seed::parse),
-        title: args.title,
-        ..args.settings.on_paper(method, args.paper)
-    };
-    if args.motion {
-        rules.thresholds = rules.thresholds.as_motion();
-    }
-    let source = source.settle_doubts(&rules)?;
+    let source = counter.settle_doubts(source)?;
     // Only now are the options' indices final.
     if let Some(name) = &args.reopen {
-        let options = Contest::new(source.name.as_str(), method, &source.file.candidates);
-        rules.thresholds = rules.thresholds.with_reopen(find_listed_option(&options, name)?);
+        let options = Contest::new(source.name.as_str(), counter.rules.method, &source.file.candidates);
+        counter.rules.thresholds = counter.rules.thresholds.with_reopen(find_listed_option(&options, name)?);
     }
     source.file.notes_for_count().iter().for_each(|note| context.out.note(ballots::note_text(note)));
-    let counted = source.count(&rules)?;
+    let counted = counter.count(source)?;
     let report = match context.out.format() {
         Format::Table => sanitize(&counted.text()),
         Format::Json => counted.to_json()?,
@@ -205,4 +206,63 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     context.out.result(&json!({ "file": path, "title": counted.title(), "elected": counted.elected() }), || {
         format!("{} is written: {}", path.display(), counted.elected_line())
     })
+}
+
+/// Puts the options on top of the file of rules.
+fn counter(args: &Args) -> Result<FileCounter> {
+    let shared = Shared { file: args.settings.rules_file(), threshold: args.threshold, ties: args.ties.as_ref() };
+    let (mut file, mut arguments) = (args.own.file(shared)?.unwrap_or_default(), args.own.arguments(shared));
+    file.method = args.method.or(args.settings.method(None).map(MethodName::from)).or(file.method);
+    file.motion |= args.motion;
+    let method = file.contest_method(None).ok_or_else(|| {
+        CliError::usage(
+            "no count method is given",
+            "add --motion for a motion, or else --method or --rules; `voting count --help` lists the methods",
+        )
+    })?;
+    let (required, ties) = (args.majority.required()?, args.ties.as_ref().and_then(TieRule::plain));
+    check(args, &file, required.map(|required| required.base()), ties)?;
+    let of = if args.weighted { QuorumOf::from(args.quorum_of) } else { QuorumOf::Voters };
+    let mut thresholds = Thresholds::default();
+    let takes_percent = method.takes_thresholds() && !file.apportions();
+    match args.quorum.map(|quorum| (quorum, quorum.apply_to(&mut file, of, takes_percent))) {
+        Some((_, Some(quorum_percent @ 1..))) => {
+            thresholds = Thresholds { quorum_percent, ..thresholds }.with_quorum_of(args.quorum_of.into());
+        }
+        Some((quorum, _)) => {
+            arguments.push(("quorum".to_owned(), quorum.to_string()));
+            arguments.extend((of == QuorumOf::Weight).then(|| ("quorum-of".to_owned(), "weight".to_owned())));
+        }
+        None => {}
+    }
+    let rules = Rules {
+        seats: args.seats,
+        withdrawn: args.withdrawn.clone(),
+        thresholds: required.map_or(thresholds, |required| thresholds.with_required(required)),
+        ties,
+        roll: args.roll,
+        is_weighted: args.weighted,
+        roll_weight: args.roll_weight,
+        max_score: args.max_score,
+        seed: args.seed.as_deref().map_or(Seed::File, Seed::parse),
+        title: args.title.clone(),
+        ..args.settings.clone().on_paper(method, args.paper)
+    };
+    let mut counter = FileCounter::new(rules, file);
+    (counter.arguments, counter.decided, counter.decided_by) = (arguments, args.decide.clone(), args.decided_by.clone());
+    Ok(counter)
+}
+
+/// Refuses options that do not go together. The file may be what makes the count a motion, so the parser cannot.
+fn check(args: &Args, file: &RulesFile, base: Option<MajorityBase>, ties: Option<Ties>) -> Result<()> {
+    let (what, next) = match file.motion {
+        _ if base == Some(MajorityBase::Present) => {
+            ("a file does not say who was present", "say --majority-of entitled, and give their number with --roll")
+        }
+        true if ties == Some(Ties::Lot) => ("a tied motion is rejected, so no lot is drawn", "leave out --ties"),
+        true if args.reopen.is_some() => ("a motion has no nominations to re-open", "leave out --reopen"),
+        false if args.in_favour.is_some() => ("--for names the answer that supports a motion", "add --motion"),
+        _ => return Ok(()),
+    };
+    Err(CliError::usage(what, next))
 }

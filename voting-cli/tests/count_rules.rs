@@ -1,0 +1,68 @@
+//! Counting ballot files under an organisation's own rules, from options and from files.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use crate::support::{Person, nobody};
+
+const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/rules");
+
+fn example(name: &str) -> String {
+    Path::new(EXAMPLES).join(name).display().to_string()
+}
+
+fn report(person: &Person, args: &[&str]) -> Value {
+    person.run(&[&["count", "--output", "json"], args].concat()).exits(0).json()
+}
+
+#[test]
+fn options_state_limits_and_override_a_file() {
+    let person = Person::at(&nobody());
+    let [ballots, rules, labels] = [".txt", ".toml", "-labels.csv"].map(|ending| example(&format!("staggered-terms{ending}")));
+    let capped = [ballots.as_str(), "--method", "meek-stv", "--seats", "3", "--labels", &labels, "--at-most", "Employer=1"];
+    person.run(&[&["count"], &capped[..]].concat()).exits(2).says("--stv-limits");
+    let moved_up = report(&person, &[&capped[..], &["--stv-limits", "move-up", "--quorum", "1/3", "--roll", "300"]].concat());
+    assert_eq!(moved_up["elected"], json!(["Ada", "Cyd", "Dan"]));
+    let again = "--labels staggered-terms-labels.csv --stv-limits move-up --at-most 'Employer=1' --quorum 1/3 --roll 300";
+    assert!(moved_up["command"].as_str().unwrap().ends_with(again), "{moved_up}");
+
+    let by_file =
+        |more: &[&str]| report(&person, &[&[ballots.as_str(), "--rules", &rules, "--labels", &labels][..], more].concat());
+    assert_eq!(by_file(&[])["elected"], moved_up["elected"]);
+    assert_eq!(by_file(&["--at-most", "employer=2"])["elected"], json!(["Ada", "Bob", "Cyd"]));
+    assert_eq!(by_file(&["--quorum", "33.34", "--roll", "300"])["decision"], "no_quorum");
+}
+
+#[test]
+fn lists_take_a_threshold_and_largest_remainders() {
+    let person = Person::at(&nobody());
+    let file = person.path("lists.csv").display().to_string();
+    std::fs::write(&file, "list,votes\nA,61\nB,30\nC,9\n").unwrap();
+    let seats = |more: &[&str]| {
+        report(&person, &[&[file.as_str(), "--method", "largest-remainder", "--seats", "10"][..], more].concat())["outcome"]["seats"].clone()
+    };
+    assert_eq!([seats(&[]), seats(&["--threshold", "10%"])], [json!([6, 3, 1]), json!([7, 3, 0])]);
+    person.run(&["count", &file, "--method", "dhondt", "--threshold", "4"]).exits(2).says("4/100");
+}
+
+#[test]
+fn a_tie_for_a_person_stops_the_count_and_names_the_option() {
+    let person = Person::at(&nobody());
+    let file = person.path("tied.txt").display().to_string();
+    std::fs::write(&file, "2: Ada > Bob\n2: Bob > Ada\n").unwrap();
+    let tied = [file.as_str(), "--method", "schulze", "--ties", "beats-more,person"];
+    person.run(&[&["count"], &tied[..]].concat()).exits(2).says("Ada and Bob are tied").says("--decide NAME");
+    let decided = report(&person, &[&tied[..], &["--decide", "Bob", "--decided-by", "The chair"]].concat());
+    assert_eq!((&decided["elected"], &decided["findings"]["ties"][0]["decided_by"]), (&json!(["Bob"]), &json!("The chair")));
+}
+
+#[test]
+fn a_mistake_in_the_rules_has_its_file_and_line() {
+    let person = Person::at(&nobody());
+    let (ballots, rules) = (example("homeowners.csv"), person.path("rules.toml").display().to_string());
+    person.run(&["count", &ballots, "--rules", &rules]).exits(2).says("cannot read");
+    std::fs::write(&rules, "points = 3\nseat = 3\n").unwrap();
+    person.run(&["count", &ballots, "--rules", &rules]).exits(2).says("rules.toml: line 2").says("did you mean `seats`?");
+    person.run(&["import", &ballots, "--rules", &rules]).exits(2).says("possible values: alaska");
+}
