@@ -227,6 +227,7 @@ fn for_trustee(error: &TrusteeError) -> Advice {
         TrusteeError::NotSealed => advise(Exit::Usage, "name a sealed election"),
         TrusteeError::NotClosed(_) => advise(Exit::Refused, "run the command again then"),
         TrusteeError::PaperUnfinished => advise(Exit::Refused, "run the command again when they are, or add --wait"),
+        TrusteeError::RollNotFinal => advise(Exit::Refused, "run the command again when it is, or add --wait"),
         TrusteeError::NotMixed => advise(Exit::Refused, "run the command again when they have, or add --wait"),
         TrusteeError::Sums(_) => {
             advise(Exit::Refused, "the totals of so few ballots would reveal too much: the election can only be cancelled")

@@ -11,6 +11,7 @@ use voting_client::api::{MailKind, ParsedElection};
 use voting_client::office::Election;
 use voting_core::election::{Phase, Timing};
 
+use crate::decisions::awaited_step;
 use crate::exit::CliError;
 use crate::output::Output;
 use crate::partner;
@@ -31,7 +32,8 @@ pub(crate) async fn lead_on(handle: &Election, election: &ParsedElection, out: &
         Phase::Draft | Phase::Ready => before_announcement(election),
         Phase::Scheduled | Phase::Open => while_running(election, mailings(handle).await.as_ref()),
         Phase::Published => vec![format!("see the result: voting elections results {id}")],
-        Phase::Closed | Phase::Tallied | Phase::Cancelled => Vec::new(),
+        Phase::Closed => Vec::from_iter(awaited_step(election)),
+        Phase::Tallied | Phase::Cancelled => Vec::new(),
     };
     out.next(&steps);
 }
@@ -65,7 +67,7 @@ pub(crate) fn missing_step(election: &ParsedElection) -> String {
         Phase::Draft | Phase::Ready => format!("announce it first: voting {noun} announce {id}"),
         Phase::Scheduled if is_by_hand(election) => format!("open it first: voting {noun} open {id}"),
         Phase::Open if is_by_hand(election) => format!("close it first: voting {noun} close {id}"),
-        Phase::Closed => format!("have it counted first: voting {noun} close {id}"),
+        Phase::Closed => awaited_step(election).unwrap_or_else(|| format!("have it counted first: voting {noun} close {id}")),
         Phase::Tallied => format!("publish its result first: voting elections publish-result {id}"),
         _ => format!("see where it stands: voting {noun} show {id}"),
     }
@@ -112,6 +114,9 @@ fn while_running(election: &ParsedElection, mailings: Option<&Mailings>) -> Vec<
     let step = match (is_by_hand(election), is_open) {
         (true, false) => format!("open it: voting {noun} open {id}"),
         (true, true) => format!("when voting is over, close it: voting {noun} close {id}"),
+        (false, _) if election.full.struck.is_some() => {
+            format!("once it has closed by itself, declare the roll final: voting elections final-roll {id}")
+        }
         (false, _) => format!("once it has closed by itself, see the result: voting elections results {id}"),
     };
     mail.into_iter().chain([step]).collect()

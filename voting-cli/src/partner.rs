@@ -115,7 +115,17 @@ pub(crate) fn describe_standing(standing: &GuardStanding, titles: &Titles) -> Ve
         "The members have not been told what was recorded in their name, because the scrutineer has not approved their addresses."
             .to_owned()
     });
-    standing.alarms.iter().map(|alarm| describe_alarm(alarm, titles)).chain(wait).chain(objections).chain(untold).collect()
+    let struck =
+        standing.struck.map(|number| format!("{} been struck from the roll.", pluralize(number, "voter has", "voters have")));
+    standing
+        .alarms
+        .iter()
+        .map(|alarm| describe_alarm(alarm, titles))
+        .chain(wait)
+        .chain(struck)
+        .chain(objections)
+        .chain(untold)
+        .collect()
 }
 
 /// Describes an alarm with its losses.

@@ -1,4 +1,4 @@
-//! Requests that a second organiser must agree to: adding late voters, and withdrawing a candidate.
+//! Requests that a second organiser must agree to: adding late voters, striking voters, and withdrawing a candidate.
 
 use voting_client::office::Election;
 use voting_core::ElectionId;

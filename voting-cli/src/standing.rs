@@ -9,6 +9,9 @@ pub(crate) fn describe(standing: &VoterStanding, reason: Option<&str>) -> Vec<St
     let cannot = || format!("You cannot vote: {}.", reason.map_or(standing.status.explanation(), explain_reason));
     let first = match (standing.status, standing.voted) {
         (VotingStatus::Cancelled, Some(_)) => Some("The election was cancelled, so your ballot does not count.".to_owned()),
+        (VotingStatus::Struck, _) => {
+            Some("You have been struck from the roll. You cannot vote, and no ballot of yours counts.".to_owned())
+        }
         (_, Some(by)) => Some(ballot(by, standing.paper).to_owned()),
         (VotingStatus::CanVote, _) if reason.is_none() => {
             standing.represented.then(|| "Another member holds your proxy.".to_owned())
@@ -24,6 +27,7 @@ pub(crate) fn describe(standing: &VoterStanding, reason: Option<&str>) -> Vec<St
 pub(crate) fn in_brief(standing: &VoterStanding) -> &'static str {
     match (standing.status, standing.voted) {
         (VotingStatus::Cancelled, _) => "",
+        (VotingStatus::Struck, _) => "struck",
         _ if standing.proxies_left > 0 => "proxies to cast",
         (_, Some(VotedBy::Voter)) => "voted",
         (VotingStatus::CanVote | VotingStatus::NotOpenYet, _) => "may vote",

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use clap::Subcommand;
 use serde::Serialize;
+use voting_client::api::VotingStatus;
 use voting_client::naming::Named as _;
 use voting_client::receipts::{self, BoardPosition, HeldBallot, HeldBallots, Losses, ProofError, parse_proof, parse_receipt};
 use voting_client::wallet::ServerWallet;
@@ -203,19 +204,23 @@ async fn show(args: &ShowArgs, server: &ServerWallet, context: &Context) -> Resu
     }
     if !args.offline && !losses.is_unanswered {
         let recorded = lines.iter().filter(|line| line.standing == "recorded");
-        warn_of_cancelled(recorded.map(|line| (line.election, line.title.as_str())).collect(), context).await;
+        warn_of_void(recorded.map(|line| (line.election, (line.title.as_str(), line.ballot_hash))).collect(), context).await;
     }
     Ok(())
 }
 
-/// A receipt stays valid when its election is cancelled, so only the gateway can tell that its ballot does not count.
-async fn warn_of_cancelled(titles: BTreeMap<ElectionId, &str>, context: &Context) {
+/// A receipt stays valid when its election is cancelled or its voter is struck, so only the gateway can tell that its ballot does not
+/// count. `ballots` has the title and one ballot of each election.
+async fn warn_of_void(ballots: BTreeMap<ElectionId, (&str, BallotHash)>, context: &Context) {
     let Ok(client) = context.client() else { return };
-    for (election, title) in titles {
-        let Ok(answer) = tokio::time::timeout(GATEWAY_WAIT, client.is_cancelled(election)).await else { return };
-        if matches!(answer, Ok(true)) {
-            context.out.warn(format!("`{title}` was cancelled, so your ballot does not count (election {election})"));
-        }
+    for (election, (title, ballot)) in ballots {
+        let cause = match tokio::time::timeout(GATEWAY_WAIT, client.why_void(election, ballot)).await {
+            Ok(Ok(Some(VotingStatus::Struck))) => format!("you were struck from the roll of `{title}`"),
+            Ok(Ok(Some(_))) => format!("`{title}` was cancelled"),
+            Ok(_) => continue,
+            Err(_) => return,
+        };
+        context.out.warn(format!("{cause}, so your ballot does not count (election {election})"));
     }
 }
 
@@ -288,7 +293,8 @@ async fn verify(args: &VerifyArgs, server: &ServerWallet, context: &Context) -> 
         }
     })?;
     if !is_offline && !losses.is_unanswered {
-        warn_of_cancelled(proved.iter().map(|proved| (proved.election, title_of(proved.ballot_hash))).collect(), context).await;
+        let ballots = proved.iter().map(|proved| (proved.election, (title_of(proved.ballot_hash), proved.ballot_hash))).collect();
+        warn_of_void(ballots, context).await;
     }
     held.unresolved(&losses).into_iter().next().map_or(Ok(()), |missing| Err(missing.clone().into()))
 }

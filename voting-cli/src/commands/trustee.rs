@@ -9,8 +9,8 @@ use clap::Subcommand;
 use serde::Serialize;
 use serde_json::json;
 use voting_client::VerifiedElection;
-use voting_client::api::PartnerName;
 use voting_client::api::proofs::proof;
+use voting_client::api::{AwaitedDecision, PartnerName, StruckModel};
 use voting_client::audit::Extent;
 use voting_client::trustee::{Awaited, Comparison, Decryption, POLL_INTERVAL, Step, VerifiedCeremony};
 use voting_cluster::deploy::{generate_key, read_key, write_key};
@@ -21,6 +21,7 @@ use voting_core::{Canonical as _, ElectionId};
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::decisions::{describe_strikes, describe_total};
 use crate::election::WEAK_THRESHOLD;
 use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
@@ -293,6 +294,18 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let election = loop {
         let Some(election) = audit(&client, id, saved.take(), context).await? else { return not_needed(&client, id, out).await };
         let Some(step) = trustee.mix(&election).await? else { break election };
+        if step == Step::Waiting(Awaited::FinalRoll) {
+            if !args.wait {
+                let answer = json!({ "election": id, "needed": true, "mixed": false, "waits_for": "final-roll" });
+                let next = "An organiser must declare the roll final first. Run this command again when it is, or add --wait.\n";
+                return out.result(&answer, || next.to_owned());
+            }
+            out.note(Awaited::FinalRoll.to_string());
+            while client.election(id).await?.election.full.awaits == Some(AwaitedDecision::FinalRoll) {
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
+            continue;
+        }
         if step == Step::Waiting(Awaited::Paper) {
             if !args.wait {
                 let answer = json!({ "election": id, "needed": true, "mixed": false, "waits_for": "paper" });
@@ -327,6 +340,13 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let Some(mut decryption) = trustee.prepare_decryption(&election).await? else { return not_needed(&client, id, out).await };
     let (number, ballots) = (decryption.trustee(), decryption.ballots());
     out.note(format!("the bundle is valid; {ballots} ballots are added up here"));
+    if let Some(struck) = StruckModel::of(election.state()) {
+        out.note(describe_total(&struck));
+        describe_strikes(&struck, str::to_owned).iter().for_each(|strike| out.note(strike));
+        if struck.ballots > ballots {
+            out.warn("more than half of the ballots were taken out, so the result could expose how the remaining voters voted");
+        }
+    }
     let restore = decryption.allow_restore().inspect(|danger| out.warn(danger.to_string()));
     match decryption.other_sums()? {
         Some(danger) if args.allow_second_decryption => {

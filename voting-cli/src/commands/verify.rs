@@ -13,7 +13,7 @@ use std::io::{BufReader, Read as _};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use voting_client::api::{LevelOfSecrecy, QuestionKind, ResultAccount, Scale};
+use voting_client::api::{DecidedTie, LevelOfSecrecy, QuestionKind, ResultAccount, Scale, StruckModel};
 use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
@@ -90,6 +90,10 @@ struct Shown<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     roll_frozen: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    struck: Option<StruckModel>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    decided_ties: Vec<DecidedTie>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
     /// The indices of the contests whose result is withheld.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -128,6 +132,8 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         weak_threshold: election.as_ref().is_some_and(|election| election.definition().secrecy.has_weak_threshold()),
         partner: election.as_ref().and_then(|election| PartnerPart::of(election.definition())),
         roll_frozen: election.as_ref().map(|election| election.frozen_roll().is_some()),
+        struck: election.as_deref().and_then(StruckModel::of),
+        decided_ties: election.as_deref().map(DecidedTie::all).unwrap_or_default(),
         paper,
         withheld: election.as_deref().map(withheld).unwrap_or_default(),
         steps: election.as_deref().and_then(Steps::of),
@@ -161,6 +167,10 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let Some((summary, opening)) = report.summary.as_ref().zip(opening.as_ref()) else { return Ok(()) };
     for (ballot, finding) in own_ballots.compare(opening, summary, &restores) {
         context.out.note(describe_own(ballot, finding, summary)?);
+        let is_left_out = summary.ballots.iter().any(|found| found.ballot == ballot && found.position.is_some() && !found.counts);
+        if is_left_out && election.as_ref().is_some_and(|election| election.determinations().struck_ballots() > 0) {
+            context.out.note("it does not count: another ballot has replaced it, or you were struck from the roll");
+        }
     }
     Ok(())
 }
@@ -279,7 +289,12 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>, shown: 
         rows.extend([("members", format!("{} on the roll", counts.roll_size)), ("votes", shown.votes.len().to_string())]);
     } else {
         let online = if election.is_some_and(|election| election.terms().paper().is_some()) { " online" } else { "" };
-        let voters = format!("{} voted{online}, {} certified, {} on the roll", counts.voted, counts.certified, counts.roll_size);
+        let struck = shown.struck.as_ref().map_or(0, |struck| struck.voters);
+        let (left, gone) = (
+            counts.roll_size.saturating_sub(struck),
+            if struck > 0 { format!(", {struck} struck from it") } else { String::new() },
+        );
+        let voters = format!("{} voted{online}, {} certified, {left} on the roll{gone}", counts.voted, counts.certified);
         rows.extend([("ballots", counts.ballots.to_string()), ("voters", voters)]);
     }
     rows.extend(election.map(|election| ("roll", describe_roll(election).to_owned())));

@@ -14,6 +14,7 @@ mod outcome;
 mod remove;
 mod send;
 mod short_link;
+mod strike;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -54,6 +55,7 @@ enum Command {
     Edit(edit::EditArgs),
     Remove(remove::RemoveArgs),
     Late(late::LateArgs),
+    Strike(strike::StrikeArgs),
     Invite(mail::InviteArgs),
     Remind(mail::RemindArgs),
     MailResult(mail::ResultArgs),
@@ -133,6 +135,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Fill(args) => fill::run(args, context).await,
         Command::Remove(args) => remove::run(args, context).await,
         Command::Late(args) => late::run(args, context).await,
+        Command::Strike(args) => strike::run(args, context).await,
         Command::Links(args) => links::run(args, context).await,
         Command::Letters(args) => letters::run(args, context).await,
         Command::Import(args) => import(args, context).await,

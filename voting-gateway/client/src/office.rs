@@ -22,6 +22,7 @@
 //! After an error, repeat the call. If the draft has a [key](Draft::key), you can also run the whole program again: a step that has
 //! been taken succeeds, and changes nothing.
 
+mod decisions;
 mod details;
 mod draft;
 mod election;

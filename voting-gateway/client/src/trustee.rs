@@ -28,8 +28,8 @@ use std::fmt;
 use std::time::{Duration, Instant};
 
 use http::Method;
-use voting_api::TrusteeDuty;
 use voting_api::proofs::proof;
+use voting_api::{AwaitedDecision, TrusteeDuty};
 use voting_core::crypto::SigningKey;
 use voting_core::election::Phase;
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
@@ -90,6 +90,8 @@ pub enum Awaited {
     Mixers,
     /// The paper ballots must be counted.
     Paper,
+    /// An organiser must declare that nobody else will be struck from the roll.
+    FinalRoll,
 }
 
 impl Client {
@@ -117,6 +119,9 @@ impl Trustee {
         let phase = match self.client.election(self.election).await {
             Err(error) if error.has_code("unknown_election") => Phase::Ready, // not announced yet
             Ok(shown) if shown.election.full.quorum_rule.is_some() => return self.step_in_meeting(&ceremony).await,
+            Ok(shown) if shown.election.full.awaits == Some(AwaitedDecision::FinalRoll) => {
+                return Ok(Step::Waiting(Awaited::FinalRoll));
+            }
             Ok(shown) if shown.election.full.awaits_paper.is_some() => return Ok(Step::Waiting(Awaited::Paper)),
             shown => shown?.election.phase,
         };
@@ -227,6 +232,7 @@ impl fmt::Display for Awaited {
             }
             Self::Close => f.write_str("waiting for voting to close"),
             Self::Paper => f.write_str("waiting for the paper ballots to be counted"),
+            Self::FinalRoll => f.write_str("waiting for an organiser to declare the roll final"),
             Self::Mixers => f.write_str("waiting for other trustees to mix the rankings"),
         }
     }

@@ -21,7 +21,7 @@ pub fn roll_csv(voters: &[RollEntry]) -> String {
         let [email, postal, language, undeliverable] =
             [&voter.email, &voter.postal, &voter.language, &voter.undeliverable].map(|text| text.clone().unwrap_or_default());
         let invitation = voter.invitation.map_or("", |state| state.as_str()).to_owned();
-        let voted = voter.has_voted.map_or("", |has_voted| if has_voted { "yes" } else { "no" }).to_owned();
+        let voted = voter.turnout().unwrap_or_default().to_owned();
         [voter.label.clone(), voter.name.clone(), email, postal, language, voter.weight.clone(), invitation, undeliverable, voted]
     };
     let headings = ["label", "name", "email", "postal_address", "language", "weight", "invitation", "undeliverable", "voted"];

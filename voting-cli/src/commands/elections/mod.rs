@@ -3,6 +3,7 @@
 mod apply;
 mod correct;
 mod create;
+mod decide;
 mod draft;
 mod erase;
 mod files;
@@ -85,6 +86,8 @@ Examples:
         after_long_help = "Examples:\n  voting elections close \"Board 2026\"\n  voting elections close \"Board 2026\" --hold-result --yes"
     )]
     Close(CloseArgs),
+    FinalRoll(decide::FinalRollArgs),
+    DecideTie(decide::TieArgs),
     /// Publish a result that was held back (organisers)
     ///
     /// If the result could reveal how individuals voted, the command says why. In a terminal, it asks first.
@@ -196,6 +199,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Close(CloseArgs { step, patience, hold_result, hold_revealing }) => {
             steps::take(&client, context, &step, Step::Close { hold_result, hold_revealing, patience }).await
         }
+        Command::FinalRoll(args) => decide::final_roll(&client, context, &args).await,
+        Command::DecideTie(args) => decide::tie(&client, context, &args).await,
         Command::PublishResult(args) => steps::take(&client, context, &args, Step::PublishResult).await,
         Command::Prolong(ProlongArgs { step, until }) => steps::take(&client, context, &step, Step::Prolong { until }).await,
         Command::Withdraw(args) => withdraw::run(&client, context, &args).await,

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use voting_core::election::Phase;
 use voting_gateway::api::full::{ContestResult, ElectionResult};
-use voting_gateway::api::{AwaitedPaper, ParsedElection, RestoreModel};
+use voting_gateway::api::{AwaitedDecision, AwaitedPaper, ParsedElection, RestoreModel};
 
 use super::{ElectionArg, run_off};
 use crate::context::Context;
@@ -53,6 +53,14 @@ fn explain(error: CliError, election: &ParsedElection, status: Option<&Status>) 
         (Some("not_in_a_meeting"), _) => (
             format!("`{title}` is a meeting, and each of its votes has its own result"),
             format!("run the command again with the title of a vote; to list them: voting meetings show {id}"),
+        ),
+        (Some("results_hidden"), _) if election.full.awaits == Some(AwaitedDecision::FinalRoll) => (
+            "voting has closed, but there is no result yet: the roll is not final".to_owned(),
+            format!("an organiser declares it final: voting elections final-roll {id}"),
+        ),
+        (Some("results_hidden"), _) if election.full.awaits == Some(AwaitedDecision::Tie) => (
+            "voting has closed, but there is no result yet: a person must decide a tie".to_owned(),
+            format!("an organiser records the decision: voting elections decide-tie {id}"),
         ),
         (Some("results_hidden"), Some(AwaitedPaper::Settlement)) => (
             "voting has closed, but there is no result yet: the list of who voted on paper is not final".to_owned(),

@@ -9,6 +9,7 @@ use voting_gateway::api::{
 use super::{ElectionArg, format_time};
 use crate::context::Context;
 use crate::decision::describe_audience;
+use crate::decisions::{awaited_step, describe_strikes};
 use crate::election::{describe_secrecy, vote_options};
 use crate::exit::{CliError, Result};
 use crate::mistakes;
@@ -117,6 +118,11 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
         let translated = all.translations.iter().map(|translation| translation.language.as_str());
         ("languages", std::iter::once(all.original.as_str()).chain(translated).collect::<Vec<_>>().join(", "))
     }));
+    rows.extend(election.full.struck.as_ref().map(|struck| {
+        let rule =
+            if struck.is_final { "the roll is final" } else { "voters may be struck from the roll until it is declared final" };
+        ("striking", rule.to_owned())
+    }));
     let mut text = fields(&rows);
     let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
     for RollExtensionModel { voters, reason, at: added, .. } in &election.full.roll_extensions {
@@ -127,6 +133,10 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
             sanitize(reason)
         ));
     }
+    for strike in election.full.struck.iter().flat_map(|struck| describe_strikes(struck, time)) {
+        text.push_str(&format!("{strike}\n"));
+    }
+    text.extend(awaited_step(election).map(|step| format!("the count is waiting for an organiser; {step}\n")));
     for WithdrawalModel { name, reason, at: since, .. } in &election.full.withdrawals {
         text.push_str(&format!("{} was left out of the count at {}: {}\n", sanitize(name), time(since), sanitize(reason)));
     }

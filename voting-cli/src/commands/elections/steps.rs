@@ -13,6 +13,7 @@ use super::ElectionArg;
 use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
+use crate::decisions::{awaited_step, note_what_striking_takes};
 use crate::disclosure::revealed;
 use crate::election::REVEALING_ROLL;
 use crate::exit::Result;
@@ -165,6 +166,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         super::show::warn_of_audiences(&handle, &draft.election, &context.out).await;
         super::create::warn_of_past_start(&draft.election, &context.out);
         super::show::note_single_votes(&draft.election, &context.out);
+        note_what_striking_takes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
             let cancels = *note == ReplacementNote::StillRunning;
             context.out.warn(if cancels { "Announcing this election cancels the earlier one." } else { note.message() });
@@ -204,11 +206,25 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             .out
             .warn(format!("a cancelled election has no result and no minutes. To hold it again: voting elections replace {id}"));
     }
-    let status = if election.phase < Phase::Tallied { partner::fetch(client, &election, &context.out).await } else { None };
+    conclude(client, context, &handle, &election, waits_for, !prolongs).await;
+    Ok(())
+}
+
+/// Says what an election is waiting for after a step. Otherwise it says what to do next, if `leads_on`.
+pub(super) async fn conclude(
+    client: &Client,
+    context: &Context,
+    handle: &Election,
+    election: &ParsedElection,
+    waits_for: Option<WaitsFor>,
+    leads_on: bool,
+) {
+    let id = election.id;
+    let status = if election.phase < Phase::Tallied { partner::fetch(client, election, &context.out).await } else { None };
     if let Some(obstacle) = status.as_ref().and_then(|status| partner::obstacle(status, &id.to_string())) {
         context.out.warn(obstacle);
     }
-    if let Some(step) = status.and_then(|status| partner::way_out(&status, &election)) {
+    if let Some(step) = status.and_then(|status| partner::way_out(&status, election)) {
         context.out.next(&[step]);
     } else if let Some(awaited) = waits_for {
         let next = match awaited {
@@ -222,13 +238,12 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             WaitsFor::Review => format!(
                 "see what it reveals: voting elections results {id}; to publish it anyway: voting elections publish-result {id}"
             ),
-            _ => format!("then publish the result: voting elections close {id}"),
+            _ => awaited_step(election).unwrap_or_else(|| format!("then publish the result: voting elections close {id}")),
         };
         context.out.note(format!("{awaited}\n next: {next}"));
-    } else if !prolongs {
-        journey::lead_on(&handle, &election, &context.out).await;
+    } else if leads_on {
+        journey::lead_on(handle, election, &context.out).await;
     }
-    Ok(())
 }
 
 /// Deletes an election that was never announced.

@@ -91,7 +91,14 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
             }
         }
         let news = succession.filter(|_| vote.phase() == Ok(Phase::Open)).map(Succession::describe).unwrap_or_default();
-        let text = || format!("{}{news}{}", describe(&now, vote, units.scale()), next_steps(meeting, vote, status));
+        // A hall's view of a vote says nothing of a tie, which may be part of a held result.
+        let may_be_tied = vote.phase() == Ok(Phase::Closed) && vote.waiting_for.is_none();
+        let next = if may_be_tied && handle.election().tie().await.is_ok_and(|tie| tie.is_some()) {
+            format!("\nNext:\n  the count is waiting for a tie to be decided: voting elections decide-tie {}\n", vote.id)
+        } else {
+            next_steps(meeting, vote, status)
+        };
+        let text = || format!("{}{news}{next}", describe(&now, vote, units.scale()));
         return context.out.result(&WithUnits { shown: &Shown { vote, result: None, partner: status, succession }, units }, text);
     }
     let election = client.election(handle.id()).await?.election;

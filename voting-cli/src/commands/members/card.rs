@@ -194,11 +194,15 @@ fn how_to_add(election: &str, missing: &CardMissing) -> String {
 
 fn standing(voter: &CardVoter) -> Vec<String> {
     let facts = [
-        voter.has_voted.map(|has_voted| if has_voted { "Has voted." } else { "Has not voted." }),
+        voter
+            .has_voted
+            .filter(|_| voter.link != CardLink::Struck)
+            .map(|has_voted| if has_voted { "Has voted." } else { "Has not voted." }),
         voter.is_present.map(|is_present| if is_present { "Checked in." } else { "Not checked in." }),
         voter.has_no_question.then_some("Every question is for a group that they are not in."),
         voter.is_letter_out.then_some("Their letter is marked as sent."),
         match voter.link {
+            CardLink::Struck => Some("They have been struck from it, so they cannot vote, and no ballot of theirs counts."),
             CardLink::OwnKey => Some("Their key was made elsewhere, so this server has no code for them."),
             CardLink::Frozen => Some("The roll is frozen, so their code admits no further device."),
             CardLink::NoAddress => Some("They have no email address."),

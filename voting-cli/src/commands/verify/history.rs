@@ -1,11 +1,12 @@
 //! What happened during an election or a vote that fails no check, but that a reader of the result should know.
 
-use voting_client::api::Scale;
+use voting_client::api::{DecidedTie, Scale, StruckModel};
 use voting_core::state::{Breach, ElectionState, RecordedBreach, RollExtension, Withdrawal};
 
+use crate::decisions::describe_strikes;
 use crate::output::{pluralize, sanitize};
 
-/// Formats the late voters, the withdrawals and the restores, each as a paragraph.
+/// Formats the late and the struck voters, the withdrawals, the decisions of ties and the restores, each as a paragraph.
 pub(super) fn describe_history(election: &ElectionState) -> String {
     let extensions = election.roll_extensions().iter().map(|RollExtension { voters, reason, timestamp, .. }| {
         let voters = pluralize(*voters, "voter was", "voters were");
@@ -16,7 +17,23 @@ pub(super) fn describe_history(election: &ElectionState) -> String {
         format!("{} was left out of the count at {timestamp}: {}", sanitize(name), sanitize(reason))
     });
     let restores = election.restores().iter().map(ToString::to_string);
-    extensions.chain(withdrawals).chain(restores).map(|paragraph| format!("\n{paragraph}\n")).collect()
+    let changes = extensions.chain(strikes(election)).chain(withdrawals).chain(decisions(election));
+    changes.chain(restores).map(|paragraph| format!("\n{paragraph}\n")).collect()
+}
+
+fn strikes(election: &ElectionState) -> Vec<String> {
+    StruckModel::of(election).map(|struck| describe_strikes(&struck, str::to_owned)).unwrap_or_default()
+}
+
+fn decisions(election: &ElectionState) -> Vec<String> {
+    let paragraph = |tie: DecidedTie| {
+        let (among, picked) = (tie.among.join(", "), tie.picked.join(", "));
+        sanitize(&format!(
+            "In `{}`, a tie between {among} was decided at {} by a person, who picked {picked}: {}",
+            tie.title, tie.at, tie.by
+        ))
+    };
+    DecidedTie::all(election).into_iter().map(paragraph).collect()
 }
 
 /// Formats the warning about breaches. It is empty if there are none.

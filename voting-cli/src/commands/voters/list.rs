@@ -54,7 +54,7 @@ struct Filter {
     /// Only those who have voted
     #[arg(long)]
     voted: bool,
-    /// Only those who have not voted
+    /// Only those who have not voted, and were not struck from the roll
     #[arg(long, conflicts_with = "voted")]
     not_voted: bool,
 }
@@ -79,7 +79,7 @@ impl Filter {
             (self.bounced, has_bounced),
             (self.no_address, voter.email.is_none()),
             (self.voted, voter.has_voted == Some(true)),
-            (self.not_voted, voter.has_voted == Some(false)),
+            (self.not_voted, voter.has_voted == Some(false) && !voter.struck),
         ];
         conditions.into_iter().all(|(is_asked, holds)| !is_asked || holds)
     }
@@ -124,7 +124,7 @@ fn describe(voters: &[RollEntry], with_reasons: bool) -> String {
         ("email", |voter| voter.email.clone().filter(|email| *email != voter.label)),
         ("votes", |voter| Some(voter.weight.clone())),
         ("invitation", |voter| voter.invitation.map(|state| state.as_str().replace('-', " "))),
-        ("voted", |voter| voter.has_voted.map(|has_voted| if has_voted { "yes" } else { "no" }.to_owned())),
+        ("voted", |voter| voter.turnout().map(str::to_owned)),
         ("why", |voter| voter.undeliverable.clone()),
     ];
     let is_shown = |(heading, cell): &Column| match *heading {

@@ -32,6 +32,9 @@ pub enum TrusteeError {
     /// The election's paper ballots are not counted yet.
     #[error("the paper ballots must be counted before anything is decrypted")]
     PaperUnfinished,
+    /// Voters may still be struck from the election's roll.
+    #[error("the roll must be declared final before anything is decrypted")]
+    RollNotFinal,
     /// The step that is due cannot be computed.
     #[error(transparent)]
     Duty(DutyError),
@@ -103,6 +106,7 @@ impl TrusteeError {
             Self::NotClosed(_) => Some("wrong_phase"),
             Self::NotMixed => Some("mix_unfinished"),
             Self::PaperUnfinished => Some("paper_unfinished"),
+            Self::RollNotFinal => Some("roll_not_final"),
             Self::OtherSums { .. } => Some("other_sums_decrypted"),
             Self::OtherResult { .. } => Some("other_sums_published"),
             Self::Reopened { .. } => Some("history_changed"),

@@ -334,10 +334,11 @@ impl Election {
 }
 
 impl ShownElection {
-    /// Returns what the election waits for: its paper ballots first, and then its trustees.
+    /// Returns what the election waits for: a decision first, then its paper ballots, and then its trustees.
     #[must_use]
     pub fn waits_for(&self) -> Option<WaitsFor> {
-        self.notes.awaits_paper.map(WaitsFor::Paper).or_else(|| WaitsFor::of(&self.election))
+        let paper = self.notes.awaits_paper.map(WaitsFor::Paper);
+        WaitsFor::decision(&self.election).or(paper).or_else(|| WaitsFor::of(&self.election))
     }
 }
 

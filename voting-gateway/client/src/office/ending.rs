@@ -34,7 +34,7 @@ impl Election {
     /// Waits until the election is counted or cancelled, and says whether its result is public. It takes no step itself. A
     /// result that nothing holds back counts as unpublished once it has rested for the handle's [patience](Self::with_patience).
     ///
-    /// It waits for as long as voting, the trustees and the count of paper ballots take, and outlasts a restart of the gateway.
+    /// It waits for as long as voting, trustees, paper ballots and the organisers' decisions take, and outlasts a restart of the gateway.
     ///
     /// # Errors
     /// [`Error::Waiting`] if too few have voted for anything to be decrypted. A meeting has no result of its own: wait for

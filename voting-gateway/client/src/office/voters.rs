@@ -16,7 +16,7 @@
 use std::collections::HashMap;
 
 use serde::Serialize;
-use voting_api::{MailedVoter, ParsedElection, Scale, VoterItem, VoterPage};
+use voting_api::{MailedVoter, ParsedElection, RollPage, RollVoter, Scale};
 use voting_core::election::Phase;
 
 use super::{Election, Mailing};
@@ -51,6 +51,9 @@ pub struct RollEntry {
     pub invitation: Option<MailState>,
     /// Whether a ballot was cast for them. `None` for a draft, a cancelled election and a meeting.
     pub has_voted: Option<bool>,
+    /// Whether they have been struck from the roll. They cannot vote then, and no ballot of theirs counts.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub struck: bool,
 }
 
 /// What has become of one voter's mail.
@@ -98,6 +101,9 @@ pub(super) struct MailLog(HashMap<String, MailedVoter>);
 
 impl MailLog {
     pub(super) fn state_of(&self, voter: &RollEntry) -> MailState {
+        if voter.struck {
+            return MailState::NotNeeded;
+        }
         let Some(email) = &voter.email else { return MailState::NoAddress };
         if voter.undeliverable.is_some() {
             return MailState::Bounced;
@@ -114,12 +120,19 @@ impl MailLog {
 }
 
 impl RollEntry {
-    fn of(voter: VoterItem, shows_votes: bool) -> Self {
+    /// Returns the word for a column that says who has voted: `yes`, `no` or `struck`. `None` if the roll does not tell.
+    #[must_use]
+    pub fn turnout(&self) -> Option<&'static str> {
+        if self.struck { Some("struck") } else { self.has_voted.map(|has_voted| if has_voted { "yes" } else { "no" }) }
+    }
+
+    fn of(RollVoter { voter, struck, .. }: RollVoter, shows_votes: bool) -> Self {
         let by_label = Some(voter.label.clone()).filter(|label| label.contains('@'));
         Self {
             email: voter.email.or(by_label).filter(|address| !address.is_empty()),
             weight: voter.decimals.and_then(Scale::new).unwrap_or_default().format(voter.weight),
             has_voted: shows_votes.then_some(voter.has_voted),
+            struck: struck == Some(true),
             invitation: None,
             label: voter.label,
             name: voter.name,
@@ -151,7 +164,7 @@ impl Election {
         loop {
             let limit = if after.is_none() { FIRST_PAGE_LEN } else { PAGE_LEN };
             let query = [("limit", Some(limit)), ("search", search), ("after", after.as_deref())];
-            let VoterPage { voters, next, .. } = self.client().get_private(with_query(&self.path("/voters"), &query)).await?;
+            let RollPage { voters, next, .. } = self.client().get_private(with_query(&self.path("/voters"), &query)).await?;
             entries.extend(voters.into_iter().map(|voter| RollEntry::of(voter, shows_votes)));
             if next.is_none() {
                 return Ok(entries);

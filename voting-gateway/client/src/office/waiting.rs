@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use voting_api::{AwaitedPaper, ParsedElection, PartnerName, TrusteeModel};
+use voting_api::{AwaitedDecision, AwaitedPaper, ParsedElection, PartnerName, TrusteeModel};
 use voting_core::election::Phase;
 use voting_core::sealed::ceremony::CeremonyPhase;
 
@@ -38,10 +38,23 @@ pub enum WaitsFor {
     Paper(AwaitedPaper),
     /// This partner must do its part of the count. It does so by itself, unless it is [away or has stopped](super::Election::partner).
     Partner(PartnerName),
+    /// An organiser must [declare the roll final](super::Election::declare_roll_final).
+    FinalRoll,
+    /// A person must [decide a tie](super::Election::decide_tie).
+    Tie,
 }
 
 impl WaitsFor {
-    /// Returns what an election waits for that an organiser cannot do. It knows nothing of paper, unlike
+    /// Returns the decision that an election's count waits for.
+    pub(super) fn decision(election: &ParsedElection) -> Option<Self> {
+        match election.full.awaits? {
+            AwaitedDecision::FinalRoll => Some(Self::FinalRoll),
+            AwaitedDecision::Tie => Some(Self::Tie),
+            _ => None,
+        }
+    }
+
+    /// Returns what an election waits for that an organiser cannot do. It knows nothing of paper or of decisions, unlike
     /// [`ShownElection::waits_for`](crate::ShownElection::waits_for).
     #[must_use]
     pub fn of(election: &ParsedElection) -> Option<Self> {
@@ -53,7 +66,7 @@ impl WaitsFor {
             (Phase::Ready, Some(phase)) if phase != CeremonyPhase::Done => {
                 Some(Self::Ceremony { phase, trustees: names(&|trustee| sealing.waits_for.contains(&trustee.number)) })
             }
-            (Phase::Closed, _) if sealing.decrypted => None,
+            (Phase::Closed, _) if sealing.decrypted || election.full.awaits.is_some() => None,
             (Phase::Closed, _) if election.full.voted < sealing.min_ballots => {
                 Some(Self::TooFewBallots { ballots: election.full.voted, needed: sealing.min_ballots })
             }
@@ -86,6 +99,8 @@ impl fmt::Display for WaitsFor {
             }
             Self::Paper(AwaitedPaper::Figures) => f.write_str("the count is waiting for two tellers to agree on the paper ballots"),
             Self::Partner(partner) => write!(f, "the count is waiting for the partner, {}", partner.name),
+            Self::FinalRoll => f.write_str("the count is waiting for an organiser to declare the roll final"),
+            Self::Tie => f.write_str("the count is waiting for a person to decide a tie"),
             Self::Review => f.write_str("the result is not published yet, because it could reveal how individuals voted"),
         }
     }

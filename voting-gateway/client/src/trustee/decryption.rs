@@ -42,6 +42,7 @@ impl Trustee {
         loop {
             match self.step_after_close().await? {
                 Step::Mixed => {}
+                Step::Waiting(Awaited::FinalRoll) => return Err(TrusteeError::RollNotFinal.into()),
                 Step::Waiting(Awaited::Paper) => return Err(TrusteeError::PaperUnfinished.into()),
                 Step::Waiting(_) => return Err(TrusteeError::NotMixed.into()),
                 step => return Ok(step == Step::Decrypted),
@@ -75,6 +76,10 @@ impl Trustee {
         let election = verified.state();
         self.history_of(verified).compare(election)?;
         let (trustees, sealed) = election.definition().secrecy.trustees().zip(election.sealed()).ok_or(TrusteeError::NotSealed)?;
+        // A strike can still change the sums, and the difference between two decryptions would be the ballots that it took out.
+        if election.awaits_final_roll() {
+            return Err(TrusteeError::RollNotFinal.into());
+        }
         let sums = sealed.sums().zip(sealed.ballots_hash()).filter(|_| !matches!(election.phase(), Phase::Scheduled | Phase::Open));
         let (sums, ballots_hash) = sums.ok_or(TrusteeError::NotClosed(election.phase()))?;
         if election.tally().is_some() {

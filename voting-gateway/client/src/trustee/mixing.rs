@@ -20,6 +20,9 @@ impl Trustee {
     pub async fn mix(&self, verified: &VerifiedElection) -> Result<Option<Step>> {
         self.check_bundle(verified).await?;
         let election = verified.state();
+        if election.awaits_final_roll() {
+            return Ok(Some(Step::Waiting(Awaited::FinalRoll)));
+        }
         if election.awaits_paper() {
             return Ok(Some(Step::Waiting(Awaited::Paper)));
         }

@@ -59,6 +59,21 @@ impl Client {
         Ok(shown.standing().status == VotingStatus::Cancelled)
     }
 
+    /// Says why a recorded ballot does not count, if its election was cancelled or its voter was struck from the roll. It asks like
+    /// [`Self::is_cancelled`].
+    pub async fn why_void(&self, election: ElectionId, ballot: BallotHash) -> Result<Option<VotingStatus>> {
+        let shown: ParsedElection = self.anonymous(Method::GET, format!("/elections/{election}")).send_once().await?.json()?;
+        if shown.standing().status == VotingStatus::Cancelled {
+            return Ok(Some(VotingStatus::Cancelled));
+        }
+        if shown.full.struck.is_none_or(|struck| struck.ballots == 0) {
+            return Ok(None);
+        }
+        let status: voting_api::full::BallotStatus =
+            self.anonymous(Method::GET, format!("/ballots/{ballot}")).send_once().await?.json()?;
+        Ok((status.struck == Some(true)).then_some(VotingStatus::Struck))
+    }
+
     async fn has_ballot(&self, ballot: BallotHash) -> Result<bool> {
         // No retries: someone who checks a receipt without a connection should not have to wait.
         let status: BallotStatus = self.anonymous(Method::GET, format!("/ballots/{ballot}")).send_once().await?.json()?;

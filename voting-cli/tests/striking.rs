@@ -1,0 +1,44 @@
+//! Strikes a voter, and decides the tie that this leaves, from the announcement to the verified result.
+
+use crate::support::Person;
+use crate::support::office::Office;
+use crate::support::server::{PASSWORD, Server};
+
+#[test]
+fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
+    let server = Server::start("");
+    let office = Office { admin: server.administrator("secretary@example.org") };
+    let (secretary, chair) = (&office.admin, server.administrator("chair@example.org"));
+    let rules = secretary.write("rules.toml", "ties = [\"person\"]\n");
+    let create = "elections create --title Board --open --candidate Ada --candidate Bob --striking --output json";
+    let id = secretary.line(&format!("{create} --rules {rules}")).exits(0).json()["id"].as_str().unwrap().to_owned();
+    secretary.with_stdin("Member no;Name\n1;Ann Lee\n2;Ben Ott\n3;Cy Young\n", &["voters", "add", &id, "-"]).exits(0);
+    secretary.line("elections announce Board").exits(0).says("If you run this election alone, add a helper");
+    secretary.line("elections open Board").exits(0);
+    let links = office.links_as("secretary@example.org", PASSWORD, &id);
+    let vote = |member: &str, choice: &str| {
+        let phone = Person::at(&secretary.url);
+        phone.run(&["vote", &links[member], "--choice", choice]).exits(0);
+        phone
+    };
+    let phones = [vote("1", "Ada"), vote("2", "Bob"), vote("3", "Ada")];
+
+    secretary.line("voters remove Board 3").exits(3).says(&format!("voting voters strike {id}"));
+    secretary.run(&["voters", "strike", "Board", "3", "--reason", "Left in May"]).exits(0).says("Cy Young").says("--agree 1");
+    secretary.line("voters strike Board --agree 1").exits(3).says("second_person_needed");
+    chair.line("voters strike Board").exits(0).says("Left in May");
+    chair.line("voters strike Board --agree 1").exits(0).says("Struck from the roll: Cy Young").says("tell them yourself");
+    secretary.line("voters list Board").exits(0).says("struck");
+    phones[2].line("receipt show").exits(0).says("you were struck from the roll of `Board`");
+
+    secretary.line("elections close Board").exits(0).says(&format!("voting elections final-roll {id}"));
+    secretary.line("elections final-roll Board").exits(0).says(&format!("voting elections decide-tie {id}"));
+    secretary.line("elections decide-tie Board").exits(0).says("  Ada\n  Bob\n");
+    chair.line("elections decide-tie Board --pick Eve --by Lot").exits(2).says("pick from Ada, Bob");
+    chair.run(&["elections", "decide-tie", "Board", "--pick", "bob", "--by", "The chair"]).exits(0).says("is published");
+
+    let bundle = secretary.path("board.bundle").display().to_string();
+    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let verified = secretary.run(&["verify", &bundle]).exits(0).says("2 on the roll, 1 struck from it");
+    verified.says("which took 1 ballot out of the count: Left in May").says("who picked Bob: The chair");
+}
