@@ -27,7 +27,7 @@ function slots(text: string): string[] {
 const english = new Map(flat(allTexts('en')));
 
 /** The sections that no voter or trustee needs. */
-const FOR_OFFICERS = ['admin', 'chair', 'count', 'desk', 'erasure', 'mail', 'mailServer', 'members', 'network', 'nominations', 'organisation', 'paper', 'partners', 'people', 'remedies', 'start', 'trusteeMail', 'webhooks'];
+const FOR_OFFICERS = ['admin', 'chair', 'count', 'decisions', 'desk', 'erasure', 'mail', 'mailServer', 'members', 'network', 'nominations', 'organisation', 'paper', 'partners', 'people', 'remedies', 'start', 'trusteeMail', 'webhooks'];
 /** Voters with an account need these, although their section is for officers. */
 const PASSWORD_PAGES = /^people\.(password|forgotten)\./;
 /** The editor writes these onto the ballot, in the organiser's language. */

@@ -14,6 +14,7 @@ export interface Sections {
   chair: typeof import('../locales/en/chair.json');
   check: typeof import('../locales/en/check.json');
   count: typeof import('../locales/en/count.json');
+  decisions: typeof import('../locales/en/decisions.json');
   desk: typeof import('../locales/en/desk.json');
   erased: typeof import('../locales/en/erased.json');
   erasure: typeof import('../locales/en/erasure.json');
@@ -45,6 +46,7 @@ export interface Sections {
   restore: typeof import('../locales/en/restore.json');
   result: typeof import('../locales/en/result.json');
   results: typeof import('../locales/en/results.json');
+  ruled: typeof import('../locales/en/ruled.json');
   sealed: typeof import('../locales/en/sealed.json');
   security: typeof import('../locales/en/security.json');
   signIn: typeof import('../locales/en/signIn.json');

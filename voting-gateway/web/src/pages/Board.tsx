@@ -154,6 +154,7 @@ function List({ id, total }: ListProps) {
                       {ballot.code}
                     </Link>
                     {ballot.replaced_by_paper && <p className="small muted">{t('replaced')}</p>}
+                    {ballot.struck && <p className="small muted">{t('struck')}</p>}
                   </th>
                   <td>
                     <TimeText iso={ballot.at} />

@@ -11,7 +11,7 @@ import { Details } from '../ui/Details';
 import { LoadedPage } from '../ui/Loaded';
 import { Page } from '../ui/Page';
 import { RollExtensions } from './elections/RollExtensions';
-import { Candidate, Extra, linked, QuestionTerms, Remarks, Wording } from './elections/Extras';
+import { Candidate, Extra, linked, QuestionTerms, Remarks, Ruled, Wording } from './elections/Extras';
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
 import { WithdrawnOptions } from './elections/WithdrawnOptions';
@@ -53,13 +53,14 @@ function About({ election: original }: { election: ElectionModel }) {
       {election.proxies && <Extra part="proxies" election={election} />}
       <PartnerNote election={election} parts={namesPartner ? ['alarms'] : ['sentence', 'alarms']} />
       <Restores election={election} />
+      {election.struck && <Ruled part="strikes" election={election} />}
       <Erased election={election} />
       <section className="stack-tight" aria-labelledby="questions">
         <h2 id="questions" className="h3">
           {t('election.questions')}
         </h2>
         {currentContests(election).map((contest, place) => (
-          <Question key={place} election={election} contest={contest} isAsked={election.standing?.contests[place] ?? false} />
+          <Question key={place} election={election} contest={contest} place={place} isAsked={election.standing?.contests[place] ?? false} />
         ))}
       </section>
       {election.roll_extensions.length + election.withdrawals.length > 0 && (
@@ -88,19 +89,26 @@ function About({ election: original }: { election: ElectionModel }) {
   );
 }
 
+interface QuestionProps {
+  election: ElectionModel;
+  contest: Contest;
+  place: number;
+  isAsked: boolean;
+}
+
 /** A collapsed preview of a contest's options and rules. */
-function Question({ election, contest, isAsked }: { election: ElectionModel; contest: Contest; isAsked: boolean }) {
+function Question({ election, contest, place, isAsked }: QuestionProps) {
   const t = useTranslations();
   return (
     <Details title={contest.title === election.title ? t('election.choices') : contest.title}>
       <Wording contest={contest} />
       <QuestionTerms election={election} contest={contest} isAsked={isAsked} />
       <ul className="candidates">
-        {contest.options.map((_, place) => (
-          <li key={place}>
-            <Candidate contest={contest} option={place}>
+        {contest.options.map((_, option) => (
+          <li key={option}>
+            <Candidate contest={contest} option={option}>
               <div>
-                <OptionWords contest={contest} option={place} />
+                <OptionWords contest={contest} option={option} />
               </div>
             </Candidate>
           </li>
@@ -108,6 +116,7 @@ function Question({ election, contest, isAsked }: { election: ElectionModel; con
         {contest.motion && <li className="option-name">{t('vote.abstain')}</li>}
       </ul>
       <RuleLines contest={contest} withMethod />
+      {contest.rules && <Ruled part="rules" id={election.id} place={place} />}
     </Details>
   );
 }

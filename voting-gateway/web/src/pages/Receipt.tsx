@@ -21,7 +21,7 @@ import { TimeText } from '../ui/TimeText';
 import { CancelReason } from './cancelled';
 import { Stub } from './check/Stub';
 import { NoStorage } from './elections/Access';
-import { Extra, Remarks } from './elections/Extras';
+import { Extra, Remarks, Ruled } from './elections/Extras';
 import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
 import { PartnerNote } from './partner';
@@ -74,6 +74,16 @@ export default function Receipt() {
         <CancelReason of={election?.cancel_reason}>{(reason) => about('cancelReason', { reason })}</CancelReason>
         <Remarks of={{ id, replaced_by: election?.replaced_by }} />
         {receipt.data && <Stub receipt={receipt.data} election={election} />}
+        <WayBack />
+      </Page>
+    );
+  }
+  if (standing?.status === 'struck') {
+    return (
+      <Page key="struck" title={election?.title ?? t('election')} back={back} narrow>
+        <Ruled part="struck" />
+        {receipt.data && <Stub receipt={receipt.data} election={election} />}
+        {toResult}
         <WayBack />
       </Page>
     );

@@ -49,6 +49,7 @@ export type Group = 'toVote' | 'upcoming' | 'voted' | 'closed' | 'others';
 /** Returns the group of the election list that an election belongs in. Its phase is live, and may be newer than its standing. */
 export function groupOf({ phase, eligible, standing }: Pick<ElectionListItem, 'phase' | 'eligible' | 'standing'>): Group {
   if (isOver(phase)) return 'closed';
+  if (standing?.status === 'struck') return 'others';
   if (standing?.proxies_left) return 'toVote';
   if (standing?.voted === 'voter' || standing?.paper) return 'voted';
   if (!eligible || standing?.status === 'no-question') return 'others';

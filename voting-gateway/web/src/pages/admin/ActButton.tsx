@@ -7,10 +7,13 @@ import { useLocation } from 'wouter';
 import { Button } from '../../ui/Button';
 import { toast } from '../../ui/toasts';
 import { type Act, ConfirmAct } from './ConfirmAct';
+import { type Decision, DecisionDialog } from './decisions';
 import { RemedyDialog } from './remedies';
 import type { Remedy } from './remedies/RemedyDialog';
 
-const AskContext = createContext<(act: Act | Remedy) => void>(() => undefined);
+type Asked = Act | Remedy | Decision;
+
+const AskContext = createContext<(act: Asked) => void>(() => undefined);
 
 /**
  * Holds the dialog of the `ActButton`s inside it. A button goes when the phase changes, but its dialog must stay: it may have an error
@@ -20,7 +23,7 @@ export function Acts({ election, voted, children }: { election: Election; voted:
   const t = useTranslations('admin.overview');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
-  const [asked, setAsked] = useState<Act | Remedy | null>(null);
+  const [asked, setAsked] = useState<Asked | null>(null);
   const { id } = election;
   const refresh = (): void => void queries.invalidateQueries();
   const leave = (): void => setAsked(null);
@@ -43,6 +46,10 @@ export function Acts({ election, voted, children }: { election: Election; voted:
         <Suspense>
           <RemedyDialog remedy={asked} election={election} onLeave={leave} />
         </Suspense>
+      ) : asked === 'finalRoll' || asked === 'tie' ? (
+        <Suspense>
+          <DecisionDialog decision={asked} election={election} onLeave={leave} />
+        </Suspense>
       ) : (
         asked && <ConfirmAct act={asked} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={leave} />
       )}
@@ -53,7 +60,7 @@ export function Acts({ election, voted, children }: { election: Election; voted:
 export function ActButton({
   act,
   ...look
-}: { act: Act | Remedy } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
+}: { act: Asked } & Pick<ComponentProps<typeof Button>, 'variant' | 'className'>): ReactNode {
   const t = useTranslations('admin.overview');
   const ask = useContext(AskContext);
   const press = ({ currentTarget }: MouseEvent): void => {

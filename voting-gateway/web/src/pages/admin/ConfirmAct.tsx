@@ -7,6 +7,7 @@ import { Field } from '../../ui/Field';
 import { formatNumber, localZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
+import { ownRulesOf } from '../elections/ownRules';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
 import { ActionDialog } from './ActionDialog';
 import { MomentField } from './MomentField';
@@ -121,6 +122,7 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const [publishes, setPublishes] = useState(true);
   const shortfall = useShortfall(election, voted);
   const hasResult = shortfall === undefined || shortfall.outcome === 'paper';
+  const mayTie = election.contests.some((contest) => ownRulesOf(contest).ties?.includes('person'));
   const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
   return (
     <ActionDialog {...dialog} title={t('closeTitle')} run={() => closeVoting(election.id, publishes && hasResult)}>
@@ -132,12 +134,14 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
           {instead}
         </Notice>
       )}
+      {election.struck && <p>{t('closeStriking')}</p>}
       {hasResult && election.paper && <p>{t('closePaper')}</p>}
       {!shortfall && hasTrustees(election) && <p>{t('closeSealed')}</p>}
+      {hasResult && mayTie && <p>{t('closeTie')}</p>}
       {hasResult && !hasTrustees(election) && (
         <label className="check">
           <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
-          {t(election.paper ? 'closePublishLater' : 'closePublish')}
+          {t(election.paper || election.struck || mayTie ? 'closePublishLater' : 'closePublish')}
         </label>
       )}
     </ActionDialog>

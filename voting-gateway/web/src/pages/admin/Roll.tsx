@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useDeferredValue, useState } from 'react';
+import { Suspense, useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Scale } from 'voting-sdk/api/scale';
 import type { VoterItem } from 'voting-sdk/api/types';
@@ -9,6 +9,7 @@ import { formatDecimal, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { ProblemNotice } from '../../ui/problems';
+import { StrikeBar } from './decisions';
 import { PagedTable } from './PagedTable';
 import { VOTERS_PAGE, votersQuery } from './service';
 import { type Selection, SelectionBar, SelectVoter } from './RollSelection';
@@ -19,10 +20,12 @@ interface RollProps {
   withVotes?: boolean;
   /** Whether voters can still be removed and weights changed. */
   isChangeable?: boolean;
+  /** Whether voters can be struck from a roll that is no longer changeable. */
+  mayStrike?: boolean;
 }
 
 /** The roll, paged and sorted by name. */
-export function Roll({ id, withVotes = false, isChangeable = false }: RollProps) {
+export function Roll({ id, withVotes = false, isChangeable = false, mayStrike = false }: RollProps) {
   const t = useTranslations('admin.voters');
   const removal = useTranslations('admin.removal');
   const region = useRegion();
@@ -69,9 +72,10 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
               }}
             />
             {isChangeable && selection && <SelectionBar election={id} shown={voters} selection={selection} onChange={select} />}
-            {isChangeable && !selection && total > 1 && (
+            <Suspense>{mayStrike && selection && <StrikeBar election={id} selection={selection} onChange={select} />}</Suspense>
+            {!selection && (mayStrike || (isChangeable && total > 1)) && (
               <div>
-                <Button onClick={() => setSelection(new Map())}>{removal('start')}</Button>
+                <Button onClick={() => setSelection(new Map())}>{removal(mayStrike ? 'strike' : 'start')}</Button>
               </div>
             )}
             {found === 0 ? (
@@ -86,17 +90,18 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
                   key: voter.label,
                   isWrong: voter.undeliverable !== undefined,
                   cells: [
-                    isChangeable && selection ? (
-                      <SelectVoter key="select" voter={voter} selection={selection} onChange={select} />
+                    (isChangeable || mayStrike) && selection ? (
+                      // Certified voters can be struck, but not removed.
+                      <SelectVoter key="select" voter={voter} isDisabled={mayStrike ? voter.struck === true : voter.certified} selection={selection} onChange={select} />
                     ) : (
                       // The name is the edit button: a separate column would be off screen on phones.
                       <button key="change" type="button" className="link-button" aria-label={t('changeOf', { name: voter.name || voter.label })} onClick={() => setEdited(voter)}>
                         {voter.name || voter.label}
                       </button>
                     ),
-                    [voter.label, voter.email, voter.undeliverable && t('undeliverable')].filter(Boolean).join(' · '),
+                    [voter.struck && t('struck'), voter.label, voter.email, voter.undeliverable && t('undeliverable')].filter(Boolean).join(' · '),
                     formatDecimal(new Scale(voter.decimals).text(voter.weight), region),
-                    ...(withVotes ? [t(voter.has_voted ? 'yes' : 'no')] : []),
+                    ...(withVotes ? [voter.struck ? '–' : t(voter.has_voted ? 'yes' : 'no')] : []),
                   ],
                 }))}
                 onPrevious={cursors.length > 1 ? () => setCursors(cursors.slice(0, -1)) : undefined}

@@ -12,13 +12,13 @@ import { AdminProblem } from './AdminProblem';
 /** The names of the selected voters, by label. It lasts across pages and searches. */
 export type Selection = ReadonlyMap<string, string>;
 
-interface SelectionProps {
+export interface SelectionProps {
   selection: Selection;
   /** Null ends the selecting. */
   onChange: (selection: Selection | null) => void;
 }
 
-const MAX_NAMED = 10;
+export const MAX_NAMED = 10;
 
 function withVoters(selection: Selection, voters: VoterItem[], isSelected: boolean): Selection {
   const changed = new Map(selection);
@@ -29,13 +29,13 @@ function withVoters(selection: Selection, voters: VoterItem[], isSelected: boole
   return changed;
 }
 
-/** A voter's name with a check box. Certified voters cannot be removed. */
-export function SelectVoter({ voter, selection, onChange }: SelectionProps & { voter: VoterItem }): ReactElement {
+/** A voter's name with a check box. */
+export function SelectVoter({ voter, isDisabled, selection, onChange }: SelectionProps & { voter: VoterItem; isDisabled: boolean }): ReactElement {
   return (
     <label className="check">
       <input
         type="checkbox"
-        disabled={voter.certified}
+        disabled={isDisabled}
         checked={selection.has(voter.label)}
         onChange={({ target }) => onChange(withVoters(selection, [voter], target.checked))}
       />

@@ -19,6 +19,7 @@ export function pathOf({ name, state, issues }: Task, election: Pick<Election, '
   if (name === 'questions') return `${base}/ballot`;
   if (name === 'voters' || name === 'nominations') return `${base}/${name}`;
   if (state === 'later') return null;
+  if (name === 'finalRoll') return `${base}/voters`;
   if (name === 'invite' || name === 'tell') return `${base}/mail`;
   if (name === 'letters' || name === 'paper') return `${base}/${name}`;
   return name === 'result' ? `${base}/result` : null;
@@ -41,6 +42,8 @@ export function TaskButton({ action, task, election, isMain = false }: TaskButto
       return null;
     case 'open':
     case 'close':
+    case 'finalRoll':
+    case 'tie':
     case 'certify':
     case 'publish':
       return <ActButton act={action} variant={variant} />;

@@ -176,3 +176,18 @@ describe('tasks', () => {
     expect(noteOf([1, 2], [1, 3])).toEqual({ textKey: 'decrypt', count: 0, of: 2 });
   });
 });
+
+describe('a count that waits for a decision', () => {
+  const struck = { voters: 1, weight: 1, ballots: 1, final: false, strikes: [] };
+  const waiting = (election: Changed['election']) => tasksOf(known('closed', { election, voted: 9 }));
+
+  it.each([{}, { sealing }, { paper: 'paper-wins', awaits_paper: 'settlement' }] as Changed['election'][])('asks for the final roll first: %#', (more) => {
+    const tasks = waiting({ struck, awaits: 'final-roll', ...more });
+    expect(mainActionOf(tasks)?.action).toBe('finalRoll');
+    expect(tasks.filter(({ state }) => state === 'todo' || state === 'going').map(({ name }) => name)).toEqual(['finalRoll']);
+  });
+
+  it('asks for the tie, and does not offer to certify', () => {
+    expect(waiting({ struck: { ...struck, final: true }, awaits: 'tie' }).flatMap(({ actions }) => actions)).toEqual(['tie']);
+  });
+});

@@ -12,13 +12,13 @@ import type { Summary } from './nominations/summary';
 import type { Reach } from './service';
 
 /** In chronological order. */
-export type TaskName = 'questions' | 'dates' | 'voters' | 'nominations' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'paper' | 'decrypt' | 'count' | 'result' | 'tell';
+export type TaskName = 'questions' | 'dates' | 'voters' | 'nominations' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'finalRoll' | 'paper' | 'decrypt' | 'tie' | 'count' | 'result' | 'tell';
 
 /** `going`: in progress, automatically or by other people. */
 type TaskState = 'done' | 'todo' | 'going' | 'later';
 
 /** An action that a task offers the organiser. */
-export type TaskAction = 'trustees' | 'edit' | 'nominations' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'certify' | 'publish';
+export type TaskAction = 'trustees' | 'edit' | 'nominations' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'paper' | 'ballots' | 'open' | 'close' | 'finalRoll' | 'tie' | 'certify' | 'publish';
 
 type NoteKey = 'dates' | keyof Messages['admin']['tasks']['say'];
 
@@ -46,7 +46,7 @@ export interface Task {
 
 /** The inputs of the task list. */
 export interface TaskInputs {
-  election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses' | 'paper' | 'awaits_paper'>;
+  election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses' | 'paper' | 'awaits_paper' | 'awaits' | 'struck'>;
   /** Known only if people are trustees. */
   secrecy?: Pick<SecrecyStatus, 'shared_key' | 'mixes'>;
   voted: number;
@@ -85,8 +85,10 @@ export function tasksOf(inputs: TaskInputs): Task[] {
     lettersTask(inputs),
     openTask(inputs),
     closeTask(inputs),
+    election.struck && finalRollTask(inputs),
     election.paper && paperTask(inputs),
     sealing && decryptTask(sealing, inputs),
+    election.awaits === 'tie' && task('tie', 'todo', { textKey: 'tie' }, ['tie']),
     countTask(inputs),
     resultTask(inputs),
     mails.can_send && tellTask(inputs),
@@ -211,7 +213,13 @@ function closeTask({ election: { phase, timing, closes_at: closes }, voted, roll
   return task('close', isDue ? 'todo' : 'later', { textKey: isDue ? 'closeDue' : 'closesByHand' }, ['close']);
 }
 
-function paperTask({ election: { phase, awaits_paper: awaited } }: TaskInputs): Task {
+function finalRollTask({ election: { phase, struck } }: TaskInputs): Task {
+  if (struck?.final) return task('finalRoll', 'done', { textKey: 'struck', count: struck.voters });
+  return phase === 'closed' ? task('finalRoll', 'todo', { textKey: 'finalRoll' }, ['finalRoll']) : task('finalRoll', 'later', { textKey: 'finalRollLater' });
+}
+
+function paperTask({ election: { phase, awaits, awaits_paper: awaited } }: TaskInputs): Task {
+  if (awaits === 'final-roll') return task('paper', 'later');
   if (awaited) return task('paper', 'todo', { textKey: awaited === 'settlement' ? 'paperSettle' : 'paperCount' }, ['paper']);
   if (hasReached(phase, 'closed')) return task('paper', 'done');
   if (phase === 'open') return task('paper', 'going', { textKey: 'paperMark' }, ['paper', 'ballots']);
@@ -220,8 +228,8 @@ function paperTask({ election: { phase, awaits_paper: awaited } }: TaskInputs): 
 
 function decryptTask(sealing: Sealing, { election, secrecy, voted }: TaskInputs): Task {
   const { phase } = election;
-  if (hasReached(phase, 'tallied')) return task('decrypt', 'done', { textKey: 'decrypted' });
-  if (phase !== 'closed' || election.awaits_paper) return task('decrypt', 'later', { textKey: 'decryptLater', count: sealing.threshold });
+  if (hasReached(phase, 'tallied') || election.awaits === 'tie') return task('decrypt', 'done', { textKey: 'decrypted' });
+  if (phase !== 'closed' || election.awaits_paper || election.awaits) return task('decrypt', 'later', { textKey: 'decryptLater', count: sealing.threshold });
   if (hasTooFew({ ...election, voted })) return task('decrypt', 'going', { textKey: 'tooFew', count: voted, of: sealing.min_ballots });
   const mixed = Math.min(...(secrecy?.mixes ?? []).map(({ mixers }) => mixers.length));
   if (mixed < sealing.threshold) return task('decrypt', 'going', { textKey: 'mix', count: mixed, of: sealing.threshold });
@@ -233,7 +241,7 @@ function decryptTask(sealing: Sealing, { election, secrecy, voted }: TaskInputs)
 function countTask({ election, voted }: TaskInputs): Task {
   const { phase, timing, sealing } = election;
   if (hasReached(phase, 'tallied')) return task('count', 'done');
-  if (phase !== 'closed' || election.awaits_paper || hasTrustees(election)) return task('count', 'later');
+  if (phase !== 'closed' || election.awaits_paper || election.awaits || hasTrustees(election)) return task('count', 'later');
   if (sealing && hasTooFew({ ...election, voted })) return task('count', 'going', { textKey: 'tooFew', count: voted, of: sealing.min_ballots });
   // The overview says above the list whether the partner is there.
   if (sealing) return task('count', 'going', partnerOf(sealing) && !sealing.decrypted ? {} : { textKey: 'alone' });

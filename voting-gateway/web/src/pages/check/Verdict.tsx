@@ -24,7 +24,7 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
   const holds = check.verdict === 'recorded';
   const election = useTranslated(useQuery({ ...electionQuery(check.electionId), enabled: holds }).data);
   return (
-    <Page title={t(holds ? 'listedTitle' : 'invalidTitle')} mark={holds ? 'success' : 'danger'} narrow>
+    <Page title={t(holds ? 'listedTitle' : 'invalidTitle')} mark={!holds ? 'danger' : receipt.struck ? undefined : 'success'} narrow>
       {!holds && <p>{t('invalidBody')}</p>}
       {holds && (
         <dl className="facts">
@@ -40,7 +40,11 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
           </dd>
         </dl>
       )}
-      {holds && receipt.replaced_by_paper ? (
+      {holds && receipt.struck ? (
+        <Notice tone="warning" title={t('struckTitle')}>
+          <p>{t('struckBody')}</p>
+        </Notice>
+      ) : holds && receipt.replaced_by_paper ? (
         <Notice title={t('replacedTitle')}>
           <p>{t('replacedBody')}</p>
         </Notice>
@@ -48,6 +52,8 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
         // Before the settlement, or from a saved receipt, it is not known whether paper replaces this ballot.
         holds && election?.paper === 'paper-wins' && <p>{t('unlessPaper')}</p>
       )}
+      {/* A saved receipt does not know of a later strike. */}
+      {holds && !receipt.struck && (election?.struck?.ballots ?? 0) > 0 && <p>{t('unlessStruck')}</p>}
       {holds && !knownNetwork && (
         <Notice tone="warning" title={t('otherNetworkTitle')}>
           <p>{t('otherNetworkBody')}</p>

@@ -6,8 +6,12 @@ import { lazy, type ReactNode, Suspense } from 'react';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { withTexts } from '../../i18n/sections';
 import type { RemarksProps } from '../mistakes/Remarks';
+import { ownRulesOf } from './ownRules';
 
 export const Extra = lazy(() => withTexts('questions', () => import('../questions/Extra')));
+
+/** What only elections with rules of their own show. */
+export const Ruled = lazy(() => withTexts('ruled', () => import('../ruled/Ruled')));
 
 export const mayHaveLinks = (text = ''): boolean => /@|:\/\/|www\./i.test(text);
 
@@ -49,5 +53,7 @@ export interface CandidateProps {
 export function Candidate(props: CandidateProps): ReactNode {
   const { contest, option, children } = props;
   const hasMore = contest.presentations?.some((one) => one.option === option) || mayHaveLinks(contest.options[option]?.description);
-  return hasMore ? <Extra part="candidate" {...props} /> : children;
+  const shown = hasMore ? <Extra part="candidate" {...props} /> : children;
+  const { lists, ballot } = ownRulesOf(contest);
+  return lists && !ballot ? <Ruled part="list" {...props}>{shown}</Ruled> : shown;
 }

@@ -14,7 +14,7 @@ import { Notice } from '../../ui/Notice';
 import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { CancelReason } from '../cancelled';
 import { isHidden } from '../sealed/sealing';
-import { Extra } from './Extras';
+import { Extra, Ruled } from './Extras';
 import { OwnWeight } from './OwnWeight';
 import { Secrecy } from './Secrecy';
 
@@ -38,6 +38,13 @@ export function Start({ election, path }: StartProps) {
   const links = <ResultLinks election={election} path={path} />;
   const due = left > 0 && <Extra part="proxiesLeft" count={left} />;
 
+  if (status === 'struck') {
+    return (
+      <Ruled part="struck">
+        <div className="row">{links}</div>
+      </Ruled>
+    );
+  }
   if (paper || status === 'no-question') {
     return (
       <Extra part="standing" of={paper ?? 'no-question'}>

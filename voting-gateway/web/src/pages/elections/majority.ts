@@ -9,7 +9,7 @@ import { useRegion } from '../../ui/hooks';
 type Ruled = Partial<Pick<Contest, 'thresholds' | 'required_majority'>>;
 
 /** What decides a question. */
-export type Rule = Ruled & Pick<Contest, 'method' | 'motion'>;
+export type Rule = Ruled & Pick<Contest, 'method' | 'motion' | 'rules'>;
 
 export const NAMED: Partial<Record<Contest['thresholds']['majority'], RequiredMajority>> = {
   simple: { numerator: 1, denominator: 2, comparison: 'more-than', base: 'cast' },

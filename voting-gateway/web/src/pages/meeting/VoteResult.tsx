@@ -14,10 +14,12 @@ import { useVotes } from '../../ui/votes';
 import { answerIn } from '../elections/useTranslated';
 import { type Account, decidingOf, hasTotals, scaleOf } from '../result/account';
 import { DecisionNotice, reasonIn } from '../result/Decision';
+import { Explanations } from '../result/Explanations';
 import { lengthsOf } from '../result/lengths';
 import { useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { Unopened } from '../result/Unopened';
+import { useStanding } from '../result/useStanding';
 import { useTerms } from '../result/useTerms';
 import type { Meeting } from './api';
 import { type Casting, castingIn } from './business';
@@ -46,6 +48,7 @@ export function VoteResult({ vote, meeting, mostBars = Infinity }: VoteResultPro
             {result.accounts?.map((account) => (
               <Question
                 key={account.contest}
+                vote={vote}
                 account={account}
                 casting={castingIn(meeting, vote, account.contest)}
                 isNamed={needsSubtitles(election)}
@@ -61,13 +64,14 @@ export function VoteResult({ vote, meeting, mostBars = Infinity }: VoteResultPro
 }
 
 interface QuestionProps {
+  vote: string;
   account: Account;
   casting: Casting | undefined;
   isNamed: boolean;
   mostBars: number;
 }
 
-function Question({ account, casting, isNamed, mostBars }: QuestionProps) {
+function Question({ vote, account, casting, isNamed, mostBars }: QuestionProps) {
   const describe = useSentence();
   const { rule } = useTerms()(account);
   // "Nobody is elected" leaves a hall asking why.
@@ -79,6 +83,7 @@ function Question({ account, casting, isNamed, mostBars }: QuestionProps) {
         {casting ? <Tie account={account} /> : givesReason ? <DecisionNotice account={account} /> : describe(account)}
       </div>
       {casting && <CastingVote casting={casting} />}
+      <Explanations election={vote} account={account} />
       {account.verdict !== 'withheld' && <Chart account={account} mostBars={mostBars} />}
       <Unopened account={account} />
       <p className="vote-result-rule muted">{rule}</p>
@@ -100,6 +105,7 @@ function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'
   const answers = useTranslations('vote');
   const locale = useRegion();
   const { votes: write } = useVotes(scaleOf(account));
+  const standingOf = useStanding();
   const { title, kind, options, blank, weight } = account;
   const label = t('barsOf', { title });
   if (kind === 'motion') {
@@ -114,8 +120,13 @@ function Chart({ account, mostBars }: Pick<QuestionProps, 'account' | 'mostBars'
   const lengths = lengthsOf(account);
   const bars = options.slice(0, mostBars).map((option, place) => ({
     id: String(option.option),
-    label: option.name,
-    value: hasTotals(account) ? formatDecimal(decidingOf(option), locale) : write(option.votes),
+    label: [option.name, option.list, standingOf(option)].filter(Boolean).join(' · '),
+    value:
+      option.against !== undefined
+        ? t('own.yesAndNo', { yes: write(option.votes), no: write(option.against) })
+        : hasTotals(account)
+          ? formatDecimal(decidingOf(option), locale)
+          : write(option.votes),
     part: lengths[place] ?? 0,
   }));
   return <Bars label={label} bars={bars} />;

@@ -55,7 +55,7 @@ function Question({ contest, part, isWeighted }: { contest: Contest; part: Part;
       {shown.length > 0 && (
         <>
           <Lead contest={contest} isByHead={isWeighted && contest.by_head === true} />
-          <Options contest={contest} choices={shown} columns={columns} />
+          <Options choices={shown} columns={columns} />
         </>
       )}
     </section>

@@ -4,11 +4,14 @@ import { useTranslations } from 'use-intl';
 import type { Correction, CurrentContest } from 'voting-sdk/api/elections';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { formOf, mayShareRanks } from 'voting-sdk/ballot/form';
+import { isYesNo, rulesOf } from 'voting-sdk/bylaws/cells';
 import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { RuleLines } from '../elections/RuleLines';
 import { excerptsOf } from '../mistakes/words';
+import { isLimited } from '../ruled/marking';
 import { useRule } from '../vote/words';
+import { type Choice, choicesOf } from './choices';
 
 /** What A4 and US Letter both have within margins of 17 mm. */
 export const SHEET_HEIGHT = '245mm';
@@ -30,20 +33,13 @@ const MAX_IN_ONE_COLUMN = 12;
 /** An option with more characters than this needs the whole width. */
 const MAX_NARROW_OPTION = 300;
 
-export interface Choice {
-  name: string;
-  description?: string;
-}
-
 /** Returns a function that lists what can be chosen in a question, and says in how many columns. */
 export function useChoices(): (contest: Contest) => { choices: Choice[]; columns: number } {
   const t = useTranslations('paper.ballot');
-  return ({ options, withdrawn, motion }) => {
-    const choices: Choice[] = [
-      ...options.filter((_, option) => !withdrawn.includes(option)),
-      ...(motion ? [{ name: t('abstain') }] : []),
-    ];
-    const isNarrow = choices.every(({ name, description = '' }) => name.length + description.length <= MAX_NARROW_OPTION);
+  return (contest) => {
+    const choices = choicesOf(contest);
+    if (contest.motion) choices.push({ name: t('abstain'), mark: 'cross' });
+    const isNarrow = choices.every(({ name, description = '', mark }) => mark !== 'yes-no' && name.length + description.length <= MAX_NARROW_OPTION);
     return { choices, columns: isNarrow && choices.length > MAX_IN_ONE_COLUMN ? 2 : 1 };
   };
 }
@@ -91,6 +87,17 @@ export function Title({ contest: { title }, isContinued }: { contest: Contest; i
 
 export const Wording = ({ text }: { text: string }) => <p style={{ ...WIDE, whiteSpace: 'pre-line' }}>{text}</p>;
 
+/** Says how to fill in a ballot that a question's own rules have changed. Returns nothing for any other. */
+function useOwnInstructions(contest: Contest): (string | false)[] | undefined {
+  const t = useTranslations('paper.ballot.own');
+  const rules = rulesOf(contest);
+  const { min, max, max_score: most } = contest;
+  const total = rules.total_points;
+  if (rules.ballot === 'strike-outs') return [t('strikeOuts')];
+  if (isYesNo(rules)) return [t('yesNo'), isLimited(contest) && t('mostYes', { max }), min > 1 && t('leastAnswers', { min })];
+  return total === undefined ? undefined : [t('total', { total }), most < total && t('mostPoints', { most }), isLimited(contest) && t('mostPeople', { max })];
+}
+
 /** Says how to answer a question, and how it is decided. */
 export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead: boolean }) {
   const t = useTranslations('paper.ballot');
@@ -103,7 +110,7 @@ export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead:
     contest.min > 1 && t('rankLeast', { min: contest.min }),
     t(mayShareRanks(method) ? 'rankShared' : 'rankOnce'),
   ];
-  const how = form === 'ranking' ? ranks : [rule, t(form === 'marks' ? 'cross' : 'points')];
+  const how = useOwnInstructions(contest) ?? (form === 'ranking' ? ranks : [rule, t(form === 'marks' ? 'cross' : 'points')]);
   return (
     <div style={{ padding: '2mm 0' }}>
       <Corrections list={contest.corrections} />
@@ -116,12 +123,17 @@ export function Lead({ contest, isByHead }: { contest: CurrentContest; isByHead:
         <strong>{[...how, contest.allow_blank && !motion && t('blank'), isByHead && t('byHead')].filter(Boolean).join(' ')}</strong>
       </p>
       <RuleLines contest={contest} withMethod />
+      {contest.rules && (
+        <p className="small" style={WIDE}>
+          {rulesOf(contest).ballot === 'people' && t('own.alsoForList')} {t('own.apply')}
+        </p>
+      )}
     </div>
   );
 }
 
 /** Options run down the first column, and then down the second. */
-export function Options({ contest, choices, columns }: { contest: Contest; choices: Choice[]; columns: number }) {
+export function Options({ choices, columns }: { choices: Choice[]; columns: number }) {
   const grid = {
     display: 'grid',
     gridAutoFlow: 'column',
@@ -131,8 +143,8 @@ export function Options({ contest, choices, columns }: { contest: Contest; choic
   };
   return (
     <ul style={grid}>
-      {choices.map(({ name, description }) => (
-        <Option key={name} isCrossed={formOf(contest.method) === 'marks'}>
+      {choices.map(({ name, description, mark }) => (
+        <Option key={`${mark} ${name}`} mark={mark}>
           {name} {description && <span className="small">{description}</span>}
         </Option>
       ))}
@@ -140,13 +152,24 @@ export function Options({ contest, choices, columns }: { contest: Contest; choic
   );
 }
 
-/** An option, after a circle for a cross or a box for a number. */
-function Option({ isCrossed, children }: { isCrossed: boolean; children: ReactNode }) {
+const Box = ({ isRound }: { isRound: boolean }) => (
+  <span style={{ width: isRound ? '7mm' : '11mm', height: '7mm', border: '2px solid', borderRadius: isRound ? '50%' : 0 }} />
+);
+
+/** An option, after a circle for a cross or a box for a number. A name that can be struck out has neither, and is indented. */
+function Option({ mark, children }: { mark: Choice['mark']; children: ReactNode }) {
+  const t = useTranslations('paper.ballot.own');
   return (
     <li style={{ display: 'grid', gridTemplateColumns: 'auto minmax(0, 1fr)', gap: '3mm', alignItems: 'center', padding: '1mm 0' }}>
-      <span
-        style={{ width: isCrossed ? '7mm' : '11mm', height: '7mm', border: '2px solid', borderRadius: isCrossed ? '50%' : 0 }}
-      />
+      {mark === 'yes-no' ? (
+        <span style={{ display: 'flex', alignItems: 'center', gap: '2mm', paddingRight: '4mm' }}>
+          <Box isRound /> {t('yes')} <Box isRound /> {t('no')}
+        </span>
+      ) : mark === 'strike' ? (
+        <span style={{ width: '14mm' }} />
+      ) : (
+        <Box isRound={mark === 'cross'} />
+      )}
       <span>{children}</span>
     </li>
   );

@@ -71,7 +71,7 @@ export function BallotRuler({ election, children }: { election: Election; childr
                 <Lead contest={contest} isByHead={contest.by_head === true} />
               </div>
               <div data-options>
-                <Options contest={contest} {...choicesOf(contest)} />
+                <Options {...choicesOf(contest)} />
               </div>
             </section>
           ))}

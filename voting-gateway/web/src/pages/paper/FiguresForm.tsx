@@ -4,6 +4,7 @@ import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { formOf } from 'voting-sdk/ballot/form';
+import { cells, isYesNo, rulesOf } from 'voting-sdk/bylaws/cells';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -15,6 +16,7 @@ import { FiguresTable } from './FiguresTable';
 import { PaperProblem } from './PaperProblem';
 import { Rankings } from './Rankings';
 import { enterFigures, type Figures, type PaperCount, useRefresh } from './service';
+import { useCells } from './useCells';
 
 interface FiguresFormProps {
   id: string;
@@ -23,7 +25,7 @@ interface FiguresFormProps {
   onDone: () => void;
 }
 
-/** What is typed in each field, by an option's index or the kind of ballot. An empty field means 0. */
+/** What is typed in each field, by a cell's index or the kind of ballot. An empty field means 0. */
 type Typed = Record<string, string>;
 
 const sum = (figures: number[]): number => figures.reduce((all, one) => all + one, 0);
@@ -47,10 +49,11 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
   });
 
   const form = formOf(contest.method);
-  const hasOneMark = form === 'marks' && contest.max === 1;
+  const [rules, counted, named] = [rulesOf(contest), cells(contest), useCells(contest)];
+  const hasOneMark = form === 'marks' && counted.max === 1;
   const parsed = (key: string | number): number | null => scale.parse(typed[key]?.trim() || '0', mark);
   const figure = (key: string | number): number => parsed(key) ?? 0;
-  const votes = contest.options.map((_, option) => figure(option));
+  const votes = counted.options.map((_, cell) => figure(cell));
   const rest = { blank: contest.allow_blank ? figure('blank') : 0, invalid: figure('invalid') };
   const figures: Figures =
     form === 'ranking'
@@ -87,9 +90,11 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
       {form === 'ranking' && <Rankings id={id} index={index} contest={contest} onRead={read} />}
       <form className="stack" onSubmit={review}>
         {form === 'scores' && <p>{t('points')}</p>}
+        {rules.total_points !== undefined && <p>{t('own.total', { total: rules.total_points })}</p>}
+        {isYesNo(rules) && <p>{t('own.yesNo')}</p>}
+        {rules.ballot === 'strike-outs' && <p>{t('own.strikeOuts')}</p>}
         <div className="stack">
-          {form !== 'ranking' &&
-            contest.options.map(({ name }, option) => !contest.withdrawn.includes(option) && field(option, name))}
+          {form !== 'ranking' && named.map(([cell, name]) => field(cell, name))}
           {form !== 'ranking' && !hasOneMark && field('valid', t('valid'), t('validHint'))}
           {contest.allow_blank && field('blank', t(contest.motion ? 'abstentions' : 'blank'))}
           {field('invalid', t('invalid'), contest.allow_blank ? undefined : t('invalidHint'))}

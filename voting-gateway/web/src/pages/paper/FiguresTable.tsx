@@ -3,6 +3,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { Table } from '../../ui/Table';
 import { useVotes } from '../../ui/votes';
 import type { Figures } from './service';
+import { useCells } from './useCells';
 
 /** Returns each option's first preferences, which is what tellers can compare with their piles. */
 const firstChoices = ({ options }: Contest, rankings: NonNullable<Figures['rankings']>): number[] =>
@@ -14,9 +15,7 @@ export function FiguresTable({ contest, figures }: { contest: Contest; figures: 
   const { votes: write } = useVotes();
   const votes = figures.votes ?? firstChoices(contest, figures.rankings ?? []);
   const lines: [string, number][] = [
-    ...contest.options.flatMap(({ name }, option): [string, number][] =>
-      contest.withdrawn.includes(option) ? [] : [[name, votes[option] ?? 0]],
-    ),
+    ...useCells(contest).map(([cell, name]): [string, number] => [name, votes[cell] ?? 0]),
     [t('valid'), figures.valid],
     [t(contest.motion ? 'abstentions' : 'blank'), figures.blank],
     [t('invalid'), figures.invalid],

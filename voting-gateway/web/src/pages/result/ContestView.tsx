@@ -11,11 +11,14 @@ import { type Account, decidingOf, hasTotals, nameIn, type OptionAccount, scaleO
 import { answerIn } from '../elections/useTranslated';
 import { DecisionFigures, DecisionNotice } from './Decision';
 import { lengthsOf } from './lengths';
+import { ListsView } from './ListsView';
 import { Wide } from './More';
+import { hasNoVotes, isByShare, isChangedByLimits } from './ownRules';
 import { PairsView } from './PairsView';
 import { RoundsView } from './RoundsView';
 import { TiesView } from './TiesView';
 import { Unopened } from './Unopened';
+import { useStanding } from './useStanding';
 import { useTerms } from './useTerms';
 
 interface ContestViewProps {
@@ -55,8 +58,10 @@ export function ContestView({ account, working }: ContestViewProps) {
       {verdict !== 'withheld' && (
         <ScaleContext.Provider value={scaleOf(account)}>
           <DecisionNotice account={account} />
+          <ListsView account={account} />
           <Figures account={account} id={id} />
           <ShareNote account={account} />
+          {isByShare(account) && <p className="muted small">{t('result.own.shareOfYes')}</p>}
           <DecisionFigures account={account} />
           <Working account={account} working={working} />
         </ScaleContext.Provider>
@@ -76,7 +81,9 @@ function Figures({ account, id }: { account: Account; id: string }) {
   const { title, kind, verdict, method, options, ballots, weight, blank, invalid } = account;
   const isMotion = kind === 'motion';
   const showsOutcome = verdict !== 'pending' && !isMotion;
-  const showsShare = account.share_of !== undefined;
+  const showsShare = account.share_of !== undefined || isByShare(account);
+  const showsNo = hasNoVotes(account);
+  const standingOf = useStanding();
   const showsTotal = hasTotals(account);
   const lengths = lengthsOf(account);
   return (
@@ -98,8 +105,13 @@ function Figures({ account, id }: { account: Account; id: string }) {
               <tr>
                 <th scope="col">{t('option')}</th>
                 <th scope="col" className="number">
-                  {t(SUMS[formOf(method)])}
+                  {t(showsNo ? 'own.yes' : SUMS[formOf(method)])}
                 </th>
+                {showsNo && (
+                  <th scope="col" className="number">
+                    {t('own.no')}
+                  </th>
+                )}
                 {showsShare && (
                   <th scope="col" className="number">
                     {t('share')}
@@ -118,16 +130,18 @@ function Figures({ account, id }: { account: Account; id: string }) {
                 <tr key={option.option} className={option.seats > 0 ? 'is-elected' : undefined}>
                   <th scope="row">
                     {isMotion ? answerIn(answers, option.name) : option.name}
+                    {option.list !== undefined && <span className="small muted"> ({option.list})</span>}
                     <span className="bar-track" aria-hidden="true">
                       <span style={{ width: `${(lengths[place] ?? 0) * 100}%` }} />
                     </span>
                   </th>
                   <td className="number">{votes(option.votes)}</td>
+                  {showsNo && <td className="number">{votes(option.against ?? 0)}</td>}
                   {showsShare && <td className="number">{option.share ? formatShare(option.share, locale) : '–'}</td>}
                   {showsTotal && <td className="number">{formatDecimal(decidingOf(option), locale)}</td>}
                   {showsOutcome && (
                     <td>
-                      <Mark kind={kind} option={option} />
+                      <Mark kind={verdict === 'answered' ? 'answers' : kind} option={option} /> {standingOf(option)}
                     </td>
                   )}
                 </tr>
@@ -173,11 +187,13 @@ function ShareNote({ account: { share_of: whole, majority, kind, figure, ballots
 
 /** How it was counted: ties, rounds and comparisons. */
 function Working({ account, working: { rounds, pairs } = { rounds: [] } }: ContestViewProps) {
+  const t = useTranslations('result.own');
   const nameOf = (place: number): string => nameIn(account, place);
   const scale = account.kind === 'lists' ? new Scale() : scaleOf(account);
   return (
     <>
       <TiesView account={account} hasSteps={rounds.length > 1} />
+      {(rounds.length > 1 || pairs) && isChangedByLimits(account) && <p className="muted small">{t('beforeLimits')}</p>}
       {rounds.length > 1 && <RoundsView scale={scale} rounds={rounds} nameOf={nameOf} options={account.options.length} />}
       {pairs && <PairsView pairs={pairs} nameOf={nameOf} />}
     </>

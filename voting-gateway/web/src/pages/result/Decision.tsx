@@ -6,8 +6,9 @@ import { Notice } from '../../ui/Notice';
 import { useVotes } from '../../ui/votes';
 import { NAMED } from '../elections/majority';
 import { type Account, scaleOf } from './account';
+import { missesOtherQuorum } from './ownRules';
 
-const REASONS = ['no-quorum', 'no-majority', 'tied', 'no-votes'] as const;
+const REASONS = ['no-quorum', 'no-majority', 'tied', 'no-votes', 'nobody-qualified'] as const;
 
 /** The verdict, if it is a reason why nothing has won. */
 export const reasonIn = ({ verdict }: Account) => REASONS.find((reason) => reason === verdict);
@@ -21,7 +22,9 @@ export function DecisionNotice({ account }: { account: Account }) {
   if (reason === undefined) return null;
   const tied = options.filter(({ option }) => ties.some(({ between, ended_by: by }) => by === 'nothing' && between.includes(option)));
   const words = { names: formatList(tied.map(({ name }) => name), locale), question: String(kind === 'motion' || kind === 'answers') };
-  return <Notice title={t(reason, words)} />;
+  // A tie between lists names no options if those are people.
+  const isOfLists = reason === 'tied' && tied.length === 0 && account.rules !== undefined;
+  return <Notice title={t(missesOtherQuorum(account) ? 'other-quorum' : isOfLists ? 'tied-lists' : reason, words)} />;
 }
 
 const NAMES = ['simple', 'two-thirds', 'absolute'] as const;

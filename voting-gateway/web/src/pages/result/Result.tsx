@@ -24,7 +24,7 @@ import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
 import { CancelReason } from '../cancelled';
-import { Remarks } from '../elections/Extras';
+import { Remarks, Ruled } from '../elections/Extras';
 import { Restores } from '../elections/Restores';
 import { Turnout } from '../elections/Turnout';
 import { useTranslated } from '../elections/useTranslated';
@@ -86,7 +86,14 @@ function Uncounted({ election }: { election: Election }) {
   const { id, phase, title } = useTranslated(election);
   return (
     <Page title={t('title')} back={{ to: `/app/elections/${id}`, label: title }}>
-      {election.awaits_paper ? <PaperWait election={election} /> : <ResultNote election={election} />}
+      {election.awaits ? (
+        <Ruled part="awaited" decision={election.awaits} />
+      ) : election.awaits_paper ? (
+        <PaperWait election={election} />
+      ) : (
+        <ResultNote election={election} />
+      )}
+      {election.struck && <Ruled part="strikes" election={election} />}
       <PartnerNote election={election} parts={['alarms', 'link']} />
       <Turnout phase={phase} voted={election.voted} roll={election.roll_size} isOnlineOnly={!!election.paper} />
       {election.sealing && (
@@ -191,11 +198,13 @@ function Body({ election: given, result }: { election: Election; result: Electio
   const accounts = result.accounts?.map((account) => withTextsOf(election, account)) ?? [];
   return (
     <>
-      <Sentences accounts={accounts} castingVotes={result.casting_votes} />
+      {election.awaits && <Ruled part="awaited" decision={election.awaits} />}
+      <Sentences election={election.id} accounts={accounts} castingVotes={result.casting_votes} />
       <UnitsNote election={election} />
       <PartnerNote election={election} parts={['alarms', 'objections']} />
       <Restores election={election} />
       <Remarks of={election} />
+      {election.struck && <Ruled part="strikes" election={election} />}
       {election.withdrawals.length > 0 && (
         <dl className="facts">
           <WithdrawnOptions withdrawals={election.withdrawals} />

@@ -4,6 +4,8 @@ import { useRegion } from '../../ui/hooks';
 import type { Decision } from '../meeting/business';
 import { Declared } from '../meeting/Declared';
 import { type Account, scaleOf } from './account';
+import { Explanations } from './Explanations';
+import { findingsOf, missesOtherQuorum, seatedName } from './ownRules';
 
 /** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
 export function useSentence(isBrief = false): (account: Account) => string {
@@ -12,7 +14,7 @@ export function useSentence(isBrief = false): (account: Account) => string {
   return (account) => {
     const { verdict, kind, options, blank, vacant_seats: vacant, unfilled_seats: unfilled } = account;
     const winners = options.filter(({ mark }) => mark === 'won');
-    const names = formatList(winners.map(({ name }) => name), locale);
+    const names = formatList(winners.map(({ name, seat }) => (seat ? `${name} (${seat})` : name)), locale);
     switch (verdict) {
       case 'pending':
         return '';
@@ -30,7 +32,16 @@ export function useSentence(isBrief = false): (account: Account) => string {
       }
       case 'elected':
       case 'vacant':
-        if (kind === 'lists') return t('seats', { lists: formatList(winners.map(({ name, seats }) => t('list', { name, count: seats })), locale) });
+        if (kind === 'lists') {
+          const people = findingsOf(account)?.seated.filter(({ list }) => list !== null) ?? [];
+          return [
+            t('seats', { lists: formatList(winners.map(({ name, seats }) => t('list', { name, count: seats })), locale) }),
+            people.length > 0 && t('elected', { count: people.length, names: formatList(people.map((one) => seatedName(account, one)), locale) }),
+            account.rules && unfilled > 0 && t('unfilled', { count: unfilled }),
+          ]
+            .filter(Boolean)
+            .join(' ');
+        }
         return [
           verdict === 'elected' ? t('elected', { count: winners.length, names }) : t('nobody'),
           vacant > 0 && t('reopened', { count: vacant }),
@@ -41,13 +52,21 @@ export function useSentence(isBrief = false): (account: Account) => string {
       default:
         if (kind === 'candidates' || kind === 'lists') return t('nobody');
         if (verdict === 'no-votes') return t('noVotes');
+        if (missesOtherQuorum(account)) return t('noQuorum');
         return t(verdict === 'no-quorum' ? 'undecided' : 'rejected');
     }
   };
 }
 
+interface SentencesProps {
+  /** The election's id, if this server can explain its result in the reader's language. */
+  election?: string;
+  accounts: Account[];
+  castingVotes?: Decision[];
+}
+
 /** The result in a sentence for each question, before any figure. */
-export function Sentences({ accounts, castingVotes = [] }: { accounts: Account[]; castingVotes?: Decision[] }) {
+export function Sentences({ election, accounts, castingVotes = [] }: SentencesProps) {
   const ofDeclared = useTranslations('result.declared');
   const t = useTranslations('result.sentence');
   // A motion's figures are in its table.
@@ -65,6 +84,7 @@ export function Sentences({ accounts, castingVotes = [] }: { accounts: Account[]
             {/[?!.:…]$/.test(account.title) ? account.title : t('question', { title: account.title })}{' '}
             <strong>{isUndecided ? ofDeclared('tie') : describe(account)}</strong>
             {casting && <Declared decision={casting} />}
+            <Explanations election={election} account={account} />
           </li>
         );
       })}

@@ -4,8 +4,10 @@ import { decimalSign, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { saveFile } from '../../ui/saveFile';
 import { type Account, scaleOf } from './account';
+import { useExplanations } from './Explanations';
 import { useSentence } from './Sentences';
 import { type QuestionFacts, sheetOf } from './sheet';
+import { useStanding } from './useStanding';
 import { useTerms } from './useTerms';
 
 /** The figures as a file for spreadsheets. */
@@ -14,14 +16,18 @@ export function SheetButton({ election, accounts }: { election: Election; accoun
   const region = useRegion();
   const termsOf = useTerms();
   const describe = useSentence();
+  const explain = useExplanations(election.id, accounts);
+  const standing = useStanding();
 
   const factsOf = (account: Account): QuestionFacts => {
     const { audience, entitled, ballots, quorum, paper, unopened } = account;
     return [
       [t('columns.rule'), termsOf(account).ruleInFull],
       [t('columns.result'), describe(account)],
+      [t('columns.explanation'), explain(account).sentences.join(' ') || undefined],
       [t('columns.group'), audience],
       [t('columns.entitled'), entitled.voters],
+      [t('columns.struck'), account.struck],
       [t('columns.ballots'), ballots],
       [t('columns.quorum'), quorum?.of === 'voters' ? quorum.needed : undefined],
       [t('columns.quorumWeight'), quorum?.of === 'weight' ? scaleOf(account).text(quorum.needed, decimalSign(region)) : undefined],
@@ -41,6 +47,7 @@ export function SheetButton({ election, accounts }: { election: Election; accoun
       option: t('option'),
       figures: {
         votes: t('votes'),
+        'no-votes': t('columns.noVotes'),
         'first-preferences': t('firstPreferences'),
         'final-round': t('total'),
         points: t('points'),
@@ -54,6 +61,7 @@ export function SheetButton({ election, accounts }: { election: Election; accoun
       won: (seats: number, kind: Account['kind']) =>
         kind === 'lists' ? t('seatsWon', { count: seats }) : t(kind === 'candidates' ? 'elected' : 'won'),
       vacant: (seats: number) => t('vacant', { count: seats }),
+      standing,
     };
     const text = sheetOf(accounts, words, decimalSign(region), factsOf);
     saveFile(new Blob([text], { type: 'text/csv;charset=utf-8' }), `result-${election.id.slice(0, 8)}.csv`);

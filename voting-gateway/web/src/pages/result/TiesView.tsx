@@ -18,10 +18,12 @@ export function TiesView({ account, hasSteps }: { account: Account; hasSteps: bo
   const words = ({ round, between, stake, ended_by: by, picked, narrowed_to: left, decided_in: earlier = 0 }: Account['ties'][number]): string => {
     const narrowed = left && t('narrowed', { names: names(left) });
     const what = stake === 'precedence' && account.kind === 'lists' ? 'seat' : stake;
+    // Only between lists do more votes follow equal averages.
+    const how = by === 'more-votes' && account.kind !== 'lists' ? 'rule' : by;
     const sentences =
-      by === 'nothing'
+      how === 'nothing'
         ? [t('fails', { names: names(between) }), narrowed]
-        : [hasSteps && t('round', { round: round + 1 }), t(what, { names: names(between), picked: names(picked) }), narrowed, t(`by.${by}`, { round: earlier + 1 })];
+        : [hasSteps && t('round', { round: round + 1 }), t(what, { names: names(between), picked: names(picked) }), narrowed, t(`by.${how}`, { round: earlier + 1 })];
     return sentences.filter(Boolean).join(' ');
   };
   return (

@@ -3,8 +3,8 @@ import type { Account } from './account';
 import { cell, sheetOf } from './sheet';
 import { accountOf } from './testing';
 
-const figures = { votes: 'Votes', 'first-preferences': 'First preferences', 'final-round': 'Final count', points: 'Points', victories: 'Wins' };
-const WORDS = { question: 'Question', option: 'Option', figures, share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant' };
+const figures = { votes: 'Votes', 'no-votes': 'No', 'first-preferences': 'First preferences', 'final-round': 'Final count', points: 'Points', victories: 'Wins' };
+const WORDS = { question: 'Question', option: 'Option', figures, share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant', standing: ({ seat = '' }) => seat };
 const account = accountOf([{ name: '=HYPERLINK("x")', votes: 5, share: '62.5', mark: 'won', seats: 1 }, { name: 'Ann; Lee', votes: 3 }], { title: 'Who, or what?', blank: 2 });
 
 it('keeps text text, whatever a spreadsheet makes of it', () => {
@@ -18,6 +18,11 @@ it('keeps text text, whatever a spreadsheet makes of it', () => {
     '"Who, or what?",Blank,2,,',
     '',
   ]);
+});
+
+it('has no votes and named seats', () => {
+  const ruled = accountOf([{ name: 'Ada', votes: 5, against: 2, mark: 'won', seats: 1, seat: 'Treasurer' }]);
+  expect(sheetOf([ruled], WORDS, '.')).toContain('Option,Votes,No,Share,Outcome\r\nChair,Ada,5,2,,Elected · Treasurer\r\nChair,Blank,0,,,');
 });
 
 it('has the figures that decide a ranking beside the first preferences', () => {

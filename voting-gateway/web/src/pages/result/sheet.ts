@@ -1,10 +1,11 @@
 /** Exports a result as CSV. */
 import { formOf } from 'voting-sdk/ballot/form';
-import { type Account, decidingOf, hasTotals, scaleOf } from './account';
+import { type Account, decidingOf, hasTotals, type OptionAccount, scaleOf } from './account';
+import { hasNoVotes } from './ownRules';
 
 /** The kinds of figure, in the order of their columns. */
-const FIGURES = ['votes', 'first-preferences', 'final-round', 'points', 'victories'] as const;
-type Figure = Account['figure'];
+const FIGURES = ['votes', 'no-votes', 'first-preferences', 'final-round', 'points', 'victories'] as const;
+type Figure = Account['figure'] | 'no-votes';
 
 interface SheetWords {
   question: string;
@@ -19,6 +20,8 @@ interface SheetWords {
   won: (seats: number, kind: Account['kind']) => string;
   /** Returns the label of re-open nominations, if it won. */
   vacant: (seats: number) => string;
+  /** Returns what a question's own rules made of an option. */
+  standing: (option: OptionAccount) => string;
 }
 
 /** Further columns, which describe a whole question. Every question has the same headings. */
@@ -48,15 +51,17 @@ const totalOf = (account: Account): Figure | undefined => (hasTotals(account) ? 
 function rowsOf(account: Account, columns: readonly Figure[], words: SheetWords, decimal: string): string[][] {
   const { verdict, kind, options, blank, invalid } = account;
   if (verdict === 'withheld') return [['', ...columns.map(() => ''), '', '']];
-  const write = (units: number, total = ''): string[] =>
+  const write = (units: number, total = '', against?: number): string[] =>
     columns.map((column) => {
       if (column === sumOf(account)) return scaleOf(account).text(units, decimal);
+      if (column === 'no-votes') return against === undefined ? '' : scaleOf(account).text(against, decimal);
       return column === totalOf(account) ? total.replace('.', decimal) : '';
     });
   const rows = options.map((option) => {
-    const { name, votes, share, mark, seats } = option;
-    const outcome = mark === 'won' ? words.won(seats, kind) : mark === 'vacant' ? words.vacant(seats) : '';
-    return [name, ...write(votes, decidingOf(option)), share ? `${share.replace('.', decimal)} %` : '', outcome];
+    const { name, votes, share, mark, seats, against, list } = option;
+    const won = mark === 'won' ? words.won(seats, verdict === 'answered' ? 'answers' : kind) : mark === 'vacant' ? words.vacant(seats) : '';
+    const outcome = [won, words.standing(option)].filter(Boolean).join(' · ');
+    return [list === undefined ? name : `${name} (${list})`, ...write(votes, decidingOf(option), against), share ? `${share.replace('.', decimal)} %` : '', outcome];
   });
   rows.push([kind === 'motion' ? words.abstentions : words.blank, ...write(blank), '', '']);
   if (invalid > 0) rows.push([words.invalid, ...write(invalid), '', '']);
@@ -70,7 +75,8 @@ function rowsOf(account: Account, columns: readonly Figure[], words: SheetWords,
 export function sheetOf(accounts: readonly Account[], words: SheetWords, decimal: string, factsOf: (account: Account) => QuestionFacts = () => []): string {
   const facts = accounts.map(factsOf);
   const inUse = (of: QuestionFacts = []): QuestionFacts => of.filter((_, column) => facts.some((other) => other[column]?.[1] !== undefined));
-  const columns = FIGURES.filter((figure) => accounts.some((account) => figure === sumOf(account) || figure === totalOf(account)));
+  const has = (account: Account, figure: Figure): boolean => (figure === 'no-votes' ? hasNoVotes(account) : figure === sumOf(account) || figure === totalOf(account));
+  const columns = FIGURES.filter((figure) => accounts.some((account) => has(account, figure)));
   const headings = [words.question, words.option, ...columns.map((figure) => words.figures[figure]), words.share, words.outcome, ...inUse(facts[0]).map(([heading]) => heading)];
   const rows = accounts.flatMap((account, place) => {
     const values = inUse(facts[place]).map(([, value = '']) => value);

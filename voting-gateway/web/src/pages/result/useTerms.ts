@@ -18,12 +18,13 @@ export function useTerms(): (account: Account) => Terms {
   const t = useTranslations('result');
   const locale = useRegion();
   const ruleName = useRuleName();
-  return ({ method, kind, majority, audience, ballots, entitled: { voters }, paper, by_head: isByHead }) => {
-    const rule = ruleName({ method, motion: kind === 'motion', required_majority: majority?.rule });
+  return ({ method, kind, majority, audience, ballots, entitled: { voters }, paper, by_head: isByHead, rules, struck }) => {
+    const rule = ruleName({ method, motion: kind === 'motion', required_majority: majority?.rule, rules });
     const remarks = [
       audience !== undefined &&
         t('group', { name: audience, count: ballots, roll: voters, share: formatShare(shareOf(ballots, voters), locale) }),
       isByHead && t('byHead'),
+      struck !== undefined && t('own.struck', { count: struck }),
       // Only their number: the votes of a few paper ballots, shown apart, could give voters away.
       paper !== undefined && t('paper', { count: paper.ballots, tellers: formatList(paper.tellers, locale) }),
     ];

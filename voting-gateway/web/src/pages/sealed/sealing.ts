@@ -46,8 +46,8 @@ export const areFewBallots = (ballots: number): boolean => ballots < 10;
 
 const POLL_MS = 3_000;
 
-/** Returns the poll interval while the election waits for trustees or tellers, and false otherwise. */
+/** Returns the poll interval while the election waits for trustees, tellers or a decision, and false otherwise. */
 export function pollInterval(election: Election | undefined): number | false {
-  if (election?.awaits_paper) return POLL_MS;
+  if (election?.awaits_paper || election?.awaits) return POLL_MS;
   return election?.sealing && (election.phase === 'ready' || election.phase === 'closed' || hasAwaited(election.sealing)) && !hasTooFew(election) ? POLL_MS : false;
 }

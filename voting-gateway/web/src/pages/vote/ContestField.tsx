@@ -2,6 +2,8 @@ import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Field, FieldError } from '../../ui/Field';
 import { optionClass } from '../../ui/option';
+import { Ruled } from '../elections/Extras';
+import { hasOwnBallot } from '../elections/ownRules';
 import { RuleLines } from '../elections/RuleLines';
 import { MarkOptions } from './MarkOptions';
 import type { OptionsProps } from './optionsProps';
@@ -30,14 +32,17 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
   const [wanted, setWanted] = useState('');
   const form = formOf(contest.method);
   const Options = OPTIONS[form];
+  const isOwn = hasOwnBallot(contest);
   const count = numChosen(contest, draft);
   const isHidden = (option: number): boolean => wanted !== '' && !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
+  const props = { contest, draft, onChange, isHidden };
   return (
     <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id}-rule${issue ? ` ${id}-issue` : ''}`}>
       <legend className="visually-hidden">{contest.title}</legend>
       <div id={`${id}-rule`}>
         <p>
-          {rule} {contest.max > 1 && form !== 'scores' && <strong className="nowrap">{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
+          {isOwn ? <Ruled part="instruction" contest={contest} usual={rule} /> : rule}{' '}
+          {!isOwn && contest.max > 1 && form !== 'scores' && <strong className="nowrap">{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
         </p>
         <RuleLines contest={contest} withMethod brief />
       </div>
@@ -53,7 +58,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
           onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
         />
       )}
-      <Options contest={contest} draft={draft} onChange={onChange} isHidden={isHidden} />
+      {isOwn ? <Ruled part="options" {...props} /> : <Options {...props} />}
       {wanted !== '' && contest.options.every((_, option) => isHidden(option)) && <p role="status">{t('nothingFound')}</p>}
       {contest.allow_blank && !contest.motion && (
         <label className={`${optionClass(draft.blank)} option-blank`}>

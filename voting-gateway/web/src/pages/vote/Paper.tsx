@@ -3,7 +3,8 @@ import { useTranslations } from 'use-intl';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { useSession } from '../../session';
 import { Notice } from '../../ui/Notice';
-import { differsByQuestion, Extra } from '../elections/Extras';
+import { differsByQuestion, Extra, Ruled } from '../elections/Extras';
+import { hasCells, hasOwnBallot } from '../elections/ownRules';
 import { OwnWeight } from '../elections/OwnWeight';
 import type { CastState } from 'voting-sdk/vote/cast';
 import type { CastRun } from 'voting-sdk/vote/run';
@@ -34,11 +35,13 @@ export function Choice({ contest, draft, onChange, children }: ChoiceProps) {
   const t = useTranslations('vote');
   const lines = linesOf(contest, draft, (rank) => t('rankWord', { rank }), (score) => t('scoreWord', { score, max: contest.max_score }));
   const count = numChosen(contest, draft);
-  const hasRoom = formOf(contest.method) === 'marks' && contest.method !== 'approval' && count > 0 && count < contest.max;
+  const hasRoom = formOf(contest.method) === 'marks' && contest.method !== 'approval' && !hasCells(contest) && count > 0 && count < contest.max;
   return (
     <section className="review-contest">
       <h2 className="h3">{contest.title}</h2>
-      {lines.length > 0 ? (
+      {count > 0 && hasOwnBallot(contest) ? (
+        <Ruled part="chosen" contest={contest} draft={draft} />
+      ) : lines.length > 0 ? (
         <ul>
           {lines.map((line) => (
             <li key={line} className="review-line">

@@ -20,7 +20,7 @@ import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
 import { isCast, isUnderWay } from 'voting-sdk/vote/cast';
 import { NoStorage } from '../elections/Access';
-import { Extra, linked, QuestionTerms, Remarks, Wording } from '../elections/Extras';
+import { Extra, linked, QuestionTerms, Remarks, Ruled, Wording } from '../elections/Extras';
 import { OwnWeight } from '../elections/OwnWeight';
 import { GoneElection, MissingBallots } from '../elections/Restores';
 import { Secrecy } from '../elections/Secrecy';
@@ -28,7 +28,7 @@ import { useTranslated } from '../elections/useTranslated';
 import { CastProgress } from './CastProgress';
 import { Choose } from './Choose';
 import { Review } from './Review';
-import { issueOf, selectionOf, withoutWithdrawn } from './selection';
+import { issueOf, selectionOf, withdrawnIn, withoutWithdrawn } from './selection';
 import { useCast } from './useCast';
 import { useDrafts } from './useDrafts';
 import { useOptionOrder } from './useOptionOrder';
@@ -69,7 +69,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   useRefetchOnNewWording(listed);
   const contests = currentContests(election);
   const { reached, draftOf: storedDraftOf, change, pass, forget } = useDrafts(account.id, election);
-  const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), contests[place]?.withdrawn ?? []);
+  const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), withdrawnIn(contests[place] as Contest));
   // A place is an index into the election's contests, and a step one into this voter's questions.
   const asked = [...contests.keys()].filter((place) => listed.standing?.contests[place]);
   const selections = () => contests.map((contest, place) => (asked.includes(place) ? selectionOf(contest, draftOf(place)) : absent()));
@@ -170,6 +170,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
           navigate(addressOf(passed < asked.length ? step + 1 : asked.length));
         }}
       />
+      {contest.rules && <Ruled part="rules" id={election.id} place={place} />}
       {step === 0 && election.proxies && <Extra part="proxies" election={election} brief />}
       {step === 0 && election.sealing && (
         <div className="small muted">

@@ -2,10 +2,12 @@
 import type { Contest } from 'voting-sdk/api/types';
 import type { Selection } from 'voting-sdk/ballot';
 import { formOf } from 'voting-sdk/ballot/form';
+import { hasCells, ownRulesOf } from '../elections/ownRules';
 
 /** Marks, scores or ranks, as the contest's method asks for; `blank` is a choice of its own. */
 export interface Draft {
   blank: boolean;
+  /** Options, or cells if the ballot has no votes or strike-outs. */
   marks: number[];
   scores: [option: number, score: number][];
   /** Best first; options in one tier share the rank. */
@@ -31,8 +33,9 @@ export type Issue = 'choose' | 'tooFew' | 'tooMany';
 export function issueOf(contest: Contest, draft: Draft): Issue | null {
   const count = numChosen(contest, draft);
   if (count === 0) return contest.allow_blank && (draft.blank || !contest.motion) ? null : 'choose';
-  if (count < contest.min) return 'tooFew';
-  return count > contest.max ? 'tooMany' : null;
+  // Any list is a whole answer, and the inputs for cells keep to the maximum themselves.
+  if (count < contest.min && ownRulesOf(contest).ballot !== 'strike-outs') return 'tooFew';
+  return count > contest.max && !hasCells(contest) ? 'tooMany' : null;
 }
 
 const ascending = (a: number, b: number): number => a - b;
@@ -56,6 +59,10 @@ export function draftOf(selection: Selection): Draft {
   if ('marks' in selection) return { ...EMPTY, marks: selection.marks };
   return 'scores' in selection ? { ...EMPTY, scores: selection.scores } : { ...EMPTY, ranking: selection.ranking };
 }
+
+/** Returns what a ballot may no longer mark. With yes and no, that includes the no for a withdrawn option. */
+export const withdrawnIn = (contest: Contest): number[] =>
+  ownRulesOf(contest).ballot?.startsWith('yes-no') ? contest.withdrawn.flatMap((option) => [option, contest.options.length + option]) : contest.withdrawn;
 
 /** Removes withdrawn options. Returns the same object if it has none. */
 export function withoutWithdrawn(draft: Draft, withdrawn: readonly number[]): Draft {

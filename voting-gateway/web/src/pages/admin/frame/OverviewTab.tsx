@@ -21,6 +21,7 @@ import { PartnerStatus } from '../../partner/PartnerStatus';
 import { SealingCard } from '../../sealed';
 import { hasTrustees } from '../../sealed/sealing';
 import { TrusteeMail } from '../../trusteeMail';
+import { StrikeRequests } from '../decisions';
 import { LateRequests } from '../LateVoters';
 import { ProxyLimits } from '../ProxyLimits';
 import { ResultReaders } from '../ResultReaders';
@@ -68,9 +69,10 @@ function Overview({ election }: { election: Election }): ReactNode {
           <PartnerStatus election={election} />
           {isRunning && election.frozen_roll === undefined && <LateRequests id={id} />}
           {(isRunning || phase === 'closed') && <WithdrawalRequests id={id} />}
+          <StrikeRequests election={election} />
           {!isErased && <RunOffs election={election} />}
           {!isCancelled(phase) && !isErased && <TaskList election={election} />}
-          {isAwaited && hasTrustees(election) && <SealingCard election={election} />}
+          {isAwaited && !election.awaits && hasTrustees(election) && <SealingCard election={election} />}
           {!isErased && <TrusteeMail election={election} />}
         </div>
         <aside className="stack" aria-label={t('election.facts')}>

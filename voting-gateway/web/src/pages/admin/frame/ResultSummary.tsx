@@ -1,20 +1,23 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense } from 'react';
 import type { Election } from 'voting-sdk/api/types';
 import { resultsQuery } from '../../../services/results';
 import { Loaded } from '../../../ui/Loaded';
+import { Ruled } from '../../elections/Extras';
 import { Turnout } from '../../elections/Turnout';
 import { MinutesButton } from '../../result/MinutesButton';
 import { Sentences } from '../../result/Sentences';
 
 /** A counted election's result in one sentence for each question, with its turnout and its minutes. */
-export default function ResultSummary({ election: { id, phase, roll_size: roll } }: { election: Election }): ReactNode {
+export default function ResultSummary({ election }: { election: Election }): ReactNode {
+  const { id, phase, roll_size: roll } = election;
   const query = useQuery({ ...resultsQuery(id), staleTime: 0 });
   return (
     <Loaded query={query} blocks={1}>
       {({ accounts = [], casting_votes: castingVotes, total_votes: voted }) => (
         <div className="stack">
-          <Sentences accounts={accounts} castingVotes={castingVotes} />
+          <Sentences election={id} accounts={accounts} castingVotes={castingVotes} />
+          <Suspense>{election.struck && <Ruled part="strikes" election={election} />}</Suspense>
           <Turnout phase={phase} voted={voted} roll={roll} />
           {phase === 'published' && (
             <div>

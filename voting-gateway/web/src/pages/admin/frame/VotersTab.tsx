@@ -8,6 +8,7 @@ import { useParams } from 'wouter';
 import { ButtonLink } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { useErasedAt } from '../../erasure/service';
+import { mayStrike, StrikeRequests } from '../decisions';
 import { LateRequests, LateVoters } from '../LateVoters';
 import { ProxyList } from '../meetings/holders/ProxyList';
 import { Roll } from '../Roll';
@@ -41,6 +42,7 @@ function Voters({ election }: { election: Election }): ReactNode {
     <div className="stack">
       <VoterPages election={election} page="roll" />
       {takesLate && <LateRequests id={id} />}
+      <StrikeRequests election={election} />
       {election.proxies && !isDraft(phase) && <ProxyList id={id} isChangeable={!isOver(phase)} />}
       <section className="stack" aria-labelledby="roll">
         <h2 id="roll" className="h3">
@@ -54,7 +56,7 @@ function Voters({ election }: { election: Election }): ReactNode {
         {takesLate && <LateVoters id={id} />}
         <RollFreeze election={election} />
         {isOver(phase) && !isCancelled(phase) && <WhoVoted election={election} />}
-        <Roll id={id} withVotes={!isDraft(phase) && !isCancelled(phase)} isChangeable={isChangeable} />
+        <Roll id={id} withVotes={!isDraft(phase) && !isCancelled(phase)} isChangeable={isChangeable} mayStrike={mayStrike(election)} />
       </section>
     </div>
   );

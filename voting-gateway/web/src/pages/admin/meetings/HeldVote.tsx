@@ -20,6 +20,7 @@ import { SealingCard } from '../../sealed';
 import { pollInterval } from '../../sealed/sealing';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
+import { DecisionDialog } from '../decisions';
 import { Fold } from '../fields';
 import { ShortfallNotice, useShortfall } from '../Shortfall';
 import { isFinished } from './agenda';
@@ -78,19 +79,22 @@ function Unfinished({ meeting, vote }: VoteProps) {
   });
   const isOpen = vote.phase === 'open';
   const isCounted = vote.phase === 'tallied';
-  const needsKey = vote.waiting_for === 'trustees';
+  const isTied = election?.awaits === 'tie';
+  const needsKey = vote.waiting_for === 'trustees' && !isTied;
   const hasPeople = election !== undefined && !partnerOf(election.sealing);
   return (
     <>
       <VoteWarning meeting={meeting} vote={vote} warning={vote.warning} />
       <Turnout phase={vote.phase} voted={vote.voted} roll={vote.entitled?.voters ?? 0} />
-      {vote.waiting_for && (!needsKey || hasPeople) && (
+      {isTied && <Notice>{t('waiting.tie')}</Notice>}
+      {!isTied && vote.waiting_for && (!needsKey || hasPeople) && (
         <Notice tone={vote.waiting_for === 'ballots' ? 'warning' : 'info'}>{t(`waiting.${vote.waiting_for}`)}</Notice>
       )}
       {needsKey && hasPeople && <SealingCard election={election} />}
       <Suspense>{needsKey && election && <PartnerNote election={election} parts={['count', 'alarms']} />}</Suspense>
       <div className="row">
-        {!vote.waiting_for && <Close id={id} vote={vote} election={election} />}
+        {isTied && <DecideTie election={election} />}
+        {!isTied && !vote.waiting_for && <Close id={id} vote={vote} election={election} />}
         {election?.paper && !isCounted && (
           <ButtonLink to={`/app/admin/${vote.id}/paper`} variant={vote.waiting_for === 'paper' ? 'primary' : 'secondary'}>
             {t(isOpen ? 'markPaper' : 'countPaper')}
@@ -98,6 +102,19 @@ function Unfinished({ meeting, vote }: VoteProps) {
         )}
         {!isCounted && <CancelVote id={id} vote={vote} />}
       </div>
+    </>
+  );
+}
+
+function DecideTie({ election }: { election: Election }) {
+  const t = useTranslations('admin.overview');
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <>
+      <Button variant="primary" large onClick={() => setIsAsking(true)}>
+        {t('tie')}
+      </Button>
+      <Suspense>{isAsking && <DecisionDialog decision="tie" election={election} onLeave={() => setIsAsking(false)} />}</Suspense>
     </>
   );
 }

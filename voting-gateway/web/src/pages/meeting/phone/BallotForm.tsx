@@ -7,7 +7,7 @@ import type { FilledBallot } from 'voting-sdk/meeting/castings';
 import type { Mandate } from 'voting-sdk/meeting/standing';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
-import { linked, QuestionTerms, Wording } from '../../elections/Extras';
+import { linked, QuestionTerms, Ruled, Wording } from '../../elections/Extras';
 import { Secrecy } from '../../elections/Secrecy';
 import { useTranslated } from '../../elections/useTranslated';
 import { ContestField } from '../../vote/ContestField';
@@ -97,6 +97,7 @@ export function BallotForm({ election: original, mandates, isByName, onCast, chi
                       issue={isChecked ? issueIn(contest, draft) : null}
                       onChange={(next) => setAnswers((before) => ({ ...before, [fieldOf(sheet, place)]: next }))}
                     />
+                    {at === 0 && contest.rules && <Ruled part="rules" id={election.id} place={place} />}
                   </div>
                 );
               })}

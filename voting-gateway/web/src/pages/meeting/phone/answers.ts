@@ -3,7 +3,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { absent } from 'voting-sdk/ballot/absent';
 import type { FilledBallot } from 'voting-sdk/meeting/castings';
 import type { Mandate } from 'voting-sdk/meeting/standing';
-import { type Draft, EMPTY, type Issue, issueOf, numChosen, selectionOf, withoutWithdrawn } from '../../vote/selection';
+import { type Draft, EMPTY, type Issue, issueOf, numChosen, selectionOf, withdrawnIn, withoutWithdrawn } from '../../vote/selection';
 
 /** One form on the page, and the ballots that it fills in. */
 export interface Sheet {
@@ -22,7 +22,7 @@ export const asks = ({ mandates }: Sheet, place: number): boolean => mandates.so
 export const fieldOf = ({ name }: Sheet, place: number): string => `${name}.${place}`;
 
 export const draftIn = (answers: Answers, sheet: Sheet, contest: Contest, place: number): Draft =>
-  withoutWithdrawn(answers[fieldOf(sheet, place)] ?? EMPTY, contest.withdrawn);
+  withoutWithdrawn(answers[fieldOf(sheet, place)] ?? EMPTY, withdrawnIn(contest));
 
 /** No review follows, so a question is blank only if the member has said so. */
 export const issueIn = (contest: Contest, draft: Draft): Issue | null =>

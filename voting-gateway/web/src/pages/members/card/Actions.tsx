@@ -29,7 +29,7 @@ type Step = Exclude<Action, 'send' | 'letter'>;
 
 /** Returns what can be done for a voter, the most useful first. */
 function actionsFor({ link, undeliverable, postal }: CardVoter): Action[] {
-  if (link === 'own-key' || link === 'over') return [];
+  if (link === 'own-key' || link === 'over' || link === 'struck') return [];
   if (link === 'frozen') return ['address'];
   const byHand: Action[] = postal && link !== 'mailable' ? ['letter', 'code'] : ['code', 'letter'];
   if (link !== 'mailable') return [...byHand, 'address', 'replace'];

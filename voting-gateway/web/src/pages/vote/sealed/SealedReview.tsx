@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../../styles/receipt.css';
+import { currentContests } from 'voting-sdk/api/elections';
 import type { Election } from 'voting-sdk/api/types';
 import type { Problem } from 'voting-sdk/api/problem';
 import type { SignedBallot } from 'voting-sdk/ballot';
@@ -154,7 +155,7 @@ function Verdict({ election, tested: { held, holds } }: { election: Election; te
           <h2 id="held" className="h3">
             {t(holds ? 'testedBody' : 'brokenHeld')}
           </h2>
-          <Held contests={election.contests} held={held} />
+          <Held contests={currentContests(election)} held={held} />
         </section>
       )}
     </>

@@ -1,0 +1,55 @@
+import { useTranslations } from 'use-intl';
+import type { Seated } from 'voting-sdk/bylaws/types';
+import { useVotes } from '../../ui/votes';
+import { ownRulesOf } from '../elections/ownRules';
+import { type Account, nameIn } from './account';
+import { Wide } from './More';
+import { findingsOf, seatedName } from './ownRules';
+
+/** Each list with its seats and the people who take them, if lists have people. */
+export function ListsView({ account }: { account: Account }) {
+  const t = useTranslations('result');
+  const { votes: write } = useVotes();
+  const { lists = [], seated = [], substitutes = [] } = findingsOf(account) ?? {};
+  if (!ownRulesOf(account).lists || seated.length === 0) return null;
+  const title = t('own.listsOf', { title: account.title });
+  const names = (people: Seated[], list: string): string =>
+    people
+      .filter((one) => one.list === list)
+      .map((one) => seatedName(account, one))
+      .join(', ') || '–';
+  // Where lists are the options, the other table has their votes. Where averages decide, the explanations have those.
+  const showsVotes = account.kind !== 'lists' && lists.every(({ average }) => average === null);
+  return (
+    <Wide title={title}>
+      <table className="table" aria-label={title}>
+        <thead>
+          <tr>
+            <th scope="col">{t('own.list')}</th>
+            {showsVotes && (
+              <th scope="col" className="number">
+                {t(account.figure === 'points' ? 'points' : 'votes')}
+              </th>
+            )}
+            <th scope="col" className="number">
+              {t('own.seats')}
+            </th>
+            <th scope="col">{t('elected')}</th>
+            {substitutes.length > 0 && <th scope="col">{t('own.substitutes')}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {lists.map(({ who, votes, seats }) => (
+            <tr key={who.name}>
+              <th scope="row">{account.kind === 'lists' && who.option !== null ? nameIn(account, who.option) : who.name}</th>
+              {showsVotes && <td className="number">{write(votes)}</td>}
+              <td className="number">{seats}</td>
+              <td>{names(seated, who.name)}</td>
+              {substitutes.length > 0 && <td>{names(substitutes, who.name)}</td>}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Wide>
+  );
+}

@@ -1,0 +1,63 @@
+import { screen } from '@testing-library/dom';
+import { expect, it, vi } from 'vitest';
+import { show } from '../ruled/testing';
+import type { Account } from './account';
+import { ContestView } from './ContestView';
+import { Sentences } from './Sentences';
+import { accountOf } from './testing';
+
+vi.mock('../../services/ownRules', () => ({
+  sentencesQuery: (id: string, language: string) => ({
+    queryKey: [id, language],
+    queryFn: () => ({ contests: [{ contest: 0, rules: [], explanations: [`Explained in ${language}.`] }] }),
+  }),
+}));
+
+const NOTHING = { seated: [], substitutes: [], passed_over: [], shortfalls: [], lists: [] };
+const under = (account: Account, rules: object, findings: object = {}): Account =>
+  ({ ...account, rules, findings: { ...NOTHING, ...findings }, explanations: ['Explained.'] }) as unknown as Account;
+const ADA = { name: 'Ada', votes: 7, mark: 'won', seats: 1 } as const;
+const rowOf = async (name: string) => (await screen.findByRole('rowheader', { name })).parentElement?.textContent;
+
+it('explains a result in the reader’s language, under its winners', async () => {
+  await show(<Sentences election="e" accounts={[under(accountOf([{ ...ADA, seat: 'Vorsitz' }]), {})]} />, ['result'], 'de');
+  const explanation = await screen.findByText('Explained in de.');
+  expect(explanation.parentElement?.previousElementSibling?.textContent).toContain('Ada (Vorsitz)');
+});
+
+it('names the true method, marks who was ruled out, and says what the rounds show', async () => {
+  const account = under(
+    accountOf([ADA, { name: 'Bob', votes: 5, passed_over: true, substitute: 1 }], { method: 'wigm-stv', figure: 'first-preferences' }),
+    { method: 'ers97' },
+    { passed_over: [{ reason: { kind: 'maximum' } }] },
+  );
+  const round = { step: 'first', options: [], votes: ['7', '5'], exhausted: '0', elected: [0, 1] };
+  await show(<ContestView account={account} working={{ rounds: [round, round] } as never} />, ['result']);
+  await screen.findByText(/ERS97/);
+  screen.getByText('Ruled out · Substitute 1');
+  screen.getByText(/before the limits on seats/);
+});
+
+it('shows no votes and the share of yes', async () => {
+  const account = under(accountOf([{ ...ADA, against: 3, share: '70.0' }]), { ballot: 'yes-no-by-share' });
+  await show(<ContestView account={account} working={undefined} />, ['result']);
+  expect(await rowOf('Ada')).toMatch(/^Ada7370\.0\s?%Elected/);
+  expect(document.body.textContent).not.toContain('Most votes win');
+});
+
+it('names the people on lists', async () => {
+  const person = (name: string) => ({ who: { name, option: null }, seat: null, list: 'Red' });
+  const lists = [{ who: { name: 'Red', option: 0 }, votes: 7, average: null, seats: 1 }];
+  const account = under(accountOf([{ ...ADA, name: 'Red' }], { kind: 'lists', method: 'dhondt' }), { lists: {} }, { lists, seated: [person('Ada')], substitutes: [person('Bob')] });
+  await show([<Sentences key="sentences" accounts={[account]} />, <ContestView key="figures" account={account} working={undefined} />], ['result']);
+  await screen.findByText('Red: 1 seat. Ada is elected.');
+  expect(screen.getByRole('table', { name: /Lists and their people/ }).textContent).toContain('Red1AdaBob');
+});
+
+it.each([
+  ['no-quorum', 'A quorum was not reached, so nobody is elected.'],
+  ['nobody-qualified', 'Under this question’s rules, nobody is elected.'],
+] as const)('gives the true reason for %s', async (verdict, reason) => {
+  await show(<ContestView account={under(accountOf([{ name: 'Ada' }], { verdict }), {})} working={undefined} />, ['result']);
+  await screen.findByText(reason);
+});

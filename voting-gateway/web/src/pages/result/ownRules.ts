@@ -1,0 +1,26 @@
+/** Reads what an account says of a count under the question's own rules. */
+import type { Findings, Seated } from 'voting-sdk/bylaws/types';
+import { ownRulesOf } from '../elections/ownRules';
+import { type Account, nameIn } from './account';
+
+export const findingsOf = ({ findings }: Account): Findings | undefined => findings as unknown as Findings | undefined;
+
+export const hasNoVotes = ({ options }: Pick<Account, 'options'>): boolean => options.some(({ against }) => against !== undefined);
+
+/** Whether the highest share of yes wins. */
+export const isByShare = (account: Pick<Account, 'rules'>): boolean => ownRulesOf(account).ballot === 'yes-no-by-share';
+
+/** Whether the quorum that was missed is about something other than the turnout, such as attendance or one group. */
+export const missesOtherQuorum = ({ verdict, rules, quorum }: Account): boolean => verdict === 'no-quorum' && rules !== undefined && !quorum;
+
+/** Names a winner or a substitute, with their seat if it has a name. The people on a closed list are no options. */
+export function seatedName(account: Account, { who, seat }: Seated): string {
+  const name = who.option === null || account.kind === 'lists' ? who.name : nameIn(account, who.option);
+  return seat === null ? name : `${name} (${seat})`;
+}
+
+/** Whether a limit gave a seat to somebody other than the method did, or to nobody. The rounds do not show that. */
+export function isChangedByLimits(account: Account): boolean {
+  const { passed_over: passed = [], shortfalls = [] } = findingsOf(account) ?? {};
+  return passed.some(({ reason: { kind } }) => kind === 'maximum' || kind === 'minimum') || shortfalls.some((one) => one.leaves_vacant);
+}

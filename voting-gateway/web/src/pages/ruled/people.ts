@@ -1,0 +1,61 @@
+/** The labels and lists of a question's candidates, for a question that may be translated. */
+import type { Contest } from 'voting-sdk/api/types';
+import { labelsOf, listIndexes, listNames, listOf, rulesOf } from 'voting-sdk/bylaws/cells';
+import type { Labelled } from 'voting-sdk/bylaws/types';
+
+/** `useTranslated` keeps the `listed` options, because the rules know them by those names. `shown` is a voter's drawn order. */
+export type ShownContest = Contest & { listed?: Contest['options']; shown?: number[] | null };
+
+const asListed = (contest: ShownContest): Contest => ({ ...contest, options: contest.listed ?? contest.options });
+
+const listedName = (contest: ShownContest, option: number): string => asListed(contest).options[option]?.name ?? '';
+
+/** Writes out a candidate's labels, but for the one that names their list. */
+function describe(contest: Contest, candidate: Labelled | undefined): string {
+  const { lists } = rulesOf(contest);
+  const skipped = ['name', lists && (lists.label ?? 'list')];
+  const labels = Object.entries(candidate ?? {}).filter(([label]) => !skipped.includes(label));
+  return labels.map(([label, value]) => `${label}: ${value}`).join(' · ');
+}
+
+export const labelsIn = (contest: ShownContest, option: number): string =>
+  describe(contest, labelsOf(rulesOf(contest), listedName(contest, option)));
+
+/** Returns the name of an option's list, if the options are people on lists. */
+export const listIn = (contest: ShownContest, option: number): string | undefined =>
+  rulesOf(contest).ballot && listOf(rulesOf(contest), labelsOf(rulesOf(contest), listedName(contest, option)));
+
+export interface Person {
+  name: string;
+  labels: string;
+}
+
+/** Returns the people on a list that is itself an option, in their order. */
+export function peopleOn(contest: ShownContest, option: number): Person[] {
+  const rules = rulesOf(contest);
+  if (rules.ballot) return [];
+  const own = rules.candidates?.filter((candidate) => listOf(rules, candidate) === listedName(contest, option)) ?? [];
+  return own.map((candidate) => ({ name: candidate.name, labels: describe(contest, candidate) }));
+}
+
+export interface List {
+  name: string;
+  /** The cell that chooses it on a ballot with strike-outs. */
+  cell: number;
+  /** Its people, in the voter's drawn order or else in the list's own. */
+  options: number[];
+}
+
+/** Groups the options into their lists, where the options are people. */
+export function listsIn(contest: ShownContest): List[] {
+  const listed = asListed(contest);
+  const ranks = new Map(rulesOf(contest).candidates?.map(({ name }, rank) => [name, rank]));
+  const rankOf = (option: number): number => ranks.get(listedName(contest, option)) ?? 0;
+  const order = contest.shown ?? [...listed.options.keys()].sort((one, other) => rankOf(one) - rankOf(other));
+  const lists = listIndexes(listed);
+  return listNames(listed).map((name, list) => ({
+    name,
+    cell: listed.options.length + list,
+    options: order.filter((option) => lists[option] === list),
+  }));
+}

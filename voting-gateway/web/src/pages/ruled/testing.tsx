@@ -1,0 +1,31 @@
+/** Test support: renders a component with its texts. */
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { configure } from '@testing-library/dom';
+import { type ReactNode, Suspense } from 'react';
+import { createRoot } from 'react-dom/client';
+import { IntlProvider } from 'use-intl';
+import { onTestFinished } from 'vitest';
+import { catalogueOf, sectionOf } from '../../i18n/catalogues';
+import type { Messages, SectionName } from '../../i18n/messages';
+import type { Locale } from '../../preferences';
+
+// Only a hang should fail on a busy machine.
+configure({ asyncUtilTimeout: 20_000 });
+
+export async function show(node: ReactNode, sections: SectionName[] = [], locale: Locale = 'en'): Promise<void> {
+  const texts = await Promise.all(sections.map(async (name) => [name, await sectionOf(name, locale)]));
+  const messages = { ...(await catalogueOf(locale)), ...Object.fromEntries(texts) } as Messages;
+  const box = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(box);
+  onTestFinished(() => {
+    root.unmount();
+    box.remove();
+  });
+  root.render(
+    <QueryClientProvider client={new QueryClient()}>
+      <IntlProvider locale={locale} messages={messages} timeZone="UTC">
+        <Suspense>{node}</Suspense>
+      </IntlProvider>
+    </QueryClientProvider>,
+  );
+}
