@@ -310,6 +310,20 @@ impl Bylaws {
         candidate.get(&self.lists.as_ref()?.label)
     }
 
+    /// Follows an option whose name changes, wherever they mention it.
+    pub fn rename_option(&mut self, old: &str, new: &str) {
+        let are_people = self.ballot.is_for_people_on_lists();
+        let list_label = self.lists.as_ref().filter(|_| !are_people).map(|lists| &lists.label);
+        let labelled = self.candidates.iter_mut().filter_map(|candidate| match list_label {
+            Some(label) => candidate.labels.get_mut(label),
+            None => Some(&mut candidate.name),
+        });
+        // Where the options are people on lists, conditions name the lists.
+        let conditions = self.conditions.iter_mut().filter(|_| !are_people);
+        let selected = conditions.flat_map(|condition| condition.only.iter_mut().chain(&mut condition.except));
+        labelled.chain(selected).chain(&mut self.default_option).filter(|name| *name == old).for_each(|name| new.clone_into(name));
+    }
+
     /// Returns the index of the default option.
     #[must_use]
     pub fn default_index(&self, contest: &Contest) -> Option<u16> {

@@ -1,6 +1,7 @@
 //! Exports ballots as BLT or CSV.
 
 use csv::WriterBuilder;
+use voting_count::bylaws::Bylaws;
 use voting_count::ranking::RankingWriter;
 use voting_count::text::cell_of;
 use voting_count::{BallotForm, Contest};
@@ -24,13 +25,40 @@ impl BallotFile {
     where
         Self: ReadsSelection<Selection>,
     {
+        Self::of_contest_under(contest, Bylaws::none(), ballots, is_weighted)
+    }
+
+    /// Like [`BallotFile::of_contest`], for a contest with bylaws. Yes becomes a score of 1, and no a score of 0. A ballot with
+    /// strike-outs marks those who are left on its list, so it looks blank if nobody is.
+    ///
+    /// # Errors
+    /// [`BallotFileError`] if there are too many ballots, or if they are sealed.
+    pub fn of_contest_under<'a, Selection: 'a>(
+        contest: &Contest,
+        bylaws: &Bylaws,
+        ballots: impl IntoIterator<Item = (&'a Selection, u64)>,
+        is_weighted: bool,
+    ) -> Result<Self, BallotFileError>
+    where
+        Self: ReadsSelection<Selection>,
+    {
+        let (options, has_answers) = (contest.options.len() as u16, bylaws.ballot.is_yes_no());
+        let has_scores = has_answers || contest.method.form() == BallotForm::Scores;
         let (mut rankings, mut scored) = (RankingCollector::new(is_weighted), ScoreCollector::new(is_weighted));
         let mut ranking = RankingWriter::default();
         for (selection, weight) in ballots {
             ranking.clear();
             match Self::choice(selection) {
                 Choice::Blank => {}
-                Choice::Marks(marks) => ranking.rank(marks.iter().copied()),
+                Choice::Marks(cells) if has_answers => {
+                    let answer = |cell: &u16| cell.checked_sub(options).map_or((*cell, 1), |option| (option, 0));
+                    let mut answers: Vec<(u16, u16)> = cells.iter().map(answer).collect();
+                    answers.sort_unstable();
+                    scored.add(weight, &answers)?;
+                    continue;
+                }
+                Choice::Marks(cells) if cells.iter().all(|cell| *cell >= options) => {}
+                Choice::Marks(cells) => ranking.rank(cells.iter().copied().filter(|cell| *cell < options)),
                 Choice::Ranking(given) => given.tiers().for_each(|tier| ranking.rank(tier.options())),
                 Choice::Scores(scores) => {
                     scored.add(weight, scores)?;
@@ -44,14 +72,14 @@ impl BallotFile {
                     ));
                 }
             }
-            if contest.method.form() == BallotForm::Scores {
+            if has_scores {
                 scored.add(weight, &[])?;
             } else {
                 rankings.add(weight, &ranking)?;
             }
         }
         let names = contest.options.iter().map(|option| option.name.clone()).collect();
-        let mut file = if contest.method.form() == BallotForm::Scores {
+        let mut file = if has_scores {
             let lines = scored.lines();
             Self::new(Format::CsvScores, names, Ballots::Scores(scored.ballots()), lines)
         } else {
