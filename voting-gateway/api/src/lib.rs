@@ -2,6 +2,8 @@
 
 pub mod codes;
 pub mod cursor;
+#[cfg(feature = "rules-files")]
+pub mod fitting;
 pub mod live;
 mod models;
 pub mod office;

@@ -4,23 +4,16 @@
 //!  `rules` ─▶ requested_file ─▶ the question's method, seats and ballot ─▶ its options ─▶ fitted ─▶ Bylaws ─▶ add_groups
 //! ```
 
+use voting_api::NewAudience;
+pub(super) use voting_api::fitting::{Venue, decided_by, fill_in, fitted};
 use voting_api::full::NewContest;
-use voting_api::{DecidedByRules, NewAudience, QuorumBase, TieRule, is_kept_place};
 use voting_core::count::bylaws::{Bylaws, Flaw, Measure};
-use voting_core::count::{BallotForm, CountMethodId, Thresholds};
-use voting_core::election::{DefinitionError, MAX_SCORE};
+use voting_core::election::DefinitionError;
 use voting_core::formats::rules::RulesFile;
 use voting_core::state::ElectionState;
 
 use crate::problem::Problem;
 use crate::roll::AudienceBuilder;
-
-/// Where a question is put.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Venue {
-    Election,
-    Meeting { has_casting_vote: bool },
-}
 
 /// Parses the rules of the contest with this index. Without any, the file is empty.
 pub(super) fn requested_file(index: usize, contest: &NewContest) -> Result<RulesFile, Problem> {
@@ -29,68 +22,6 @@ pub(super) fn requested_file(index: usize, contest: &NewContest) -> Result<Rules
         let key = error.field().map(|key| format!(".{key}")).unwrap_or_default();
         Problem::invalid_field(format!("contests[{index}].rules{key}"), error.reason())
     })
-}
-
-/// Returns the fields that a file decides in a contest that has this method so far.
-pub(super) fn decided_by(file: &RulesFile, present: Option<CountMethodId>) -> DecidedByRules {
-    let mut decided = DecidedByRules::default();
-    decided.method = file.contest_method(present).map(Into::into);
-    (decided.seats, decided.max, decided.max_score) = (file.seats, file.marks, file.points);
-    decided.unranked = file.unranked.map(Into::into);
-    (decided.by_head, decided.motion) = (file.by_head.then_some(true), file.motion.then_some(true));
-    decided
-}
-
-/// Gives a contest the method of its rules, and whatever else they say and it does not.
-pub(super) fn fill_in(contest: &mut NewContest, file: &RulesFile) {
-    let decided = decided_by(file, Some(contest.method.into()));
-    contest.method = decided.method.unwrap_or(contest.method);
-    contest.seats = contest.seats.or(decided.seats);
-    contest.unranked = contest.unranked.or(decided.unranked);
-    contest.by_head = contest.by_head.or(decided.by_head);
-    contest.motion = contest.motion.or(decided.motion);
-    // Without a limit for each candidate, a voter may give one of them all the points.
-    let points = decided.max_score.or(file.bylaws.total_points.map(|total| total.min(MAX_SCORE)));
-    if points.is_some() && CountMethodId::from(contest.method).form() == BallotForm::Scores {
-        contest.max_score = contest.max_score.filter(|highest| *highest > 0).or(points);
-    }
-    // Rules outlive their candidates, and a ballot cannot mark more of those than stand.
-    let stated = contest.max.filter(|max| contest.seats.is_none_or(|seats| *max > seats));
-    let standing = u16::try_from(contest.options.len()).ok().filter(|standing| *standing > 0 && contest.nominated != Some(true));
-    contest.max = stated.or(contest.max.or(decided.max).map(|max| standing.map_or(max, |standing| max.min(standing))));
-}
-
-/// Returns the bylaws of a contest that has all its options, and makes its quorum and its rule for ties fit them.
-pub(super) fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Result<Bylaws, Flaw> {
-    let names: Vec<_> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
-    let mut bylaws = if contest.rules.is_some() { file.bylaws_for(&names)? } else { Bylaws::default() };
-    let method = CountMethodId::from(contest.method);
-    let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
-    if has_lists || !method.takes_thresholds() || venue != Venue::Election {
-        move_quorum(contest, &mut bylaws);
-    }
-    // Ranked pairs needs its lot once it has bylaws, and more seats than options are bylaws too.
-    let has_bylaws = !bylaws.is_empty() || contest.seats.is_some_and(|seats| usize::from(seats) > contest.options.len());
-    let needs_lot = has_lists || (method == CountMethodId::RankedPairs && has_bylaws);
-    if !bylaws.ties.is_empty() && contest.motion != Some(true) {
-        contest.ties = Some(TieRule::Lot);
-    } else if venue == (Venue::Meeting { has_casting_vote: true }) && !needs_lot && contest.tie_order.iter().all(Vec::is_empty) {
-        // A lot would leave the casting vote nothing to decide.
-        contest.ties.get_or_insert(TieRule::Fail);
-    }
-    Ok(bylaws)
-}
-
-/// States a quorum as a condition, where the ledger takes none in the contest itself. One above 100 percent stays, and is refused.
-fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
-    let Some(quorum_percent) = contest.quorum_percent.take_if(|percent| matches!(*percent, 1..=100)) else { return };
-    let of = contest.quorum_of.take().unwrap_or(QuorumBase::Voters);
-    let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of.into());
-    for condition in thresholds.conditions(contest.by_head == Some(true)) {
-        if !bylaws.conditions.contains(&condition) {
-            bylaws.conditions.push(condition);
-        }
-    }
 }
 
 /// Returns what a request says of each group that these conditions name, in their order. It may be no more than the name.

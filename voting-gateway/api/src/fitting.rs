@@ -1,0 +1,88 @@
+//! Makes a new question and its own rules fit each other, as a gateway does. It needs the feature `rules-files`.
+
+use voting_core::count::bylaws::{Bylaws, Flaw};
+use voting_core::count::{BallotForm, CountMethodId, Thresholds};
+use voting_core::election::MAX_SCORE;
+use voting_core::formats::rules::RulesFile;
+
+use crate::full::NewContest;
+use crate::{DecidedByRules, QuorumBase, TieRule, is_kept_place};
+
+/// Where a question is put.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Venue {
+    /// In an election.
+    Election,
+    /// In a meeting.
+    Meeting {
+        /// Whether its chair decides ties.
+        has_casting_vote: bool,
+    },
+}
+
+/// Returns the fields that a file decides in a contest that has this method so far.
+#[must_use]
+pub fn decided_by(file: &RulesFile, present: Option<CountMethodId>) -> DecidedByRules {
+    DecidedByRules {
+        method: file.contest_method(present).map(Into::into),
+        seats: file.seats,
+        max: file.marks,
+        max_score: file.points,
+        unranked: file.unranked.map(Into::into),
+        by_head: file.by_head.then_some(true),
+        motion: file.motion.then_some(true),
+    }
+}
+
+/// Gives a contest the method of its rules, and whatever else they say and it does not.
+pub fn fill_in(contest: &mut NewContest, file: &RulesFile) {
+    let decided = decided_by(file, Some(contest.method.into()));
+    contest.method = decided.method.unwrap_or(contest.method);
+    contest.seats = contest.seats.or(decided.seats);
+    contest.unranked = contest.unranked.or(decided.unranked);
+    contest.by_head = contest.by_head.or(decided.by_head);
+    contest.motion = contest.motion.or(decided.motion);
+    // Without a limit for each candidate, a voter may give one of them all the points.
+    let points = decided.max_score.or(file.bylaws.total_points.map(|total| total.min(MAX_SCORE)));
+    if points.is_some() && CountMethodId::from(contest.method).form() == BallotForm::Scores {
+        contest.max_score = contest.max_score.filter(|highest| *highest > 0).or(points);
+    }
+    // Rules outlive their candidates, and a ballot cannot mark more of those than stand.
+    let stated = contest.max.filter(|max| contest.seats.is_none_or(|seats| *max > seats));
+    let standing = u16::try_from(contest.options.len()).ok().filter(|standing| *standing > 0 && contest.nominated != Some(true));
+    contest.max = stated.or(contest.max.or(decided.max).map(|max| standing.map_or(max, |standing| max.min(standing))));
+}
+
+/// Returns the bylaws of a contest that has all its options, and makes its quorum and its rule for ties fit them.
+pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Result<Bylaws, Flaw> {
+    let names: Vec<_> = contest.options.iter().map(|option| option.name.clone()).filter(|name| !is_kept_place(name)).collect();
+    let mut bylaws = if contest.rules.is_some() { file.bylaws_for(&names)? } else { Bylaws::default() };
+    let method = CountMethodId::from(contest.method);
+    let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
+    if has_lists || !method.takes_thresholds() || venue != Venue::Election {
+        move_quorum(contest, &mut bylaws);
+    }
+    // Ranked pairs needs its lot once it has bylaws, and more seats than options are bylaws too.
+    let has_bylaws = !bylaws.is_empty() || contest.seats.is_some_and(|seats| usize::from(seats) > contest.options.len());
+    let needs_lot = has_lists || (method == CountMethodId::RankedPairs && has_bylaws);
+    if !bylaws.ties.is_empty() && contest.motion != Some(true) {
+        contest.ties = Some(TieRule::Lot);
+    } else if venue == (Venue::Meeting { has_casting_vote: true }) && !needs_lot && contest.tie_order.iter().all(Vec::is_empty) {
+        // A lot would leave the casting vote nothing to decide.
+        contest.ties.get_or_insert(TieRule::Fail);
+    }
+    Ok(bylaws)
+}
+
+/// States a quorum as a condition, where the ledger takes none in the contest itself. One above 100 percent stays, and is refused.
+fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
+    let Some(quorum_percent) = contest.quorum_percent.take_if(|percent| matches!(*percent, 1..=100)) else { return };
+    let of = contest.quorum_of.take().unwrap_or(QuorumBase::Voters);
+    let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of.into());
+    for condition in thresholds.conditions(contest.by_head == Some(true)) {
+        if !bylaws.conditions.contains(&condition) {
+            bylaws.conditions.push(condition);
+        }
+    }
+}
