@@ -27,6 +27,7 @@ mod corrections;
 mod describe;
 mod error;
 mod local_files;
+mod own_rules;
 mod place;
 mod read;
 mod refusal;
@@ -51,6 +52,7 @@ pub use self::apply::{Applied, Effect, Mode};
 pub use self::changes::Change;
 pub use self::error::{DraftError, Fault};
 pub use self::local_files::{LocalFiles, attach, read_text};
+pub use self::own_rules::set_rules;
 pub use self::place::Place;
 use self::read::Reading;
 use self::setup::Setup;
@@ -121,8 +123,9 @@ impl DraftFile {
         let field = self.refused_field.lock().take();
         let field = field.or_else(|| match error.problem()?.code()? {
             Code::NoMembers | Code::UnknownGroup => {
-                let contest = request.contests.iter().flatten().position(|contest| contest.audience.is_some())?;
-                Some(format!("contests[{contest}].audience"))
+                let mut contests = request.contests.iter().flatten().enumerate();
+                let (at, contest) = contests.find(|(_, contest)| contest.audience.is_some() || contest.groups.is_some())?;
+                Some(format!("contests[{at}].{}", if contest.audience.is_some() { "audience" } else { "groups" }))
             }
             Code::NoPartner => Some("partner".to_owned()),
             Code::SecrecyUnsaid | Code::NominationsOpen => Some("contests".to_owned()),

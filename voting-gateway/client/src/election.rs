@@ -44,6 +44,11 @@ impl ShownElection {
 
 impl Serialize for ShownElection {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let full = &self.election.full;
+        // The views have no place for these, and the election cannot be understood without them.
+        if full.striking.is_some() || full.contests.iter().any(|contest| contest.rules.is_some()) {
+            return full.serialize(serializer);
+        }
         write_both(&self.election, &self.notes, self.notes.has_questions(), serializer)
     }
 }

@@ -256,6 +256,12 @@ fn complete(wanted: &mut Setup, draft: &Setup, are_kept: [bool; 2]) {
     let (request, earlier) = (&mut wanted.request, &draft.request);
     // Without the field, the gateway would keep its setting.
     request.members_only.get_or_insert(false);
+    // Older gateways refuse these two, so they are sent only to take something away.
+    request.striking = request.striking.or(earlier.striking.map(|_| false));
+    let had_rules = earlier.contests.iter().flatten().any(|contest| contest.rules.is_some());
+    for contest in request.contests.iter_mut().flatten().filter(|_| had_rules) {
+        contest.rules.get_or_insert_default();
+    }
     let dates = [(&mut request.start_date, &earlier.start_date), (&mut request.end_date, &earlier.end_date)];
     for ((date, earlier), is_kept) in dates.into_iter().zip(are_kept) {
         if is_kept && !date.is_empty() {

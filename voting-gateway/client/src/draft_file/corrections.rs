@@ -1,7 +1,9 @@
 //! The typos that were corrected after an election was announced. The election itself keeps its original words.
 
 use voting_api::full::NewElection;
-use voting_api::{CorrectionModel, WordingPlace};
+use voting_api::{CorrectionModel, RulesDocument, WordingPlace};
+
+use super::own_rules::rules_of;
 
 /// Gives a request the corrected words. `corrections` has the oldest first.
 pub(super) fn correct(request: &mut NewElection, corrections: &[CorrectionModel]) {
@@ -25,13 +27,17 @@ pub(super) fn undo(request: &mut NewElection, original: &NewElection, correction
 fn reword(request: &mut NewElection, made: &CorrectionModel, words: &str) {
     let Some(text) = text_at(request, made) else { return };
     let before = std::mem::replace(text, words.to_owned());
-    // Of all rules, only this one refers to options by name.
+    // These rules refer to options by name.
     let question = made.question.filter(|_| made.place == WordingPlace::Option);
-    let contest = question.and_then(|at| request.contests.as_mut()?.get_mut(usize::from(at)));
-    for name in contest.and_then(|contest| contest.tie_order.as_mut()).into_iter().flatten() {
+    let Some(contest) = question.and_then(|at| request.contests.as_mut()?.get_mut(usize::from(at))) else { return };
+    for name in contest.tie_order.iter_mut().flatten() {
         if *name == before {
             words.clone_into(name);
         }
+    }
+    if let Some(mut rules) = rules_of(contest) {
+        rules.bylaws.rename_option(&before, words);
+        contest.rules = Some(RulesDocument::of(&rules));
     }
 }
 

@@ -14,6 +14,7 @@ use voting_core::PublicKey;
 use voting_core::count::{Comparison, RequiredMajority, Settings};
 use voting_core::election::{Contest, CountMethodId, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Trustee, Trustees};
 
+use super::own_rules::{rules_of, spell_out};
 use super::setup::{Fields, MOTION_OPTIONS, Setup, share_of};
 
 pub(super) fn describe(setup: &Setup) -> Fields {
@@ -25,6 +26,7 @@ pub(super) fn describe(setup: &Setup) -> Fields {
     drop_if(&mut new.results, Visibility::AfterClose);
     drop_if(&mut new.members_only, false);
     drop_if(&mut new.partner, false);
+    drop_if(&mut new.striking, false);
     if let Some(proxies) = &mut new.proxies {
         drop_if(&mut proxies.either, false);
     }
@@ -58,6 +60,7 @@ pub(super) fn describe(setup: &Setup) -> Fields {
 type Translated<'a> = (&'a str, &'a TranslatedContest);
 
 fn contest(mut new: NewContest, translated: &[Translated<'_>]) -> Fields {
+    spell_out(&mut new);
     let is_motion = new.motion == Some(true);
     if is_motion && new.options.is_empty() {
         new.options = MOTION_OPTIONS.map(|name| OptionModel { name: name.to_owned(), description: String::new() }).into();
@@ -74,7 +77,9 @@ fn contest(mut new: NewContest, translated: &[Translated<'_>]) -> Fields {
 
     let mut table = fields_of(&new);
     table.remove("presentations");
-    put(&mut table, "method", Some(new.method).filter(|method| CountMethodId::from(*method) != CountMethodId::Plurality));
+    let usual_method = rules_of(&new).and_then(|rules| rules.contest_method(Some(CountMethodId::Plurality)));
+    let usual_method = usual_method.unwrap_or(CountMethodId::Plurality);
+    put(&mut table, "method", Some(new.method).filter(|method| CountMethodId::from(*method) != usual_method));
     put(&mut table, "options", Some(options).filter(|options| !is_motion || *options != json!(MOTION_OPTIONS)));
     put(&mut table, "reopen", new.reopen.as_ref().map(name));
     put(&mut table, "withdrawn", withdrawn);
@@ -83,6 +88,7 @@ fn contest(mut new: NewContest, translated: &[Translated<'_>]) -> Fields {
     if let Some(audience) = &new.audience {
         put_audience(&mut table, audience);
     }
+    put(&mut table, "groups", new.groups.iter().flatten().filter_map(named_group).collect::<Fields>());
     table
 }
 
@@ -123,7 +129,10 @@ fn drop_usual_rules(new: &mut NewContest) {
     drop_if(&mut new.seats, usual.seats);
     drop_if(&mut new.min, usual.min);
     drop_if(&mut new.allow_blank, usual.allow_blank);
-    drop_if(&mut new.max_score, usual.max_score);
+    // With a total of points, that would be the highest score.
+    if rules_of(new).is_none_or(|rules| rules.bylaws.total_points.is_none()) {
+        drop_if(&mut new.max_score, usual.max_score);
+    }
     drop_if(&mut new.earlier_stages, usual_earlier_stages(usual, has_tie_order));
     drop_if(&mut new.majority, MajorityRule::MostVotes);
     drop_if(&mut new.quorum_percent, 0);
@@ -156,20 +165,32 @@ fn put_majority(table: &mut Fields, new: &NewContest) {
 }
 
 fn put_audience(table: &mut Fields, audience: &NewAudience) {
-    let mut fields = fields_of(audience);
+    let mut fields = audience_fields(audience);
     // A name that was made from the groups must not stay when somebody changes them.
     let is_chosen = !audience.groups.is_empty() || !audience.except.is_empty();
     if is_chosen && audience.name.as_ref() == Some(&audience.default_name()) {
         fields.remove("name");
     }
+    if !fields.is_empty() {
+        table.insert("audience".to_owned(), Value::Object(fields));
+    }
+}
+
+/// Returns the name of a group that the rules mention, and who is in it.
+fn named_group(group: &NewAudience) -> Option<(String, Value)> {
+    let mut who = Value::Object(audience_fields(&NewAudience { name: None, ..group.clone() }));
+    shorten(&mut who, "groups");
+    Some((group.name.clone()?, who))
+}
+
+fn audience_fields(audience: &NewAudience) -> Fields {
+    let mut fields = fields_of(audience);
     if !audience.groups.is_empty() {
         let short =
             audience.groups.iter().map(|group| if group.column.contains('=') { json!(group) } else { json!(group.to_string()) });
         fields.insert("groups".to_owned(), Value::Array(short.collect()));
     }
-    if !fields.is_empty() {
-        table.insert("audience".to_owned(), Value::Object(fields));
-    }
+    fields
 }
 
 fn drop_usual_times(new: &mut NewElection) {

@@ -4,6 +4,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use voting_api::FileKind;
+use voting_ballot_files::rules::RulesFileError;
 use voting_core::ElectionId;
 use voting_core::election::Phase;
 
@@ -43,6 +44,14 @@ pub enum Fault {
         path: PathBuf,
         /// What it is.
         kind: FileKind,
+    },
+    /// A file of rules or a table of labels has a mistake.
+    #[error("{}: {error}", .path.display())]
+    Rules {
+        /// The file.
+        path: PathBuf,
+        /// The mistake.
+        error: RulesFileError,
     },
     /// The gateway has not taken a file.
     #[error("{}: {error}", .path.display())]
@@ -102,6 +111,7 @@ impl Fault {
             Self::TooLarge { path, .. }
             | Self::NotText { path }
             | Self::SecondFile { path, .. }
+            | Self::Rules { path, .. }
             | Self::Upload { path, .. }
             | Self::Client(Error::Storage(StorageError::Io { path, .. })) => Some(path.as_path()),
             _ => None,

@@ -6,10 +6,12 @@ use std::path::{Path, PathBuf};
 
 use voting_api::full::NewContest;
 use voting_api::{AttachmentModel, FileKind, PresentationModel, StoredFile};
+use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, RulesFileError, read_labels};
 use voting_ballot_files::table::text_of;
 use voting_core::text::tidied;
 
 use super::error::{DraftError, Fault};
+use super::own_rules::{rules_of, set_rules};
 use crate::client::Client;
 use crate::error::{Error, StorageError};
 
@@ -28,11 +30,16 @@ pub struct LocalFiles {
     pub photos: Vec<(u16, PathBuf)>,
     /// The candidates' statements, each with the index of its option.
     pub statements: Vec<(u16, PathBuf)>,
+    /// Its own rules.
+    pub rules: Option<PathBuf>,
+    /// A table of the candidates' labels.
+    pub labels: Option<PathBuf>,
 }
 
 impl LocalFiles {
-    /// Uploads the files, and names them in the question.
+    /// Uploads the files, and names them in the question. Its wording, rules and labels go into the question itself.
     pub async fn add_to(&self, question: &mut NewContest, client: &Client) -> Result<(), DraftError> {
+        self.add_rules_to(question)?;
         if let Some(path) = &self.text {
             question.text = Some(read_text(path)?);
         }
@@ -50,6 +57,20 @@ impl LocalFiles {
                 }
             }
         }
+        Ok(())
+    }
+
+    fn add_rules_to(&self, question: &mut NewContest) -> Result<(), DraftError> {
+        let wrong = |path: &Path, error: RulesFileError| Fault::Rules { path: path.to_owned(), error };
+        let mut rules = match (&self.rules, &self.labels) {
+            (None, None) => return Ok(()),
+            (Some(path), _) => RulesFile::read(&read_bytes(path, MAX_RULES_BYTES)?).map_err(|error| wrong(path, error))?,
+            (None, Some(_)) => rules_of(question).unwrap_or_default(),
+        };
+        if let Some(path) = &self.labels {
+            rules.add_labels(read_labels(&read_bytes(path, MAX_LABELS_BYTES)?).map_err(|error| wrong(path, error))?);
+        }
+        set_rules(question, rules);
         Ok(())
     }
 }

@@ -4,6 +4,7 @@ mod contest;
 mod field;
 mod keys;
 mod mistake;
+mod own_rules;
 mod table;
 mod translations;
 

@@ -39,6 +39,15 @@ impl Snapshot {
                 }
             }
         }
+        if election.full.managed && election.full.contests.iter().any(|contest| !contest.groups.is_empty()) {
+            for found in handle.groups().await? {
+                let contest = request.contests.iter_mut().flatten().nth(usize::from(found.contest));
+                let mut named = contest.into_iter().flat_map(|contest| contest.groups.iter_mut().flatten());
+                if let Some(group) = named.find(|group| group.name.as_ref() == Some(&found.name)) {
+                    (group.groups, group.except) = (found.groups, found.except);
+                }
+            }
+        }
         let (mut terms, mut has_shared_key) = (NewTerms::default(), false);
         if election.partner().is_some() {
             // Nobody chooses its trustees or its ceremony. Its key arrives with the announcement, and must not change the version.

@@ -13,9 +13,10 @@ use super::place::Place;
 use super::read::Mistake;
 
 /// The fields of a request that a file may have under another key.
-const OTHER_KEYS: [(&str, &str); 9] = [
+const OTHER_KEYS: [(&str, &str); 10] = [
     ("text", "text_file"),
     ("attachments", "attachment_files"),
+    ("rules", "labels"),
     ("majority", "required_majority"),
     ("required_majority", "majority"),
     ("sealing", "secrecy"),

@@ -32,13 +32,18 @@ fn setup_of(request: Value) -> Setup {
 fn everything() -> Value {
     let (hash, empty) = ("ab".repeat(32), json!({"name": "", "description": ""}));
     let contest = json!({
-        "title": "Chair", "method": "schulze", "seats": 2, "min": 2, "max": 3, "allow_blank": false, "max_score": 7,
+        "title": "Chair", "method": "score", "seats": 2, "min": 2, "max": 3, "allow_blank": false, "max_score": 7,
         "majority": "simple", "quorum_percent": 30, "quorum_of": "weight", "ties": "lot", "order": "drawn",
         "unranked": "no-opinion", "earlier_stages": "ignore", "tie_order": ["Ada", "Bob"], "withdrawn": [0],
         "options": [{"name": "Ada", "description": "Rowing"}, {"name": "Bob", "description": ""}],
         "motion": true, "text": "One \"line\"\n\nAnother", "attachments": [{"name": "a.pdf", "sha256": hash, "bytes": 7}],
         "reopen": 1, "presentations": [{"option": 1, "photo": hash, "statement": hash}], "by_head": true, "nominated": true,
         "audience": {"name": "Youth", "groups": [{"column": "Section", "value": ""}, {"column": "a=b", "value": "c"}], "except": ["7"]},
+        "rules": {"substitutes": 2, "candidates": [{"name": "Ada", "club house": "North"}]},
+        "groups": [
+            {"name": "Lay people", "groups": [{"column": "Order", "value": "Laity"}], "except": []},
+            {"name": "Others", "groups": [], "except": ["7"]},
+        ],
     });
     let motion = json!({
         "title": "Fee", "method": "plurality", "motion": true, "options": [],
@@ -51,7 +56,7 @@ fn everything() -> Value {
         "contests": [contest, motion], "timing": "officer", "revote": "last-counts", "results": "public", "secrecy": "open",
         "sealing": {"threshold": 1, "min_ballots": 9, "trustees": [{"name": "Ann", "key": hash}, {"name": "Ben"}]},
         "paper": "first-wins", "proxies": {"most_held": 3, "most_percent": 10, "either": true}, "members_only": true,
-        "partner": true, "languages": {"original": "en", "translations": [french]},
+        "partner": true, "striking": true, "languages": {"original": "en", "translations": [french]},
     })
 }
 
@@ -139,6 +144,29 @@ fn short_forms_mean_the_same_as_long_ones() {
 }
 
 #[test]
+fn rules_are_described_as_a_draft_has_them() {
+    let asked = |lines: &str| described(&format!("title = 'A'\n[[contests]]\n{lines}"));
+    let people = "rules.candidates = [{ name = 'Ada', list = 'Red' }, { name = 'Bob', list = 'Blue' }]";
+    let with_options = |lines: &str| asked(&format!("options = ['Ada', 'Bob']\n{lines}"));
+    let turnout = "rules.conditions = [{ measure = 'turnout', needs = '30%' }]";
+    let alike = [
+        (with_options("rules = { method = 'schulze', seats = 2 }"), with_options("method = 'schulze'\nseats = 2")),
+        (with_options("rules.method = 'ers97'"), with_options("method = 'wigm-stv'\nrules.method = 'ers97'")),
+        (with_options("method = 'borda'\nquorum_percent = 30"), with_options(&format!("method = 'borda'\n{turnout}"))),
+        (with_options("seats = 3\nrules.allows_vacancies = true"), with_options("seats = 3")),
+        (
+            asked(&format!("method = 'dhondt'\n{people}")),
+            asked(&format!("options = ['Red', 'Blue']\nrules.method = 'dhondt'\n{people}")),
+        ),
+    ];
+    for (one, other) in alike {
+        assert_eq!((&one, &described(&write::toml(&one))), (&other, &other));
+    }
+    let cumulative = write::toml(&with_options("rules = { total_points = 9, points = 5 }"));
+    assert!(cumulative.contains("max_score = 5\nrules.total_points = 9\n"), "{cumulative}");
+}
+
+#[test]
 fn a_partner_is_one_line_and_one_change() {
     let with = |line: &str| described(&format!("title = 'A'\n{line}\ncandidates = ['B']"));
     let guarded = with("partner = true\nsecrecy = 'sealed'");
@@ -179,6 +207,10 @@ fn a_mistake_is_named_with_its_line_and_column() {
         (asked("majority = \"most\""), "4:12", "like \"3/4\""),
         (asked("reopen = \"Bobb\""), "4:10", "did you mean \"Bob\"?"),
         (asked("audience.groups = [\"Youth\"]"), "4:20", "COLUMN=VALUE"),
+        (asked("groups = [\"Section=Youth\"]"), "4:10", "write `audience.groups`"),
+        (asked("groups.Clergy = [\"Clergy\"]"), "4:17", "COLUMN=VALUE"),
+        (asked("rules.substitutes = \"two\""), "4:21", "a whole number"),
+        (asked("rules = 2"), "4:9", "or the name of a file"),
         (asked("translations.fr.title = \"Conseil\""), "4:14", "language = \"en\""),
         (asked("text = “Vote”"), "4:8", "curly quotation mark"),
         (asked("text = \"Vote”"), "4:13", "curly quotation mark"),
@@ -299,7 +331,8 @@ fn a_refusal_is_said_in_the_terms_of_the_file() {
 fn corrections_are_made_and_undone_in_every_place() {
     let file = |word: &str| {
         let own = "title = '@1'\ndescription = '@2'\n[[contests]]\ntitle = '@3'\ntext = '@4'\n\
-            options = ['Ada', { name = '@5', description = '@6' }]\ntie_order = ['Ada', '@5']";
+            options = ['Ada', { name = '@5', description = '@6' }]\ntie_order = ['Ada', '@5']\n\
+            rules.candidates = [{ name = '@5', region = 'North' }]";
         parse(&own.replace('@', word)).reading.setup
     };
     let (question, option) = (0, 1);

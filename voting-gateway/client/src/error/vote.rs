@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use voting_api::CannotVoteReason;
 use voting_core::ballot::{BallotError, SelectionError};
+use voting_core::count::bylaws::BallotKind;
 use voting_core::receipt::ReceiptError;
 use voting_core::sealed::OpeningError;
 use voting_core::{BallotHash, ElectionId, Timestamp};
@@ -40,6 +41,48 @@ pub enum ChoiceError {
         /// The rule that it breaks.
         reason: SelectionError,
     },
+    /// The choice is for another kind of ballot.
+    #[error("`{question}` {}", describe_kind(*ballot))]
+    OtherBallot {
+        /// The question's title.
+        question: String,
+        /// The kind that it has.
+        ballot: BallotKind,
+    },
+    /// A candidate has two answers.
+    #[error("`{name}` has both a yes and a no in `{question}`")]
+    YesAndNo {
+        /// The question's title.
+        question: String,
+        /// The candidate.
+        name: String,
+    },
+    /// A name is none of a question's lists.
+    #[error("`{name}` is not a list in `{question}`")]
+    UnknownList {
+        /// The question's title.
+        question: String,
+        /// The name that was given.
+        name: String,
+    },
+    /// Somebody is struck from a list that they are not on.
+    #[error("`{name}` is not on the list `{list}` in `{question}`")]
+    OffTheList {
+        /// The question's title.
+        question: String,
+        /// The candidate.
+        name: String,
+        /// The list that was chosen.
+        list: String,
+    },
+}
+
+const fn describe_kind(ballot: BallotKind) -> &'static str {
+    match ballot {
+        BallotKind::YesNo | BallotKind::YesNoByShare => "asks for yes or no to each candidate",
+        BallotKind::StrikeOuts => "asks for one list, from which people may be struck out",
+        _ => "takes neither no votes nor strike-outs",
+    }
 }
 
 /// Why a voter's ballot was not cast, or is not known to be recorded.

@@ -11,7 +11,7 @@ use crate::error::{ChoiceError, Error, Result, VoteError};
 
 impl Booth {
     /// The election's terms, which the context that ballots are bound to confirms. They have each contest's
-    /// [question](Terms::question), with its text, files and audience.
+    /// [question](Terms::question), with its text, files and audience, and its [own rules](Terms::bylaws).
     #[must_use]
     pub const fn terms(&self) -> &Terms {
         &self.terms
@@ -32,8 +32,7 @@ impl Booth {
     /// Converts one choice for each of [`Self::questions`] to a whole ballot.
     pub fn selections(&self, choices: &[Choice]) -> Result<Vec<Selection>> {
         self.check_has_question()?;
-        let contests: Vec<_> = self.questions()?.into_iter().map(|(_, contest)| contest).collect();
-        self.complete(choice::selections(choices, &contests)?)
+        self.complete(choice::selections(choices, &self.questions()?, &self.terms)?)
     }
 
     /// Completes one selection for each of [`Self::questions`] to a whole ballot, in which the other contests are absent.

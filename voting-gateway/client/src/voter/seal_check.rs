@@ -1,7 +1,7 @@
 //! The second device's part in a test of the seal.
 
 use voting_core::ballot::Selection;
-use voting_core::election::Contest;
+use voting_core::election::{Contest, Terms};
 
 use super::seal_test::SealTest;
 use super::sealing::BallotSealer;
@@ -18,6 +18,8 @@ pub struct CheckedSeal {
     pub code: String,
     /// The election's contests.
     pub contests: Vec<Contest>,
+    /// The election's terms. [`Choice::of`](crate::Choice::of) needs a contest's [own rules](Terms::bylaws) to read its selection.
+    pub terms: Terms,
     /// One selection for each contest. It is absent where the voter may not answer.
     pub selections: Vec<Selection>,
 }
@@ -31,7 +33,7 @@ impl Client {
         let contests = shown.election.rules().map_err(|error| self.malformed(error))?;
         let trusted = self.verifier(shown.election.chain).await?;
         let terms = self.terms_of(&shown.election).await?;
-        let sealer = BallotSealer::fetch_under(&trusted, &shown.election, terms).await?.ok_or(VoteError::NoSeal)?;
+        let sealer = BallotSealer::fetch_under(&trusted, &shown.election, terms.clone()).await?.ok_or(VoteError::NoSeal)?;
         let broken = || Error::from(VoteError::OtherSeal { code: test.code() });
         let plain = &test.plain;
         let sealed = sealer.seal_from(&test.seed, plain.voter, plain.sequence, &plain.selections).map_err(|_| broken())?;
@@ -40,6 +42,6 @@ impl Client {
             return Err(broken());
         }
         let selections = sealer.open(&ballot, &opening)?;
-        Ok(CheckedSeal { title: shown.election.full.title, code: test.code(), contests, selections })
+        Ok(CheckedSeal { title: shown.election.full.title, code: test.code(), contests, terms, selections })
     }
 }

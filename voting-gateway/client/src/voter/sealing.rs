@@ -24,10 +24,11 @@ impl BallotSealer {
     /// A quorum must have certified both the secrecy and the key. Otherwise a server could present a sealed election as open and
     /// learn the voter's choice, even though that ballot would not count.
     pub async fn fetch(trusted: &ProofVerifier, election: &ParsedElection) -> Result<Option<Self>> {
-        Self::fetch_under(trusted, election, Terms::default()).await
+        Self::fetch_under(trusted, election, election.full.terms().map_err(untrustworthy)?).await
     }
 
-    /// Like [`Self::fetch`], for an election whose terms may have audiences. Ballots can then leave those contests absent.
+    /// Like [`Self::fetch`], with terms that the caller has checked. They say which contests a ballot may leave absent, and which
+    /// bounds it must prove.
     pub async fn fetch_under(trusted: &ProofVerifier, election: &ParsedElection, terms: Terms) -> Result<Option<Self>> {
         let bound = election.full.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or(VoteError::NoKeyYet)).transpose()?;
         let context = bound.map_or(election.context, |bound| bound.hash().context());

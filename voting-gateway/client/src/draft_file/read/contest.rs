@@ -4,15 +4,18 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 use voting_api::full::NewContest;
-use voting_api::{MajorityModel, MajorityOf, MajorityRule, MemberGroup, OptionModel, PresentationModel};
+use voting_api::{MajorityModel, MajorityOf, MajorityRule, OptionModel, PresentationModel, RulesDocument};
+use voting_ballot_files::rules::RulesFile;
 use voting_core::Digest;
 use voting_core::count::{MajorityBase, MajorityError, RequiredMajority};
 
 use super::Reader;
 use super::field::model;
 use super::mistake::{Mistake, choices, cut};
+use super::own_rules::{groups, inline_rules, member_group};
 use super::table::{Item, Table};
 use crate::draft_file::local_files::LocalFiles;
+use crate::draft_file::own_rules::set_rules;
 use crate::draft_file::setup::share_of;
 
 impl Reader<'_> {
@@ -25,9 +28,9 @@ impl Reader<'_> {
         let withdrawn = withdrawn.collect::<Result<Vec<u16>, Mistake>>()?;
         let (majority, share) = majority(&mut table)?;
         self.translations.take_from_contest(&mut table, at)?;
-        table.expand(["audience", "groups"], |text| {
-            text.parse::<MemberGroup>().map(|group| json!(group)).map_err(|error| error.to_string())
-        })?;
+        table.expand(["audience", "groups"], member_group)?;
+        let rules = self.rules(&mut table, &mut files)?;
+        let groups = table.item("groups").map(groups).transpose()?;
         table.fill("method", "plurality");
         table.fill("options", Value::Array(Vec::new()));
 
@@ -37,6 +40,13 @@ impl Reader<'_> {
         contest.withdrawn = Some(withdrawn).filter(|withdrawn| !withdrawn.is_empty());
         contest.majority = majority;
         contest.required_majority = contest.required_majority.or(share);
+        contest.groups = groups;
+        match rules {
+            // The table may have the labels of these candidates, and others.
+            Some(rules) if files.labels.is_some() => contest.rules = Some(RulesDocument::of(&rules)),
+            Some(rules) => set_rules(&mut contest, rules),
+            None => {}
+        }
         if !presentations.is_empty() {
             contest.presentations.get_or_insert_default().extend(presentations);
         }
@@ -51,6 +61,18 @@ impl Reader<'_> {
         }
         let attachments = table.items("attachment_files")?.into_iter().map(|item| self.file(item));
         Ok(LocalFiles { text, attachments: attachments.collect::<Result<_, _>>()?, ..LocalFiles::default() })
+    }
+
+    /// Returns the rules that stand in the file itself, and notes the files of any others and of the labels.
+    fn rules(&mut self, table: &mut Table, files: &mut LocalFiles) -> Result<Option<RulesFile>, Mistake> {
+        files.labels = table.item("labels").map(|item| self.file(item)).transpose()?;
+        match table.item("rules") {
+            Some(item) if item.0.is_string() => {
+                files.rules = Some(self.file(item)?);
+                Ok(None)
+            }
+            item => item.map(inline_rules).transpose(),
+        }
     }
 
     fn options(

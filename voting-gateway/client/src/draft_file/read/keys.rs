@@ -7,7 +7,7 @@ use super::field::keys_of;
 use super::mistake::{Mistake, cut, nearest};
 
 /// Words that people know from the command line or the pages, and the keys that a file has for them.
-const SYNONYMS: [(&str, &str); 20] = [
+const SYNONYMS: [(&str, &str); 19] = [
     ("answers", "options"),
     ("attach", "attachment_files"),
     ("candidate", "options"),
@@ -16,7 +16,6 @@ const SYNONYMS: [(&str, &str); 20] = [
     ("closes", "end_date"),
     ("description", "text"),
     ("group", "audience"),
-    ("groups", "audience"),
     ("name", "title"),
     ("no_blank", "allow_blank"),
     ("open", "secrecy"),
