@@ -7,7 +7,7 @@ use crate::commands::bench;
 use crate::commands::{
     account, audit, backup, board, check_seal, clock, cluster, completions, count, dev, doctor, elections, export, gateway,
     generate, import, keys, login, logout, mail, man, meetings, members, moving, node, nominations, organisation, paper, partner,
-    people, receipt, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
+    people, receipt, rules, serve, simulate, today, tokens, trust, trustee, verify, vote, voters, webhooks, whoami, witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -122,6 +122,7 @@ pub(crate) enum Command {
     Voters(voters::Args),
     Nominations(nominations::Args),
     Paper(paper::Args),
+    Rules(rules::Args),
     Vote(vote::Args),
     CheckSeal(check_seal::Args),
     Receipt(receipt::Args),
@@ -179,6 +180,7 @@ impl Command {
             Self::Voters(args) => voters::run(args, context).await,
             Self::Nominations(args) => nominations::run(args, context).await,
             Self::Paper(args) => paper::run(args, context).await,
+            Self::Rules(args) => rules::run(args, context).await,
             Self::Vote(args) => vote::run(args, context).await,
             Self::CheckSeal(args) => check_seal::run(args, context).await,
             Self::Receipt(args) => receipt::run(args, context).await,

@@ -26,12 +26,24 @@ impl Wording<'_> {
         let audience = account.audience.as_ref().map(|name| describe_audience(name, account.entitled.voters));
         let mut lines = vec![audience, account.by_head.then(|| BY_HEAD.to_owned())];
         let unopened = account.unopened.map(|ballots| ballots.to_string());
-        if account.verdict != PlainVerdict::Withheld {
+        lines.push(account.struck.map(|voters| {
+            format!("{} from the roll, and no figure includes them", pluralize(voters, "voter was struck", "voters were struck"))
+        }));
+        if account.verdict != PlainVerdict::Withheld && !account.explanations.is_empty() {
+            // These have the quorums, the ties and the seats that nobody holds.
+            lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.majority()]);
+            lines.extend(account.explanations.iter().map(|sentence| Some(sanitize(sentence))));
+            lines.extend([self.outcome().filter(|_| account.verdict != PlainVerdict::NoQuorum), self.vacancies(), unopened]);
+        } else if account.verdict != PlainVerdict::Withheld {
             lines.extend([Some(self.turnout()), self.paper(), self.invalid(), self.share_base(), self.quorum(), self.majority()]);
             lines.extend([self.outcome(), self.vacancies(), self.unfilled(), unopened, self.lot()]);
             lines.extend(self.list_ties().into_iter().map(Some));
+            lines.extend(self.own_ties());
         } else if unopened.is_some() {
             lines.extend([Some(self.turnout()), self.paper(), unopened]);
+        } else if account.bylaws().is_some_and(|bylaws| !bylaws.groups().is_empty()) {
+            let few = "so few voted in one of its groups, or outside them,";
+            lines.push(Some(format!("The result is withheld: {few} that it could reveal how people voted.")));
         } else {
             let ballots = pluralize(account.ballots, "ballot", "ballots");
             lines.push(Some(format!("The result is withheld: with only {ballots}, it could reveal how people voted.")));
@@ -43,10 +55,16 @@ impl Wording<'_> {
     pub(crate) fn label(self, option: &OptionAccount) -> String {
         match option.mark {
             Some(OptionMark::Won) if self.0.kind == QuestionKind::Lists => pluralize(option.seats, "seat", "seats"),
-            Some(OptionMark::Won) => "elected".to_owned(),
+            // "None of the above" is not elected.
+            Some(OptionMark::Won) if self.0.verdict == PlainVerdict::Answered && !self.0.kind.is_proposal() => "wins".to_owned(),
+            Some(OptionMark::Won) => option.seat.as_ref().map_or_else(|| "elected".to_owned(), |seat| format!("elected: {seat}")),
             Some(OptionMark::Vacant) => pluralize(option.seats, "vacant seat", "vacant seats"),
             Some(OptionMark::Withdrawn) => "withdrawn".to_owned(),
-            _ => String::new(),
+            _ => {
+                let passed_over = option.passed_over.map(|_| "passed over".to_owned());
+                let substitute = option.substitute.map(|number| format!("substitute {number}"));
+                passed_over.into_iter().chain(substitute).collect::<Vec<_>>().join(", ")
+            }
         }
     }
 
@@ -155,6 +173,7 @@ impl Wording<'_> {
             PlainVerdict::NoQuorum => format!("The quorum was not reached: {undecided}."),
             PlainVerdict::NoVotes => format!("No option received any votes: {undecided}."),
             PlainVerdict::NoMajority => format!("No option has the required majority: {failed}."),
+            PlainVerdict::NobodyQualified => format!("No option qualifies under the question's rules: {undecided}."),
             PlainVerdict::Tied => match self.tied(TieEnding::Nothing) {
                 Some(names) => format!("A tie between {names}: {failed}."),
                 None => format!("The count ended in a tie: {failed}."),
@@ -175,6 +194,12 @@ impl Wording<'_> {
 
     fn lot(self) -> Option<String> {
         Some(format!("A tie was decided by lot between {}.", self.tied(TieEnding::Lot)?))
+    }
+
+    /// Mentions the ties that the question's own rules have ended, for an account that does not explain them.
+    fn own_ties(self) -> [Option<String>; 2] {
+        [(TieEnding::Person, "a person"), (TieEnding::Rule, "the question's rules")]
+            .map(|(ended_by, how)| Some(format!("A tie between {} was decided by {how}.", self.tied(ended_by)?)))
     }
 
     fn list_ties(self) -> Vec<String> {

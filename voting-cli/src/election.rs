@@ -1,6 +1,7 @@
 //! Explains how secret an election is, and whether and how the caller can vote in it.
 
-use voting_client::api::{CannotVoteReason, PartnerName};
+use voting_client::api::{CannotVoteReason, ParsedElection, PartnerName};
+use voting_core::count::bylaws::{BallotKind, Bylaws};
 use voting_core::election::{BallotForm, Contest, ElectionDefinition, SecrecyLevel};
 
 use crate::output::sanitize;
@@ -36,20 +37,54 @@ pub(crate) fn explain_reason(reason: &str) -> &str {
     CannotVoteReason::named(reason).map_or(reason, |known| known.explanation())
 }
 
-/// Returns the options of `voting vote` that answer these contests.
-pub(crate) fn vote_options(contests: &[Contest]) -> &'static str {
+/// Returns the options of `voting vote` that answer an election's questions.
+pub(crate) fn vote_options(election: &ParsedElection) -> &'static str {
+    let first = election.full.contests.first().and_then(|contest| contest.bylaws().ok());
+    options_for(&election.contests, &first.unwrap_or_default())
+}
+
+fn options_for(contests: &[Contest], first: &Bylaws) -> &'static str {
     match contests {
-        [contest] => vote_option(contest.method.form()),
+        [contest] => Answer::of(contest, first).options(),
         _ => "--question 1:NAME --question 2:NAME",
     }
 }
 
-/// Returns the option of `voting vote` for a ballot form.
-pub(crate) const fn vote_option(form: BallotForm) -> &'static str {
-    match form {
-        BallotForm::Marks => "--choice NAME",
-        BallotForm::Ranking => "--rank NAME --rank NAME, the best first",
-        BallotForm::Scores => "--score NAME=SCORE",
+/// The kind of answer that a question asks for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Answer {
+    Usual(BallotForm),
+    YesNo,
+    StrikeOuts,
+}
+
+impl Answer {
+    pub(crate) fn of(contest: &Contest, bylaws: &Bylaws) -> Self {
+        match bylaws.ballot {
+            ballot if ballot.is_yes_no() => Self::YesNo,
+            BallotKind::StrikeOuts => Self::StrikeOuts,
+            _ => Self::Usual(contest.method.form()),
+        }
+    }
+
+    /// Returns the options of `voting vote` that give it.
+    pub(crate) const fn options(self) -> &'static str {
+        match self {
+            Self::Usual(BallotForm::Marks) => "--choice NAME",
+            Self::Usual(BallotForm::Ranking) => "--rank NAME --rank NAME, the best first",
+            Self::Usual(BallotForm::Scores) => "--score NAME=SCORE",
+            Self::YesNo => "--yes-to NAME --no-to NAME",
+            Self::StrikeOuts => "--list NAME --strike NAME",
+        }
+    }
+
+    /// Names it, as in "asks for a ranking".
+    pub(crate) fn name(self) -> String {
+        match self {
+            Self::Usual(form) => form.to_string(),
+            Self::YesNo => "yes or no to each candidate".to_owned(),
+            Self::StrikeOuts => "a list".to_owned(),
+        }
     }
 }
 
@@ -62,8 +97,8 @@ mod tests {
     #[test]
     fn several_questions_are_answered_by_number() {
         let contest = definition(1, &["Ada", "Bob"]).contests.remove(0);
-        assert_eq!(vote_options(std::slice::from_ref(&contest)), "--choice NAME");
-        assert!(vote_options(&[contest.clone(), contest]).starts_with("--question 1:NAME"));
+        assert_eq!(options_for(std::slice::from_ref(&contest), Bylaws::none()), "--choice NAME");
+        assert!(options_for(&[contest.clone(), contest], Bylaws::none()).starts_with("--question 1:NAME"));
     }
 
     #[test]

@@ -8,7 +8,10 @@ use clap::Command;
 /// one that is here.
 const READERS: [(&str, &[&str]); 6] = [
     ("For voters", &["vote", "receipt", "check-seal", "login", "logout", "whoami", "account"]),
-    ("For organisers", &["today", "elections", "voters", "members", "meetings", "nominations", "paper", "count", "import"]),
+    (
+        "For organisers",
+        &["today", "elections", "voters", "members", "meetings", "nominations", "paper", "rules", "count", "import"],
+    ),
     ("For auditors and trustees", &["export", "verify", "trust", "board", "witness", "audit", "trustee"]),
     ("For administrators", &["organisation", "people", "mail", "tokens", "webhooks", "partner"]),
     ("For operators", &["serve", "doctor", "backup", "move", "clock", "cluster", "node", "gateway", "keys"]),

@@ -56,6 +56,7 @@ mod requests;
 mod restores;
 mod result;
 mod rules;
+mod saved_rules;
 mod selection;
 mod server;
 mod service;

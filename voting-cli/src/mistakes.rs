@@ -2,7 +2,7 @@
 
 use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
-use voting_core::election::Contest;
+use voting_core::election::{Contest, Terms};
 
 use crate::local_time::localize_times;
 
@@ -40,6 +40,21 @@ pub(crate) fn marked(mut questions: Vec<(usize, Contest)>, corrections: &[Correc
         }
     }
     questions
+}
+
+/// Marks the same names in the questions' own rules, which find their options by name. `contests` have the original names.
+pub(crate) fn marked_terms(terms: Terms, contests: &[Contest], corrections: &[CorrectionModel]) -> Terms {
+    let mut all = terms.all_bylaws().to_vec();
+    for (at, (bylaws, contest)) in all.iter_mut().zip(contests).enumerate() {
+        for (index, option) in
+            contest.options.iter().enumerate().filter(|(index, _)| corrected_name(corrections, at, *index).is_some())
+        {
+            let mut name = option.name.clone();
+            mark_name(&mut name, corrections, at, index);
+            bylaws.rename_option(&option.name, &name);
+        }
+    }
+    terms.with_bylaws(all)
 }
 
 /// Names a text of an election. `question` counts from 0.

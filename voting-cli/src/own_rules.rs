@@ -17,6 +17,9 @@ use crate::state;
 /// The heading of these options in the help.
 pub(crate) const HEADING: &str = "Your own rules";
 
+/// The ids of these options.
+pub(crate) const IDS: [&str; 6] = ["labels", "at_most", "at_least", "stv_limits", "substitutes", "quota"];
+
 /// Limits on who wins together, and what else only own rules can say.
 #[derive(Debug, Clone, Default, clap::Args)]
 #[group(skip)]
@@ -55,7 +58,12 @@ pub(crate) struct Shared<'a> {
 impl OwnRules {
     /// Reads the files and applies the options. Returns `None` if they say nothing.
     pub(crate) fn file(&self, shared: Shared<'_>) -> Result<Option<RulesFile>> {
-        let mut file = shared.file.map(read_rules).transpose()?.unwrap_or_default();
+        self.file_or(RulesFile::default(), shared)
+    }
+
+    /// Like [`Self::file`], and begins with the `usual` rules if no file is named.
+    pub(crate) fn file_or(&self, usual: RulesFile, shared: Shared<'_>) -> Result<Option<RulesFile>> {
+        let mut file = shared.file.map(read_rules).transpose()?.unwrap_or(usual);
         let bylaws = &mut file.bylaws;
         self.at_most.iter().for_each(|most| set_limit(&mut bylaws.limits, most, |limit| limit.at_most = Some(most.seats)));
         self.at_least.iter().for_each(|least| set_limit(&mut bylaws.limits, least, |limit| limit.at_least = least.seats));
@@ -116,7 +124,7 @@ fn set_threshold(conditions: &mut Vec<Condition>, bar: Bar) {
     }
 }
 
-fn read_rules(path: &Path) -> Result<RulesFile> {
+pub(crate) fn read_rules(path: &Path) -> Result<RulesFile> {
     RulesFile::read(&read(path, MAX_RULES_BYTES)?).map_err(|error| wrong(path, error))
 }
 

@@ -1,12 +1,14 @@
 //! Describes a question as it stands on the ballot.
 
-use voting_core::election::{BallotForm, Contest, Precedence, Presentation, ProxyRules, Question};
+use voting_core::count::bylaws::{BallotKind, Bylaws, Labelled};
+use voting_core::election::{BallotForm, Contest, CountMethodId, Precedence, Presentation, ProxyRules, Question, Terms};
 
 use crate::decision::{ABSTAIN, BY_HEAD, rules};
 
 /// Formats a question with its text, options and rules. `place` is its index, and `order` has those of its options.
-pub(crate) fn describe(place: usize, contest: &Contest, question: &Question, order: impl IntoIterator<Item = usize>) -> String {
-    let mut text = format!("{}. {} ({})\n", place + 1, contest.title, instruction(contest));
+pub(crate) fn describe(place: usize, contest: &Contest, terms: &Terms, order: impl IntoIterator<Item = usize>) -> String {
+    let (question, bylaws) = (terms.question(place), terms.bylaws(place));
+    let mut text = format!("{}. {} ({})\n", place + 1, contest.title, instruction(contest, bylaws));
     text.push_str(&indented(wording(question)));
     for (at, option) in order.into_iter().filter_map(|at| Some((at, contest.options.get(at)?))) {
         let about = if option.description.is_empty() { String::new() } else { format!(" — {}", option.description) };
@@ -17,12 +19,26 @@ pub(crate) fn describe(place: usize, contest: &Contest, question: &Question, ord
             Some(_) => " [statement]",
             None => "",
         };
-        text.push_str(&format!("   {:>2}  {}{about}{gone}{files}\n", at + 1, option.name));
+        let (labelled, people) = match bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()) {
+            Some(lists) => (String::new(), people_on(&option.name, &lists.label, bylaws)),
+            None => (bylaws.labels_of(&option.name).map(|own| labels(own, None)).unwrap_or_default(), String::new()),
+        };
+        text.push_str(&format!("   {:>2}  {}{labelled}{about}{gone}{files}\n{people}", at + 1, option.name));
     }
     if question.is_motion && !contest.options.is_empty() {
         text.push_str(&format!("   {:>2}  {ABSTAIN}\n", contest.options.len() + 1));
     }
-    text + &indented(conditions(contest, question))
+    text + &indented(conditions(contest, question)) + &indented(own_rules(contest, bylaws, question.is_by_head))
+}
+
+/// Reads a question's own rules back.
+pub(crate) fn own_rules(contest: &Contest, bylaws: &Bylaws, is_by_head: bool) -> Vec<String> {
+    bylaws.sentences(contest, is_by_head).iter().map(ToString::to_string).collect()
+}
+
+/// Names the method that really counts. Yes and no have none: their rules say who wins.
+pub(crate) fn counted_by(method: CountMethodId, bylaws: &Bylaws) -> Option<&'static str> {
+    (!bylaws.ballot.is_yes_no()).then(|| bylaws.method_name(method))
 }
 
 /// Returns the lines of a question's long text, and one for each attachment.
@@ -68,7 +84,20 @@ pub(crate) const fn has_files(question: &Question) -> bool {
     !question.attachments.is_empty() || !question.presentations.is_empty()
 }
 
-fn instruction(contest: &Contest) -> String {
+/// Formats the people on a list, each on a line of their own. `label` is the one that names their list.
+fn people_on(list: &str, label: &str, bylaws: &Bylaws) -> String {
+    let people = bylaws.candidates.iter().filter(|person| person.get(label) == Some(list));
+    people.map(|person| format!("         {}{}\n", person.name, labels(person, Some(label)))).collect()
+}
+
+/// Formats a candidate's labels, except one that is `known` already.
+fn labels(candidate: &Labelled, known: Option<&str>) -> String {
+    let shown = candidate.labels.iter().filter(|(label, _)| Some(label.as_str()) != known && *label != Labelled::PERSON);
+    let shown: Vec<_> = shown.map(|(label, value)| format!("{label}: {value}")).collect();
+    if shown.is_empty() { String::new() } else { format!(" ({})", shown.join(", ")) }
+}
+
+fn instruction(contest: &Contest, bylaws: &Bylaws) -> String {
     let seats = if contest.seats > 1 { format!("; {} seats", contest.seats) } else { String::new() };
     if contest.options.is_empty() || contest.max == 0 {
         return format!("waiting for nominations{seats}");
@@ -77,11 +106,14 @@ fn instruction(contest: &Contest) -> String {
         return "a motion".to_owned();
     }
     let asked = match (contest.method.form(), contest.min, contest.max) {
+        _ if bylaws.ballot.is_yes_no() => "say yes or no to each".to_owned(),
+        _ if bylaws.ballot == BallotKind::StrikeOuts => "choose one list and strike people off it as you like".to_owned(),
         (BallotForm::Marks, _, 1) => "mark one".to_owned(),
         (BallotForm::Marks, min, max) => format!("mark {min} to {max}"),
         (BallotForm::Ranking, min, max) => format!("rank {min} to {max}, the best first"),
         (BallotForm::Scores, min, max) => format!("score {min} to {max} from 0 to {}", contest.max_score),
     };
     let blank = if contest.allow_blank { ", or leave it blank" } else { "" };
-    format!("{asked}{blank}; counted by {}{seats}", contest.method)
+    let by = counted_by(contest.method, bylaws).map(|method| format!("; counted by {method}")).unwrap_or_default();
+    format!("{asked}{blank}{by}{seats}")
 }

@@ -1,6 +1,6 @@
 //! Formats a result as a gateway reports it.
 
-use voting_core::election::{BallotForm, CountMethodId, Phase};
+use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
 use voting_gateway::api::full::{ContestResult, ElectionResult, MeetingVote};
 use voting_gateway::api::{
     CorrectionModel, OptionAccount, ParsedElection, PlainVerdict, QuestionKind, ResultAccount, Scale, WithdrawalModel,
@@ -10,9 +10,9 @@ use crate::client::Client;
 use crate::decision::Wording;
 use crate::disclosure::revealed;
 use crate::exit::Result;
-use crate::output::{sanitize, table};
+use crate::output::{sanitize, table, table_of};
 use crate::proceedings::{describe_decision, describe_ties_of};
-use crate::question::indented;
+use crate::question::{indented, own_rules};
 use crate::{mistakes, restores, units};
 
 /// Fetches an election's result. Also returns it as text, with the restores that its reader should know of.
@@ -20,7 +20,9 @@ pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
     let shown = with_corrections(result.clone(), &election.full.corrections);
-    let text = result_text(&shown, &shown.accounts, &reasons, &Outlook::of(client, election).await)
+    let contests = if shown.accounts.iter().any(|account| account.rules.is_some()) { election.rules()? } else { Vec::new() };
+    let outlook = Outlook::of(client, election).await;
+    let text = result_text(&shown, &shown.accounts, &contests, &reasons, &outlook)
         + units::doubt(result.units)
         + &restores::describe(&election.full.restores)
         + &mistakes::describe(&election.full);
@@ -71,19 +73,31 @@ impl Outlook {
     }
 }
 
-/// Formats a result as text. `reasons` are the sentences on what it would reveal, if anything.
-fn result_text(result: &ElectionResult, accounts: &[ResultAccount], reasons: &str, outlook: &Outlook) -> String {
+/// Formats a result as text. `contests` are needed if any has rules of its own. `reasons` are the sentences on what it would reveal, if
+/// anything.
+fn result_text(
+    result: &ElectionResult,
+    accounts: &[ResultAccount],
+    contests: &[Contest],
+    reasons: &str,
+    outlook: &Outlook,
+) -> String {
     if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
     let mut text = String::new();
     for (contest, account) in result.contests.iter().zip(accounts) {
-        text.push_str(&format!("{}\n", account.title));
+        text.push_str(&format!("{}\n{}", account.title, rules_of(account, contests)));
         if !account.options.is_empty() {
             text.push_str(&format!("{}\n", options_table(account)));
         }
-        if contest.rounds.len() > 1 {
+        let bylaws = account.bylaws().unwrap_or_default();
+        // Where people stand on lists, the rounds are about those lists, which are no options.
+        if contest.rounds.len() > 1 && !bylaws.ballot.is_for_people_on_lists() {
             text.push_str(&format!("\n{}\n", rounds_table(contest, account.scale())));
+            if !bylaws.limits.is_empty() {
+                text.push_str("The rounds show whom the method elects. The limits have the last word.\n");
+            }
         }
         let casting_votes = result.casting_votes.iter().filter(|decision| decision.contest == Some(account.contest));
         let (decided, counted) = (casting_votes.map(describe_decision).collect::<String>(), Wording(account).lines());
@@ -124,25 +138,63 @@ fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
     places.iter().map(name).collect()
 }
 
-/// Formats the options with their votes. Rankings also show the final totals.
+/// Formats the own rules of the question that an account is about, for the lines below its title.
+pub(crate) fn rules_of(account: &ResultAccount, contests: &[Contest]) -> String {
+    let known = account.bylaws().zip(contests.get(usize::from(account.contest)));
+    known.map(|(bylaws, contest)| indented(own_rules(contest, &bylaws, account.by_head))).unwrap_or_default()
+}
+
+/// Formats the options with their votes. Rankings also show the final totals, and lists the people who get their seats.
 pub(crate) fn options_table(account: &ResultAccount) -> String {
     let (form, scale) = (CountMethodId::from(account.method).form(), account.scale());
+    let has_lists = account.options.iter().any(|option| option.list.is_some());
+    let has_no_votes = account.options.iter().any(|option| option.against.is_some());
+    let is_counted =
+        account.verdict != PlainVerdict::Pending && (account.verdict != PlainVerdict::NoQuorum || account.rules.is_none());
     let row = |option: &OptionAccount| {
         let further = match (form, &option.share) {
-            (BallotForm::Ranking, _) if account.verdict != PlainVerdict::Pending => option.deciding.clone(),
+            (BallotForm::Ranking, _) if is_counted => option.deciding.clone(),
             (_, Some(share)) => format!("{share} %"),
             _ => String::new(),
         };
-        [option.name.clone(), scale.format(option.votes), further, Wording(account).label(option)]
+        let list = has_lists.then(|| option.list.clone().unwrap_or_default());
+        let against = has_no_votes.then(|| scale.format(option.against.unwrap_or_default()));
+        [
+            Some(option.name.clone()),
+            list,
+            Some(scale.format(option.votes)),
+            against,
+            Some(further),
+            Some(Wording(account).label(option)),
+        ]
     };
     let (votes, further) = match form {
+        BallotForm::Marks if has_no_votes => ("yes", "share of yes"),
         BallotForm::Marks => ("votes", "share"),
         BallotForm::Scores => ("points", "share"),
         BallotForm::Ranking => ("first preferences", "at the end"),
     };
+    let has_further =
+        account.rules.is_none() || form == BallotForm::Ranking || account.options.iter().any(|option| option.share.is_some());
+    let headings = [
+        Some("option"),
+        has_lists.then_some("list"),
+        Some(votes),
+        has_no_votes.then_some("no"),
+        Some(if has_further { further } else { "" }),
+        Some(""),
+    ];
     let is_motion = account.kind == QuestionKind::Motion;
-    let abstentions = is_motion.then(|| ["Abstentions".to_owned(), scale.format(account.blank), String::new(), String::new()]);
-    table(["option", votes, further, ""], account.options.iter().map(row).chain(abstentions))
+    let abstentions = is_motion.then(|| vec!["Abstentions".to_owned(), scale.format(account.blank), String::new(), String::new()]);
+    let rows = account.options.iter().map(|option| row(option).into_iter().flatten().collect::<Vec<_>>()).chain(abstentions);
+    table_of(&headings.into_iter().flatten().collect::<Vec<_>>(), rows) + &people_table(account).unwrap_or_default()
+}
+
+/// Formats the people who get the seats, where voters have only chosen their lists.
+fn people_table(account: &ResultAccount) -> Option<String> {
+    let seated = account.findings().filter(|found| account.kind == QuestionKind::Lists && !found.seated.is_empty())?.seated;
+    let rows = seated.into_iter().map(|seated| [seated.who.name, seated.list.unwrap_or_default()]);
+    Some(format!("\n\n{}", table(["elected", "list"], rows)))
 }
 
 /// Formats the rounds of the count.
@@ -186,7 +238,13 @@ mod tests {
 
     fn text_revealing(shown: &ElectionResult, reasons: &str) -> String {
         let rules = definition(1, &["Ada", "Bob"]).contests;
-        result_text(shown, &ResultAccount::of_reported(&rules, &Election::default(), shown, &[]), reasons, &Outlook::default())
+        result_text(
+            shown,
+            &ResultAccount::of_reported(&rules, &Election::default(), shown, &[]),
+            &rules,
+            reasons,
+            &Outlook::default(),
+        )
     }
 
     #[test]

@@ -10,7 +10,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use voting_ballot_files::BallotFile;
 use voting_ballot_files::ballots::{Best, Repeated, WriteIns};
 use voting_core::count::{
-    EarlierStages, MajorityBase, Overvote, QuorumOf, STATUTES, Setting, Settings, SkippedRanks, Statute, Ties, Unranked,
+    EarlierStages, MajorityBase, Overvote, QuorumOf, STATUTES, Setting, Settings, SkippedRanks, Statute, Unranked,
 };
 use voting_core::crypto::PublicKey;
 use voting_core::election::{CountMethodId, Order, Precedence, ResultVisibility, RevoteRule, Timing};
@@ -49,7 +49,7 @@ impl MarkArgs {
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SettingArgs {
     /// A file with your own rules, in TOML or JSON, or the name of a statute; other options override it
-    #[arg(long, value_name = "FILE|NAME", value_parser = RulesParser)]
+    #[arg(long, value_name = "FILE|NAME", value_parser = RulesParser { takes_saved: false })]
     rules: Option<RulesChoice>,
     #[arg(long = Setting::Unranked.name(), value_name = Setting::Unranked.values(), help = Setting::Unranked.about())]
     unranked: Option<Unranked>,
@@ -72,6 +72,11 @@ impl SettingArgs {
     /// Returns the file that `--rules` names, unless it names a statute.
     pub(crate) fn rules_file(&self) -> Option<&Path> {
         if let Some(RulesChoice::File(path)) = &self.rules { Some(path) } else { None }
+    }
+
+    /// Returns the name of the saved rules that `--rules` asks for, in a command that [takes them](or_saved).
+    pub(crate) fn saved_rules(&self) -> Option<&str> {
+        if let Some(RulesChoice::Saved(name)) = &self.rules { Some(name) } else { None }
     }
 
     /// Returns the rules for electronic ballots.
@@ -100,6 +105,7 @@ pub(crate) fn methods() -> impl TypedValueParser<Value = CountMethodId> {
 enum RulesChoice {
     Statute(&'static Statute),
     File(PathBuf),
+    Saved(String),
 }
 
 /// The statutes, each with its source.
@@ -118,15 +124,27 @@ pub(crate) fn only_statutes(rules: clap::Arg) -> clap::Arg {
     rules.help("Count according to this statute; other options override it").value_name("NAME").value_parser(statutes())
 }
 
+/// Widens `--rules` for a command that can ask a server.
+pub(crate) fn or_saved(rules: clap::Arg) -> clap::Arg {
+    let help =
+        "A file with your own rules, or the name of saved ones (see `voting rules`) or of a statute; other options override it";
+    rules.help(help).value_parser(RulesParser { takes_saved: true })
+}
+
 /// Accepts any file, and still lets the help list the statutes.
 #[derive(Clone)]
-struct RulesParser;
+struct RulesParser {
+    takes_saved: bool,
+}
 
 impl TypedValueParser for RulesParser {
     type Value = RulesChoice;
 
     fn parse_ref(&self, command: &clap::Command, arg: Option<&clap::Arg>, value: &OsStr) -> Result<RulesChoice, clap::Error> {
         let (path, text) = (Path::new(value), value.to_string_lossy());
+        if self.takes_saved && Statute::named(&text).is_none() && (path.is_dir() || !path.exists()) {
+            return Ok(RulesChoice::Saved(text.into_owned()));
+        }
         let is_file = Statute::named(&text).is_none() && (path.exists() || text.contains(['.', '/', '\\']));
         if is_file { Ok(RulesChoice::File(path.to_owned())) } else { statutes().parse_ref(command, arg, value) }
     }
@@ -136,23 +154,44 @@ impl TypedValueParser for RulesParser {
     }
 }
 
-/// The trustees of a sealed election.
+/// The trustees of a sealed election, and how many of them decrypt.
 #[derive(Debug, Clone, clap::Args)]
+#[group(skip)]
 pub(crate) struct SealingArgs {
-    /// Seal the ballots with this trustee and their public key from `voting trustee keygen`. Give only a name to invite them with
-    /// a link. "The voting server" is the server. Repeat for each trustee
-    #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
-    trustees: Vec<NewTrustee>,
+    #[command(flatten)]
+    named: TrusteeArgs,
     /// Number of trustees needed to decrypt. Below the default, the server's operator could obtain two results and compare them
     /// [default: more than half of the people, plus the server if it is a trustee]
     #[arg(long, value_name = "T", requires = "trustees", value_parser = clap::value_parser!(u16).range(1..))]
     threshold: Option<u16>,
+}
+
+impl SealingArgs {
+    /// See [`TrusteeArgs::check_beside`].
+    pub(crate) fn check_beside(&self, has_partner: bool) -> Result<()> {
+        self.named.check_beside(has_partner)
+    }
+
+    /// Returns the trustees for the request, or `None` if none is named.
+    pub(crate) fn to_model(&self) -> Option<NewSealing> {
+        self.named.to_model(self.threshold)
+    }
+}
+
+/// The trustees alone, for a command in which `--threshold` has a second meaning.
+#[derive(Debug, Clone, clap::Args)]
+#[group(skip)]
+pub(crate) struct TrusteeArgs {
+    /// Seal the ballots with this trustee and their public key from `voting trustee keygen`. Give only a name to invite them with
+    /// a link. "The voting server" is the server. Repeat for each trustee
+    #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
+    trustees: Vec<NewTrustee>,
     /// Decrypt only if there are at least this many ballots [default: 3, or 1 if the server can decrypt alone]
     #[arg(long, value_name = "N", requires = "trustees", value_parser = clap::value_parser!(u64).range(1..))]
     min_ballots: Option<u64>,
 }
 
-impl SealingArgs {
+impl TrusteeArgs {
     /// Refuses trustees beside a partner, and says why.
     pub(crate) fn check_beside(&self, has_partner: bool) -> Result<()> {
         if !has_partner || self.trustees.is_empty() {
@@ -164,9 +203,9 @@ impl SealingArgs {
     }
 
     /// Returns the trustees for the request, or `None` if none is named.
-    pub(crate) fn to_model(&self) -> Option<NewSealing> {
+    pub(crate) fn to_model(&self, threshold: Option<u16>) -> Option<NewSealing> {
         (!self.trustees.is_empty()).then(|| NewSealing {
-            threshold: self.threshold,
+            threshold,
             min_ballots: self.min_ballots,
             trustees: self.trustees.clone(),
         })
@@ -256,13 +295,6 @@ choices!(QuorumOfChoice for QuorumOf {
     Voters,
     /// The total weight of the roll
     Weight
-});
-
-choices!(TiesChoice for Ties {
-    /// Draw lots: for people and lists
-    Lot,
-    /// None of the tied options wins, so a tied motion fails
-    Fail
 });
 
 choices!(RepeatedChoice for Repeated {

@@ -1,25 +1,36 @@
 //! Reads a ballot back to its voter.
 
+use voting_client::Choice;
 use voting_core::ballot::Selection;
-use voting_core::election::Contest;
+use voting_core::election::{Contest, Terms};
 
 use crate::decision::ABSTAIN;
+use crate::output::join_with_and;
 
 /// Describes a whole ballot's selections, one line for each of the voter's questions, which come with their indexes.
-pub(crate) fn read_back<'a>(questions: &'a [(usize, Contest)], selections: &'a [Selection]) -> impl Iterator<Item = String> + 'a {
-    questions.iter().filter_map(|(at, contest)| Some((contest, selections.get(*at)?))).map(|(contest, selection)| {
-        let name = |option: u16| contest.options.get(usize::from(option)).map_or("?", |option| option.name.as_str());
-        let choices: Vec<String> = match selection {
-            Selection::Blank if contest.thresholds.is_motion() => vec![ABSTAIN.to_owned()],
-            Selection::Blank => vec!["blank".to_owned()],
-            Selection::Sealed(_) => vec!["sealed".to_owned()],
-            Selection::Marks(marks) => marks.iter().map(|mark| name(*mark).to_owned()).collect(),
-            Selection::Scores(scores) => scores.iter().map(|(option, score)| format!("{} {score}", name(*option))).collect(),
-            Selection::Ranking(ranking) => {
-                let tiers = ranking.tiers().map(|tier| tier.options().map(name).collect::<Vec<_>>().join(" = "));
-                (1..).zip(tiers).map(|(rank, names)| format!("{rank}. {names}")).collect()
-            }
-        };
-        format!("{}: {}", contest.title, choices.join(", "))
-    })
+pub(crate) fn read_back(questions: &[(usize, Contest)], terms: &Terms, selections: &[Selection]) -> Vec<String> {
+    let line = |(at, contest): &(usize, Contest)| {
+        let choice = Choice::of(selections.get(*at)?, contest, terms.bylaws(*at));
+        Some(format!("{}: {}", contest.title, in_words(choice, contest)))
+    };
+    questions.iter().filter_map(line).collect()
+}
+
+fn in_words(choice: Option<Choice>, contest: &Contest) -> String {
+    match choice {
+        Some(Choice::Blank) if contest.thresholds.is_motion() => ABSTAIN.to_owned(),
+        Some(Choice::Blank) => "blank".to_owned(),
+        Some(Choice::Marks(names)) => names.join(", "),
+        Some(Choice::Scores(scores)) => scores.iter().map(|(name, score)| format!("{name} {score}")).collect::<Vec<_>>().join(", "),
+        Some(Choice::Ranking(ranks)) => {
+            (1_u32..).zip(ranks).map(|(rank, names)| format!("{rank}. {}", names.join(" = "))).collect::<Vec<_>>().join(", ")
+        }
+        Some(Choice::YesNo { yes, no }) => {
+            let given = [("yes", yes), ("no", no)].into_iter().filter(|(_, names)| !names.is_empty());
+            given.map(|(answer, names)| format!("{answer} to {}", join_with_and(&names))).collect::<Vec<_>>().join("; ")
+        }
+        Some(Choice::StrikeOuts { list, struck }) if struck.is_empty() => list,
+        Some(Choice::StrikeOuts { list, struck }) => format!("{list}, without {}", join_with_and(&struck)),
+        _ => "sealed".to_owned(),
+    }
 }

@@ -36,9 +36,9 @@ fn the_manuals_example_is_applied_edited_and_becomes_a_template() {
     admin.run(&["elections", "apply", &file, "--dry-run"]).exits(0).says("This would change");
     apply(&file).exits(0).says("Committee › options: added \"Fay\"");
     assert_eq!(admin.json(&["elections", "show", id])["end_date"], created["election"]["end_date"], "+8d has not moved");
-    edit(&file, "seats = 2", "seats = 9");
-    apply(&file).exits(3).says("board.toml:18:9: ").says("18 | seats = 9");
-    edit(&file, "seats = 9", "sets = 2");
+    edit(&file, "seats = 2", "seats = 0");
+    apply(&file).exits(3).says("board.toml:18:9: ").says("18 | seats = 0");
+    edit(&file, "seats = 0", "sets = 2");
     apply(&file).exits(2).says("board.toml:18:1: there is no key `sets` here; did you mean `seats`?");
     edit(&file, "sets = 2", "seats = 2");
 

@@ -46,6 +46,7 @@ mod nominations;
 mod one_owner;
 mod order;
 mod organisation;
+mod own_rules;
 mod paper;
 mod partner;
 mod people;

@@ -49,10 +49,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         None if context.is_url_given => context.client()?,
         None => Client::new(test.server(), context.out)?,
     };
-    let CheckedSeal { title, code, contests, selections, .. } = client.check_seal(&test).await.map_err(advise)?;
+    let CheckedSeal { title, code, contests, terms, selections, .. } = client.check_seal(&test).await.map_err(advise)?;
     let is_answered = |at: &usize| selections.get(*at).is_some_and(|selection| !selection.is_absent());
     let questions: Vec<_> = contests.into_iter().enumerate().filter(|(at, _)| is_answered(at)).collect();
-    let held: Vec<_> = read_back(&questions, &selections).collect();
+    let held = read_back(&questions, &terms, &selections);
     let server = client.address();
     let answer = json!({ "election": test.election(), "title": title, "server": server, "code": code, "held": held });
     context.out.result(&answer, || {

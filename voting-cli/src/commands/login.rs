@@ -140,7 +140,7 @@ async fn sign_in_with_link(link: &Link, context: &Context) -> Result<()> {
     };
     // A meeting has no questions of its own.
     let shown = shown.filter(|shown| shown.election.full.quorum_rule.is_none());
-    let how = shown.map_or("--choice NAME", |shown| vote_options(&shown.election.contests));
+    let how = shown.map_or("--choice NAME", |shown| vote_options(&shown.election));
     context.out.result(&user, || {
         let voter = if user.name.is_empty() { "a voter".to_owned() } else { user.name.clone() };
         format!("signed in at {} as {voter}, for one election; to vote: voting vote {election} {how}", client.address())

@@ -3,6 +3,7 @@
 mod amended;
 mod history;
 mod meeting;
+mod own_rules;
 mod paper;
 mod partner;
 mod proceedings;
@@ -18,7 +19,7 @@ use voting_client::audit::Replay;
 use voting_client::receipts::{InBundle, OwnBallots};
 use voting_client::wallet::ServerWallet;
 use voting_core::bundle::BundleReader;
-use voting_core::election::{CountMethodId, Phase};
+use voting_core::election::{Contest, CountMethodId, Phase};
 use voting_core::state::{ElectionState, Restore};
 use voting_core::tally::ElectionReport;
 use voting_core::verify::{CheckResult, Findings, Options, Outcome, Report, Summary};
@@ -26,6 +27,7 @@ use voting_core::{BallotHash, Canonical as _, Digest, Timestamp};
 
 use self::history::{describe_breaches, describe_history};
 use self::meeting::{Steps, VotePart, describe_votes};
+use self::own_rules::RulesPart;
 use self::paper::PaperPart;
 use self::partner::PartnerPart;
 use self::proceedings::ProceedingsPart;
@@ -37,7 +39,8 @@ use crate::decision::Wording;
 use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
-use crate::result::options_table;
+use crate::question::counted_by;
+use crate::result::{options_table, rules_of};
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -98,6 +101,8 @@ struct Shown<'a> {
     /// The indices of the contests whose result is withheld.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     withheld: Vec<usize>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    own_rules: Vec<RulesPart>,
     #[serde(skip_serializing_if = "Option::is_none")]
     steps: Option<Steps>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -136,6 +141,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         decided_ties: election.as_deref().map(DecidedTie::all).unwrap_or_default(),
         paper,
         withheld: election.as_deref().map(withheld).unwrap_or_default(),
+        own_rules: election.as_deref().map(RulesPart::all).unwrap_or_default(),
         steps: election.as_deref().and_then(Steps::of),
         votes: votes.iter().map(VotePart::of).collect(),
         proceedings: election.as_deref().and_then(|meeting| ProceedingsPart::of(meeting, &votes)),
@@ -238,16 +244,17 @@ fn describe(report: &Report, election: Option<&ElectionState>, shown: &Shown<'_>
     text
 }
 
-fn describe_contest(account: &ResultAccount) -> String {
-    let (title, words) = (&account.title, Wording(account));
+fn describe_contest(account: &ResultAccount, contests: &[Contest]) -> String {
+    let (title, words, rules) = (&account.title, Wording(account), rules_of(account, contests));
     if account.options.is_empty() {
-        return format!("\n{title}\n{}", words.lines());
+        return format!("\n{title}\n{rules}{}", words.lines());
     }
-    let (options, method) = (options_table(account), CountMethodId::from(account.method));
+    let (options, method) =
+        (options_table(account), counted_by(CountMethodId::from(account.method), &account.bylaws().unwrap_or_default()));
     // A proposal is decided by its majority, which the lines below state. The method's name would suggest another rule.
     let is_by_majority = account.kind == QuestionKind::Motion || (account.kind.is_proposal() && account.majority.is_some());
-    let by = if is_by_majority { String::new() } else { format!(" by {method}") };
-    let mut text = format!("\n{title}, recounted here{by}\n{options}\n{}", words.lines());
+    let by = method.filter(|_| !is_by_majority).map(|method| format!(" by {method}")).unwrap_or_default();
+    let mut text = format!("\n{title}, recounted here{by}\n{rules}{options}\n{}", words.lines());
     if account.rules.is_none() && account.quorum.is_some_and(|quorum| quorum.percent == 0 && !quorum.reached) {
         text.push_str(
             "This question has no quorum, but was certified as having missed one, as earlier versions did by mistake. \
@@ -344,7 +351,7 @@ fn describe_units(election: &ElectionState, scale: Scale) -> Option<String> {
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
 fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale) -> String {
     let accounts = if report.is_some() { ResultAccount::of_election(election, scale) } else { Vec::new() };
-    let mut text: String = accounts.iter().map(describe_contest).collect();
+    let mut text: String = accounts.iter().map(|account| describe_contest(account, &election.rules().contests)).collect();
     text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text

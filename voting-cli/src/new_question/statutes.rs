@@ -21,7 +21,7 @@ pub(super) const IDS: [&str; 12] =
 #[group(skip)]
 pub(super) struct StatuteArgs {
     /// Put a motion: voters choose For, Against or Abstain. To reword the first two, give both with --candidate
-    #[arg(long, help_heading = HEADING, conflicts_with_all = ["method", "rules", "seats", "max", "ties", "no_blank", "reopen"])]
+    #[arg(long, help_heading = HEADING, conflicts_with_all = ["method", "seats", "max", "no_blank", "reopen"])]
     motion: bool,
     /// The full wording of the motion or question
     #[arg(long, help_heading = HEADING)]
@@ -59,9 +59,13 @@ pub(super) struct StatuteArgs {
 }
 
 impl StatuteArgs {
+    pub(super) const fn is_motion(&self) -> bool {
+        self.motion
+    }
+
     /// Returns the names on the ballot, given those of the candidates.
-    pub(super) fn options(&self, mut names: Vec<String>) -> Vec<String> {
-        if self.motion && names.is_empty() {
+    pub(super) fn options(&self, mut names: Vec<String>, is_motion: bool) -> Vec<String> {
+        if is_motion && names.is_empty() {
             return vec!["For".to_owned(), "Against".to_owned()];
         }
         if let Some(reopen) = self.reopen.as_ref().filter(|reopen| !names.contains(reopen)) {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use voting_core::Timestamp;
+use voting_core::count::bylaws::Bar;
 use voting_core::election::{Phase, ResultVisibility, RevoteRule, Timing};
 use voting_gateway::api::full::NewElection;
 use voting_gateway::api::{NO_END, NO_START, NewTerms, ParsedElection, Scale, SecrecyRule};
@@ -10,12 +11,13 @@ use voting_gateway::api::{NO_END, NO_START, NewTerms, ParsedElection, Scale, Sec
 use super::show::{describe, note_single_votes};
 use crate::client::Client;
 use crate::context::Context;
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 use crate::local_time::{format_compact, parse_time};
 use crate::naming::resolve;
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
-use crate::rules::{ProxyArgs, ResultsChoice, RevoteChoice, SealingArgs, TimingChoice};
+use crate::own_rules::{self, parse_threshold};
+use crate::rules::{ProxyArgs, ResultsChoice, RevoteChoice, TimingChoice, TrusteeArgs};
 use crate::session::now;
 
 /// The default of --closes, from now.
@@ -25,19 +27,21 @@ const DEFAULT_PERIOD: Duration = Duration::from_secs(7 * 86_400);
 const STILL_NOW: Duration = Duration::from_secs(3_600);
 
 /// The options that an election file replaces, beside those of the question.
-const IN_FILE: [&str; 10] = ["opens", "closes", "timing", "revote", "results", "open", "secret", "partner", "trustees", "proxies"];
+const IN_FILE: [&str; 12] =
+    ["opens", "closes", "timing", "revote", "results", "open", "secret", "partner", "trustees", "threshold", "proxies", "striking"];
 
 /// The options that `-h` shows. Most elections need no others.
 const COMMON: [&str; 12] =
     ["file", "title", "description", "candidate", "motion", "method", "seats", "max", "opens", "closes", "timing", "members_only"];
 
 /// The headings of the other options in `--help`.
-const HEADINGS: [(&str, &[&str]); 7] = [
+const HEADINGS: [(&str, &[&str]); 8] = [
     ("The ballot", &["question", "nominated", "reopen", "order", "no_blank", "max_score"]),
-    ("Counting", &["majority", "majority_of", "quorum", "quorum_of", "ties", "tie_order", "rules", "unranked", "earlier_stages"]),
+    ("Counting", &["majority", "majority_of", "quorum", "quorum_of", "ties", "tie_order", "unranked", "earlier_stages"]),
+    (own_rules::HEADING, &["rules", "labels", "at_most", "at_least", "stv_limits", "substitutes", "quota", "among"]),
     ("Texts and files", &["text", "text_file", "attach", "photo", "statement"]),
     ("Who may answer", &["groups", "except", "group_name", "by_head"]),
-    ("Voting and results", &["revote", "results", "paper"]),
+    ("Voting and results", &["revote", "results", "paper", "striking"]),
     ("Secrecy", &["open", "secret", "partner", "trustees", "threshold", "min_ballots", "short_ceremony", "key_of"]),
     ("Proxies", &["proxies", "proxy_percent", "proxy_either"]),
 ];
@@ -71,6 +75,9 @@ Examples:
   voting elections create --title \"Youth seat\" --candidate Ada --candidate Bob --group Section=Youth --reopen --photo Ada=ada.jpg
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --paper paper-wins
   voting elections create --title \"Board 2026\" --candidate Ada --candidate Bob --proxies 2
+  voting elections create --title Board --method schulze --seats 5 --labels people.csv --at-most employer=2
+  voting elections create --title Council --method dhondt --seats 9 --labels people.csv --threshold 5%
+  voting elections create --title \"Canon 12\" --rules three-houses.toml --among Clergy:Order=Priest
   voting elections create --file board.toml
 
 board.toml with two questions:
@@ -84,7 +91,7 @@ board.toml with two questions:
   title = \"Amend section 5\"
   motion = true
   majority = \"3/4\"")]
-#[command(after_help = "--help has the options for majorities, quorums, groups, photos, trustees, paper and proxies.")]
+#[command(after_help = "--help has the options for majorities, quorums, own rules, groups, photos, trustees, paper and proxies.")]
 #[command(mut_arg("file", |file| file.conflicts_with_all(IN_FILE)), mut_args(arranged))]
 pub(super) struct Args {
     #[command(flatten)]
@@ -117,7 +124,12 @@ pub(super) struct Args {
     #[arg(long, conflicts_with_all = ["open", "secret", "short_ceremony", "key_of"])]
     partner: bool,
     #[command(flatten)]
-    sealing: SealingArgs,
+    sealing: TrusteeArgs,
+    /// A number: the trustees needed to decrypt. Below the default, the server's operator could obtain two results and compare them
+    /// [default: more than half of the people, plus the server if it is a trustee]. A share such as 5%: the votes that a list or
+    /// candidate needs to stay in the count. Give it twice for both
+    #[arg(long, value_name = "T|SHARE", value_parser = Threshold::parse)]
+    threshold: Vec<Threshold>,
     /// Let the trustees make their key in two steps instead of five. Older programs cannot read such an election
     #[arg(long, conflicts_with_all = ["open", "secret"])]
     short_ceremony: bool,
@@ -126,6 +138,47 @@ pub(super) struct Args {
     key_of: Option<String>,
     #[command(flatten)]
     proxies: ProxyArgs,
+    /// Announce that ineligible voters may be struck from the roll. The count then waits for `voting elections final-roll`
+    #[arg(long, conflicts_with = "proxies")]
+    striking: bool,
+}
+
+/// A value of `--threshold`.
+#[derive(Debug, Clone, Copy)]
+enum Threshold {
+    Trustees(u16),
+    Share(Bar),
+}
+
+impl Threshold {
+    fn parse(text: &str) -> Result<Self, String> {
+        match text.parse::<u16>() {
+            Ok(trustees @ 1..) => Ok(Self::Trustees(trustees)),
+            _ => parse_threshold(text).map(Self::Share).map_err(|advice| format!("{advice}, or a number of trustees")),
+        }
+    }
+}
+
+impl Args {
+    /// Returns the number of trustees and the share that `--threshold` gives.
+    fn thresholds(&self) -> Result<(Option<u16>, Option<Bar>)> {
+        let (trustees, share) = match *self.threshold.as_slice() {
+            [] => (None, None),
+            [Threshold::Share(share)] => (None, Some(share)),
+            [Threshold::Trustees(number)] => (Some(number), None),
+            [Threshold::Trustees(number), Threshold::Share(share)] | [Threshold::Share(share), Threshold::Trustees(number)] => {
+                (Some(number), Some(share))
+            }
+            _ => return Err(CliError::usage("--threshold is given too often", "give one number of trustees, one share, or both")),
+        };
+        match trustees.filter(|_| self.sealing.to_model(None).is_none()) {
+            Some(number) => Err(CliError::usage(
+                format!("--threshold {number} is a number of trustees, and none is named"),
+                format!("name them with --trustee; for a share of the votes, write --threshold {number}%"),
+            )),
+            None => Ok((trustees, share)),
+        }
+    }
 }
 
 /// Puts an option under its heading. Several commands share these options, and each needs them in another order.
@@ -140,6 +193,7 @@ fn arranged(option: clap::Arg) -> clap::Arg {
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     args.sealing.check_beside(args.partner)?;
+    let thresholds = args.thresholds()?;
     let file = args.question.read_file(&context.out)?;
     client.signed_in().await?;
     let terms = match &args.key_of {
@@ -149,7 +203,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let is_members_only = args.members_only;
     let created = match file {
         Some(file) => file.create(client, terms.as_ref()).await?,
-        None => client.office().create_full(&request(args, client).await?, terms.as_ref()).await?,
+        None => client.office().create_full(&request(args, thresholds, client).await?, terms.as_ref()).await?,
     };
     let election = created.election;
     if is_members_only {
@@ -160,12 +214,12 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
 }
 
 /// Returns the request that the options define.
-async fn request(args: Args, client: &Client) -> Result<NewElection> {
+async fn request(args: Args, (trustees, share): (Option<u16>, Option<Bar>), client: &Client) -> Result<NewElection> {
     let (opens, closes) = match (Timing::from(args.timing), args.opens, args.closes) {
         (Timing::Officer, None, None) => (NO_START, NO_END),
         (_, opens, closes) => (opens.unwrap_or_else(now), closes.unwrap_or_else(|| now().saturating_add(DEFAULT_PERIOD))),
     };
-    let mut new = args.question.into_request(client).await?;
+    let mut new = args.question.into_request(client, share, None).await?;
     new.start_date = opens.to_string();
     new.end_date = closes.to_string();
     new.timing = Some(Timing::from(args.timing).into());
@@ -173,7 +227,8 @@ async fn request(args: Args, client: &Client) -> Result<NewElection> {
     new.results = Some(ResultVisibility::from(args.results).into());
     new.secrecy = args.open.then_some(SecrecyRule::Open).or(args.secret.then_some(SecrecyRule::Secret));
     new.partner = args.partner.then_some(true);
-    new.sealing = args.sealing.to_model();
+    new.sealing = args.sealing.to_model(trustees);
+    new.striking = args.striking.then_some(true);
     new.proxies = args.proxies.to_model();
     Ok(new)
 }

@@ -79,8 +79,9 @@ pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElecti
 
 /// Points out the questions in which a voter has one vote for several seats, because few organisers expect that default.
 pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
-    for contest in &election.contests {
-        if contest.method == CountMethodId::Plurality && contest.seats > 1 && contest.max <= 1 {
+    for (contest, shown) in election.contests.iter().zip(&election.full.contests) {
+        let is_for_lists = shown.bylaws().is_ok_and(|bylaws| bylaws.apportions(contest));
+        if contest.method == CountMethodId::Plurality && contest.seats > 1 && contest.max <= 1 && !is_for_lists {
             let (title, seats) = (&contest.title, contest.seats);
             out.note(format!(
                 "`{title}` has {seats} seats, but each voter may mark only one name. For one vote per seat, create it with --max {seats}"
@@ -152,11 +153,16 @@ pub(super) fn describe(election: &ParsedElection, scale: Scale, out: &Output) ->
     if !election.full.description.is_empty() {
         text.push_str(&format!("\n{}\n", election.full.description));
     }
+    let terms = mistakes::marked_terms(terms, &election.contests, &election.full.corrections);
     for (at, contest) in mistakes::marked(election.rules()?.into_iter().enumerate().collect(), &election.full.corrections) {
-        text.push_str(&format!("\n{}", question::describe(at, &contest, terms.question(at), 0..contest.options.len())));
+        text.push_str(&format!("\n{}", question::describe(at, &contest, &terms, 0..contest.options.len())));
         let drawn = (contest.order() == Order::Drawn).then(|| "each voter sees the names in random order".to_owned());
         let audience = election.full.contests.get(at).and_then(|question| question.audience.as_ref());
         text.push_str(&indented(drawn.into_iter().chain(audience.map(|group| describe_audience(&group.name, group.voters)))));
+        let groups = election.full.contests.get(at).into_iter().flat_map(|question| &question.groups);
+        text.push_str(&indented(
+            groups.map(|group| format!("group {}: {}", group.name, pluralize(group.voters, "voter", "voters"))),
+        ));
     }
     Ok(text)
 }
@@ -166,7 +172,7 @@ fn describe_eligibility(election: &ParsedElection, scale: Scale) -> String {
     let standing = election.standing();
     let mut lines = standing::describe(&standing, election.full.reason.as_deref());
     if standing.status == VotingStatus::CanVote && election.full.reason.is_none() {
-        let how = vote_options(&election.contests);
+        let how = vote_options(election);
         let weight = election.full.my_weight.filter(|weight| *weight != scale.one());
         lines.extend(weight.map(|weight| format!("Your votes: {}.", scale.format(weight))));
         lines.push(format!("Vote with: voting vote {} {how}", election.id));

@@ -6,13 +6,15 @@ use std::iter::repeat_n;
 use std::path::Path;
 
 use serde_json::json;
+use voting_ballot_files::rules::RulesFile;
 use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
 use voting_core::bundle::{BundleReader, ballots_that_count};
+use voting_core::count::bylaws::{BallotKind, Condition, Measure};
 use voting_core::election::BallotForm;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
-use voting_core::report::command_for;
+use voting_core::report::{command_for, command_under};
 use voting_core::state::{ElectionState, PaperContest};
 use voting_core::verify::Options;
 
@@ -60,20 +62,61 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         chosen.extend(paper_ballots(&election, at, is_weighted, context));
     }
     let cast = chosen.iter().map(|(selection, weight)| (selection, *weight));
-    let ballots = BallotFile::of_contest(&contests[at], cast, is_weighted).map_err(wrong)?;
+    let (contest, bylaws) = (&contests[at], election.terms().bylaws(at));
+    let ballots = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(wrong)?;
     let text = if args.format == Contents::Blt { ballots.to_blt() } else { ballots.to_csv() }.map_err(wrong)?;
+    let rules_file = (!bylaws.is_empty()).then(|| args.out.with_extension("rules.toml"));
     files::write(&args.out, &text, args.force)?;
+    if let Some(path) = &rules_file {
+        files::write(path, RulesFile::of(contest, bylaws).to_toml(), args.force)?;
+        gaps(&election, at, &chosen, is_weighted).into_iter().for_each(|gap| context.out.warn(gap));
+    }
     let scale = client.units(id).await?.scale().in_contest(election.terms(), at);
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
     }
-    let counting = command_for(&args.out.display().to_string(), &contests[at], roll, is_weighted);
-    let answer =
-        json!({ "election": id, "file": args.out, "question": contests[at].title, "ballots": chosen.len(), "command": counting });
+    let (file, rules_file) = (args.out.display().to_string(), rules_file.map(|path| path.display().to_string()));
+    let counting = match &rules_file {
+        Some(rules) => command_under((file.as_str(), rules.as_str()), (contest, bylaws), election.findings(at), roll, is_weighted),
+        None => command_for(&file, contest, roll, is_weighted),
+    };
+    let mut answer =
+        json!({ "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting });
+    if let Some(rules) = &rules_file {
+        answer["rules"] = json!(rules);
+    }
     context.out.result(&answer, || {
-        let rows = [("file", args.out.display().to_string()), ("ballots", pluralize(chosen.len() as u64, "ballot", "ballots"))];
+        let mut rows = vec![("file", file), ("ballots", pluralize(chosen.len() as u64, "ballot", "ballots"))];
+        rows.extend(rules_file.map(|rules| ("rules", rules)));
         format!("{}Count them with: {counting}\n", fields(&rows))
     })
+}
+
+/// Says what a contest's own rules need, and a file of its ballots cannot hold.
+fn gaps(election: &ElectionState, at: usize, chosen: &[(Selection, u64)], is_weighted: bool) -> Vec<String> {
+    let (bylaws, is_by_head) = (election.terms().bylaws(at), election.terms().question(at).is_by_head);
+    let has = |test: &dyn Fn(&Condition) -> bool| bylaws.conditions.iter().any(test);
+    let has_weights = election.roll_weight().is_some_and(|weight| weight != election.roll_size());
+    let in_other_unit = |condition: &Condition| match condition.counts_heads(is_by_head) {
+        true => is_weighted && condition.measure.needs_ballots(),
+        false => is_by_head && has_weights,
+    };
+    let unknown = [
+        (!bylaws.groups().is_empty(), "who is in which group"),
+        (has(&|condition| condition.measure == Measure::Attendance), "who attended"),
+        (has(&in_other_unit), "both the heads and the weights"),
+    ];
+    let unknown = unknown.into_iter().filter(|(is_needed, _)| *is_needed);
+    let mut gaps: Vec<String> = unknown
+        .map(|(_, what)| format!("the file does not show {what}, so only `voting verify` can check all the conditions"))
+        .collect();
+    let is_bare = |(selection, _): &&(Selection, u64)| matches!(selection, Selection::Marks(cells) if cells.len() == 1);
+    let bare = chosen.iter().filter(is_bare).count() as u64;
+    if bylaws.ballot == BallotKind::StrikeOuts && bare > 0 {
+        let ballots = pluralize(bare, "ballot strikes", "ballots strike");
+        gaps.push(format!("{ballots} out a whole list, which the file shows as blank, so counting it may give a different result"));
+    }
+    gaps
 }
 
 /// Returns the online answers to a contest with their weights in it, in the order of the ledger.

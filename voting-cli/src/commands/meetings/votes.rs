@@ -6,6 +6,7 @@ use voting_client::api::full::{self, NewElection, NewVote};
 use voting_client::api::{ForAgainst, SecrecyRule, TimingRule, VoteObstacle, VoteTime};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
+use voting_core::count::bylaws::Bar;
 use voting_core::election::{Phase, RevoteRule};
 
 use super::MeetingArg;
@@ -18,6 +19,8 @@ use crate::exit::{CliError, Result};
 use crate::meeting::{find_vote_or_current, find_vote_or_warn};
 use crate::new_question::QuestionArgs;
 use crate::output::Output;
+use crate::own_rules::{HEADING, parse_threshold};
+use crate::question::indented;
 use crate::rules::{KeepChoice, RevoteChoice};
 use crate::vote_numbers::ambiguity;
 
@@ -36,6 +39,7 @@ Examples:
   voting meetings ask \"Annual Meeting\" --title Chair --candidate Ada --candidate Bob --majority simple --later
   voting meetings ask \"Annual Meeting\" --title Treasurer --candidate Ada --for-against
   voting meetings ask \"Annual Meeting\" --title \"Discharge the treasurer\" --motion --except 1017 --later
+  voting meetings ask Synod --title \"Canon 12\" --rules three-houses.toml --later
   voting meetings ask \"Annual Meeting\" --title \"Buy two boats\" --motion --replace \"Buy a boat\"")]
 pub(super) struct AskArgs {
     #[command(flatten)]
@@ -60,6 +64,9 @@ pub(super) struct AskArgs {
     /// Put the question in the place of this vote on the agenda: its number, its title, its id, or a prefix of either
     #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
+    /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
+    #[arg(long, value_name = "SHARE", value_parser = parse_threshold, help_heading = HEADING, conflicts_with = "file")]
+    threshold: Option<Bar>,
 }
 
 /// Call a vote that is on the agenda or open for early voting (organisers).
@@ -170,7 +177,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let (file, is_early) = (args.question.read_file(&context.out)?, args.early);
     let election = match &file {
         Some(file) => file.request(&client).await?,
-        None => args.question.into_request(&client).await?,
+        None => args.question.into_request(&client, args.threshold, Some(&meeting)).await?,
     };
     if !election.description.is_empty() || election.sealing.is_some() || election.proxies.is_some() {
         let next = "give the wording with --text; trustees and proxies belong to `voting meetings create`";
@@ -201,6 +208,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
         new.put_for_against(&ForAgainst::default());
     }
     let sole_candidate = new.sole_candidate().map(str::to_owned);
+    let has_rules = new.contests.iter().any(|contest| contest.rules.is_some() || contest.quorum_percent.is_some());
     let watched = file.as_ref().map_or_else(|| meeting.clone(), |file| file.watching(&client).office().meeting(meeting.id()));
     let explain = |error: voting_client::Error| match &file {
         Some(file) => CliError::from(file.explain(error)),
@@ -209,6 +217,13 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     let vote = match &args.replace {
         Some(typed) => {
             let replaced = watched.vote(find_vote_or_warn(&meeting.show_full().await?, typed, &context.out)?);
+            // The gateway lets a vote lose its rules only if it is told so, and an older one refuses the field.
+            let earlier = client.election(replaced.id()).await;
+            if earlier.is_ok_and(|shown| shown.election.full.contests.iter().any(|contest| contest.rules.is_some())) {
+                for contest in &mut new.contests {
+                    contest.rules.get_or_insert_default();
+                }
+            }
             replaced.replace_full(new).await.map_err(explain)?
         }
         None => match watched.ask(new).await {
@@ -223,7 +238,18 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     if let Some(name) = sole_candidate {
         context.out.warn(describe_sole_candidate(&name, &meeting, &vote));
     }
+    if has_rules {
+        read_rules_back(&client, &vote, &context.out).await;
+    }
     print(&client, &meeting, &vote, context).await
+}
+
+/// The vote exists by now, so a failure only loses this note.
+async fn read_rules_back(client: &Client, vote: &full::MeetingVote, out: &Output) {
+    let Ok(id) = client.parse_id(&vote.id) else { return };
+    for contest in client.election_rules(id, None).await.unwrap_or_default() {
+        out.note(format!("the rules of question {}:\n{}", u32::from(contest.contest) + 1, indented(contest.rules).trim_end()));
+    }
 }
 
 /// Names the step that must come first, if a vote was refused because its meeting is still a draft.
@@ -261,6 +287,7 @@ fn ignored_fields(election: &NewElection) -> impl Iterator<Item = &'static str> 
         ("end_date", !election.end_date.is_empty()),
         ("timing", election.timing == Some(TimingRule::Fixed)),
         ("results", election.results.is_some()),
+        ("striking", election.striking == Some(true)),
         ("members_only", election.members_only.is_some()),
     ];
     given.into_iter().filter_map(|(field, is_given)| is_given.then_some(field))

@@ -11,6 +11,7 @@ use voting_core::{Canonical as _, Digest, ElectionId, Timestamp};
 
 use super::amended::amended_motion;
 use super::history::describe_history;
+use super::own_rules::RulesPart;
 use super::paper::PaperPart;
 use super::proceedings::describe_decisions_on;
 use super::wording::WordingPart;
@@ -51,6 +52,8 @@ pub(super) struct VotePart<'a> {
     /// The indices of the contests whose result is withheld.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     withheld: Vec<usize>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    own_rules: Vec<RulesPart>,
     #[serde(skip_serializing_if = "Option::is_none")]
     paper: Option<PaperPart<'a>>,
     #[serde(flatten)]
@@ -123,6 +126,7 @@ impl<'a> VotePart<'a> {
             report: vote.report().map(Arc::as_ref),
             report_digest: vote.report().map(|report| report.digest()),
             withheld: withheld(vote),
+            own_rules: RulesPart::all(vote),
             paper: PaperPart::of(vote),
             wording: WordingPart::of(vote),
             state: vote,

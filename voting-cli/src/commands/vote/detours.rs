@@ -48,8 +48,10 @@ fn renamed(typed: &str, id: &str) -> Result<String> {
 fn relies_on_order(args: &Args) -> bool {
     let scored = args.score.iter().map(|text| text.rsplit_once('=').map_or(text.as_str(), |(name, _)| name));
     let ranked = args.rank.iter().flat_map(|tier| tier.split('='));
-    let mut names = args.choice.iter().map(String::as_str).chain(ranked).chain(scored);
-    args.blank || !args.contest.is_empty() || names.any(|name| name.trim().parse::<u16>().is_ok())
+    let named = [&args.choice, &args.yes_to, &args.no_to, &args.strike].into_iter().flatten();
+    let mut names = named.map(String::as_str).chain(ranked).chain(scored);
+    // A list may have gained people whom the voter would have struck out.
+    args.blank || !args.contest.is_empty() || args.list.is_some() || names.any(|name| name.trim().parse::<u16>().is_ok())
 }
 
 /// Returns a better error than `error` if `typed` is the link to a draft's nominations. To a voter, a draft does not exist.

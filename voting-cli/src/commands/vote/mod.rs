@@ -17,7 +17,7 @@ use voting_cluster::deploy::read_key;
 use voting_core::election::{Phase, Precedence, Secrecy, Terms};
 use voting_core::{BallotHash, Digest, ElectionId, Height, Timestamp};
 
-use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice};
+use self::choices::{OwnQuestion, choices, lot, no_choice, parse_contest_choice, single_answer};
 use crate::client::Client;
 use crate::consent::{Consent, declined};
 use crate::context::Context;
@@ -26,7 +26,7 @@ use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
 use crate::naming::{options_in_order, resolve};
 use crate::output::{Output, describe_signers, fields};
-use crate::question::{self, conditions, has_files, indented, wording};
+use crate::question::{self, conditions, has_files, indented, own_rules, wording};
 use crate::selection::read_back;
 use crate::{mistakes, partner, standing, state};
 
@@ -60,6 +60,8 @@ Examples:
   voting vote \"Which days?\" --choice Mon --choice Wed       where several may be marked
   voting vote Council --rank Ada --rank Cyd                 where options are ranked, the best first
   voting vote Logo --score Owl=5 --score Fox=2              where options are scored; those left out get 0
+  voting vote Committee --yes-to Ada --no-to Bob            where each candidate gets a yes or a no
+  voting vote Senate --list Red --strike Bob                where people may be struck off a list
   voting vote \"Amend section 5\" --choice Abstain          a motion: For, Against or Abstain
   voting vote Assembly --question 1:Ada --question 2:Yes    several questions
   voting vote Assembly --question 1:Ada --blank             the rest left blank
@@ -92,7 +94,20 @@ pub(crate) struct Args {
     /// Give an option a score
     #[arg(long, value_name = "NAME_OR_NUMBER=SCORE", conflicts_with_all = ["choice", "rank"])]
     score: Vec<String>,
-    /// With several questions: mark, rank (best first) or score (NAME=SCORE) an option of question N, counted from 1
+    /// Say yes to this candidate, where the ballot has yes and no; you abstain on those whom you leave out
+    #[arg(long, value_name = "NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score", "contest", "list"])]
+    yes_to: Vec<String>,
+    /// Say no to this candidate
+    #[arg(long, value_name = "NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score", "contest", "list"])]
+    no_to: Vec<String>,
+    /// Choose this list
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["choice", "rank", "score", "contest"])]
+    list: Option<String>,
+    /// Strike this person off the list, where the rules allow that
+    #[arg(long, value_name = "NAME_OR_NUMBER", requires = "list", conflicts_with_all = ["choice", "rank", "score", "contest", "yes_to", "no_to"])]
+    strike: Vec<String>,
+    /// With several questions: mark, rank (best first) or score (NAME=SCORE) an option of question N, counted from 1. NAME=yes, NAME=no
+    /// and NAME=struck give the other answers
     #[arg(long = "question", alias = "contest")]
     #[arg(value_name = "N:NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score"], value_parser = parse_contest_choice)]
     contest: Vec<(usize, String)>,
@@ -129,8 +144,8 @@ pub(crate) struct Args {
 }
 
 impl Args {
-    const fn has_choice(&self) -> bool {
-        self.blank || !(self.choice.is_empty() && self.rank.is_empty() && self.score.is_empty() && self.contest.is_empty())
+    fn has_choice(&self) -> bool {
+        self.blank || !self.contest.is_empty() || single_answer(self).is_some()
     }
 }
 
@@ -243,25 +258,27 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
         true => Some(booth.complete(choices(
             args,
             &questions.clone()?,
+            &terms,
             election.contests.len(),
             order_seed,
             &election.full.corrections,
         )?)?),
         false => None,
     };
+    let terms = mistakes::marked_terms(terms, &election.contests, &election.full.corrections);
     let plan = match booth.plan(wanted).await {
         Err(Error::Vote(VoteError::NoChoice)) => {
             let questions = mistakes::marked(questions?, &election.full.corrections);
             // Otherwise the error names all that the ballot has.
-            if questions.len() > 1 || !terms.questions().is_empty() {
+            if questions.len() > 1 || !terms.questions().is_empty() || terms.have_bylaws() {
                 out.note(ballot_paper(&questions, &terms, order_seed));
             }
-            return Err(no_choice(&questions, order_seed));
+            return Err(no_choice(&questions, &terms, order_seed));
         }
         Err(Error::Vote(VoteError::NoQuestion { .. } | VoteError::NotEntitled { .. }))
             if questions.as_ref().is_ok_and(Vec::is_empty) =>
         {
-            return Err(no_choice(&[], order_seed));
+            return Err(no_choice(&[], &terms, order_seed));
         }
         plan => plan?,
     };
@@ -284,7 +301,7 @@ async fn cast(booth: Booth, args: &Args, out: &Output) -> Result<Option<VoteSumm
             if is_on_paper {
                 out.warn("you have also voted on paper; this ballot will count instead");
             }
-            confirm(*new, &election, &questions, args, out).await?.sign()?
+            confirm(*new, &election, &questions, &terms, args, out).await?.sign()?
         }
     };
     if args.sign_only {
@@ -321,7 +338,7 @@ async fn identify_voter(named: &str, args: &Args, context: &Context) -> Result<V
 fn ballot_paper(questions: &[OwnQuestion], terms: &Terms, order_seed: Digest) -> String {
     let describe = |(at, contest): &OwnQuestion| {
         let order = options_in_order(contest, lot(order_seed, *at)).map(|(option, _)| option);
-        question::describe(*at, contest, terms.question(*at), order)
+        question::describe(*at, contest, terms, order)
     };
     questions.iter().map(describe).collect::<Vec<_>>().join("\n")
 }
@@ -330,9 +347,10 @@ fn ballot_paper(questions: &[OwnQuestion], terms: &Terms, order_seed: Digest) ->
 fn filled_in(new: &NewBallot, questions: &[OwnQuestion], terms: &Terms) -> String {
     let describe = |((at, contest), answer): (&OwnQuestion, String)| {
         let question = terms.question(*at);
-        format!("{answer}\n{}{}", indented(wording(question)), indented(conditions(contest, question)))
+        let rules = [conditions(contest, question), own_rules(contest, terms.bylaws(*at), question.is_by_head)].concat();
+        format!("{answer}\n{}{}", indented(wording(question)), indented(rules))
     };
-    questions.iter().zip(read_back(questions, new.selections())).map(describe).collect()
+    questions.iter().zip(read_back(questions, terms, new.selections())).map(describe).collect()
 }
 
 /// Returns the voter's weight, unless it is one vote.
@@ -367,6 +385,7 @@ async fn confirm(
     new: NewBallot,
     election: &ParsedElection,
     questions: &[OwnQuestion],
+    terms: &Terms,
     args: &Args,
     out: &Output,
 ) -> Result<Marked> {
@@ -392,15 +411,15 @@ async fn confirm(
             "t" | "test" => marked.open_seal()?,
             _ => return Err(declined(NOTHING_CAST)),
         };
-        hand_over(&test, questions, args, out)?;
+        hand_over(&test, questions, terms, args, out)?;
     }
     Ok(marked)
 }
 
 /// Shows what a tested ballot held, and how to check that on a second device.
-fn hand_over(test: &SealTest, questions: &[OwnQuestion], args: &Args, out: &Output) -> Result<()> {
+fn hand_over(test: &SealTest, questions: &[OwnQuestion], terms: &Terms, args: &Args, out: &Output) -> Result<()> {
     out.note(format!("the ballot {} was opened on this machine only, and is void; it contained:", test.code()));
-    for line in read_back(questions, test.selections()) {
+    for line in read_back(questions, terms, test.selections()) {
         out.note(format!("  {line}"));
     }
     out.note("to be sure, open this link on a second device, or give it to `voting check-seal` there; it shows what you chose:");

@@ -1,0 +1,117 @@
+//! An organisation's own rules on the command line, from a file of rules to the verified bundle.
+
+use std::fs;
+
+use serde_json::json;
+
+use crate::statutes::{booth, club, draft};
+use crate::support::{Person, nobody};
+
+const BOARD: &str = "method = 'approval'\nseats = 2\nsubstitutes = 1\nlimits = [{ label = 'employer', at_most = 1 }]\n";
+const PEOPLE: &str = "Name,Employer,List,Phone\nAda,Acme,Red,101\nBob,Acme,Red,102\nCyd,Bolt,Blue,103\nDan,Cork,Blue,104\n";
+const CAP: &str = "No two winners may have the same employer.";
+
+#[test]
+fn a_file_is_read_back_and_checked_without_a_server() {
+    let person = Person::at(&nobody());
+    let (rules, labels) = (person.write("board.toml", BOARD), person.write("people.csv", PEOPLE));
+    person.run(&["rules", "check", &rules]).exits(0).says(CAP).says("give its candidates");
+    assert_eq!(person.json(&["rules", "check", &rules, "--labels", &labels])["checked"], true);
+    person.run(&["rules", "check", &rules, "--labels", &labels, "--method", "meek-stv"]).exits(2).says("`stv_limits`");
+    person.run(&["rules", "check", &person.write("wrong.toml", "seats = 2\nlimit = 1")]).exits(2).says("line 2");
+    person.line("elections create --title Board --candidate Ada --threshold 5").exits(2).says("--threshold 5%");
+}
+
+#[test]
+fn saved_rules_cap_an_employer_in_a_secret_election() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let (rules, labels) = (admin.write("board.toml", BOARD), admin.write("people.csv", PEOPLE));
+    admin.run(&["rules", "save", "Board", &rules]).exits(0).says(CAP);
+    admin.line("rules list").exits(0).says("approval");
+    admin.line("rules show board").exits(0).says(&format!("# {CAP}")).says("substitutes = 1");
+    admin.line("elections create --title Board --candidate Ada --rules Bored").exits(2).says("the saved rules are: Board");
+    let id = draft(&office, &format!("--title Board --by-head --rules board --labels {labels} --quorum 1/3"));
+    admin.line("rules delete Board").exits(0);
+    let shown = admin.run(&["elections", "show", &id]).exits(0).says(CAP).says("Ada (employer: Acme");
+    assert!(!shown.stdout.contains("phone"), "labels that no rule uses stay private: {shown:?}");
+
+    office.open(&id);
+    let vote = booth(&office, &id);
+    for (member, names) in [(1, "Ada Bob"), (2, "Ada Bob Cyd"), (3, "Ada Bob"), (4, "Ada Cyd"), (5, "Dan")] {
+        vote(member, &format!("--choice {}", names.replace(' ', " --choice "))).exits(0).says(CAP);
+    }
+    office.close(&id);
+
+    let bundle = admin.path("board.bundle").display().to_string();
+    admin.run(&["export", &id, "-o", &bundle]).exits(0);
+    for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
+        admin.run(command).exits(0).says(CAP).says("Bob was passed over").says("substitute 1").says("meets the quorum");
+    }
+    assert_eq!(admin.json(&["verify", &bundle])["own_rules"][0]["elected"], json!(["Ada", "Cyd"]));
+}
+
+#[test]
+fn yes_and_no_and_strike_outs_are_cast_by_name_and_an_export_counts_alike() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let labels = admin.write("people.csv", PEOPLE);
+    let create = |title: &str, rules: &str, secrecy: &str| {
+        let rules = admin.write(&format!("{title}.toml"), rules);
+        let id = draft(&office, &format!("--title {title} --by-head {secrecy} --rules {rules} --labels {labels}"));
+        office.open(&id);
+        id
+    };
+
+    let committee = create("Committee", "ballot = 'yes-no-by-share'", "--secret");
+    let vote = booth(&office, &committee);
+    vote(1, "").exits(2).says("--yes-to NAME --no-to NAME");
+    vote(1, "--yes-to Ada --no-to ada").exits(2).says("both a yes and a no");
+    vote(1, "--yes-to Ada --no-to Bob --no-to Dan --test-seal 1").exits(0).says("  Committee: yes to Ada; no to Bob and Dan");
+    vote(2, "--yes-to Ada --yes-to Cyd").exits(0);
+    vote(3, "--no-to Ada").exits(0);
+    office.close(&committee);
+    admin.run(&["elections", "results", &committee]).exits(0).says("share of yes").says("66.7 %");
+    assert_eq!(admin.json(&["elections", "results", &committee])["accounts"][0]["findings"]["seated"][0]["who"]["name"], "Cyd");
+
+    let senate = create("Senate", "ballot = 'strike-outs'\nmethod = 'dhondt'\nlists.order = 'votes'", "--open");
+    let vote = booth(&office, &senate);
+    vote(1, "--list Red --strike Cyd").exits(2).says("is not on the list `Red`");
+    vote(1, "--list Green").exits(2).says("Red, Blue");
+    vote(1, "--list Red --strike Ada").exits(0).says("Senate: Red, without Ada");
+    vote(2, "--list Red").exits(0);
+    vote(3, "--list Blue").exits(0);
+    office.close(&senate);
+    admin.run(&["elections", "results", &senate]).exits(0).says("Red won 1 seat with 2 votes: Bob.");
+    let exported = admin.json(&["export", &senate, "--format", "csv", "-o", &admin.path("senate.csv").display().to_string()]);
+    let count = exported["command"].as_str().unwrap().strip_prefix("voting ").unwrap();
+    assert_eq!(admin.line(&format!("{count} --output json")).exits(0).json()["elected"], json!(["Bob"]), "{count}");
+}
+
+#[test]
+fn a_draft_keeps_its_rules_groups_and_striking_through_a_file() {
+    let (_network, office) = club();
+    let admin = &office.admin;
+    let houses = "motion = true\nconditions = [{ measure = 'turnout', needs = '1/2', among = 'youth' }]";
+    let id = draft(&office, &format!("--title Fee --striking --rules {}", admin.write("houses.toml", houses)));
+    let written = admin.run(&["elections", "draft", &id]).exits(0).stdout;
+    assert!(written.contains("groups.youth = [\"Section=Youth\"]") && written.contains("striking = true"), "{written}");
+    let file = admin.write("fee.toml", &written);
+    assert_eq!(admin.json(&["elections", "apply", &file])["effect"], "unchanged");
+    let plain = written.lines().take_while(|line| *line != "[[contests]]").filter(|line| !line.starts_with("striking"));
+    fs::write(&file, plain.collect::<Vec<_>>().join("\n") + "\n[[contests]]\nmotion = true\n").unwrap();
+    let changed = admin.json(&["elections", "apply", &file]);
+    assert!(changed["election"]["striking"].is_null() && changed["election"]["contests"][0]["rules"].is_null(), "{changed}");
+
+    admin.write("board.toml", BOARD);
+    admin.write("people.csv", PEOPLE);
+    let file = admin
+        .write("election.toml", "title = 'Board'\nsecrecy = 'secret'\n[[contests]]\nrules = 'board.toml'\nlabels = 'people.csv'\n");
+    let created = admin.json(&["elections", "apply", &file]);
+    assert_eq!(created["election"]["contests"][0]["options"][3]["name"], "Dan");
+    // With another `version`, this machine remembers nothing of the file, so it is compared with the draft itself.
+    fs::write(&file, format!("version = 'other'\n{}", fs::read_to_string(&file).unwrap())).unwrap();
+    assert_eq!(admin.json(&["elections", "apply", &file])["effect"], "unchanged");
+    admin.write("board.toml", BOARD.replace("seats", "sets"));
+    admin.run(&["elections", "apply", &file]).exits(2).says("election.toml:5:9").says("board.toml: line 2");
+}
