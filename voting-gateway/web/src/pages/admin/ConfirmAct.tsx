@@ -3,11 +3,12 @@ import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import type { Election } from 'voting-sdk/api/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { Field } from '../../ui/Field';
 import { formatNumber, localZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
-import { ownRulesOf } from '../elections/ownRules';
+import { GroupRisks } from '../meeting/GroupRisks';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
 import { ActionDialog } from './ActionDialog';
 import { MomentField } from './MomentField';
@@ -122,7 +123,7 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   const [publishes, setPublishes] = useState(true);
   const shortfall = useShortfall(election, voted);
   const hasResult = shortfall === undefined || shortfall.outcome === 'paper';
-  const mayTie = election.contests.some((contest) => ownRulesOf(contest).ties?.includes('person'));
+  const mayTie = election.contests.some((contest) => rulesOf(contest).ties?.includes('person'));
   const instead = voted < election.roll_size && <p>{t(hasFixedDates(election) ? 'closeExtend' : 'closeWait')}</p>;
   return (
     <ActionDialog {...dialog} title={t('closeTitle')} run={() => closeVoting(election.id, publishes && hasResult)}>
@@ -157,16 +158,17 @@ function DisclosureWarning({
   discloses: NonNullable<Election['discloses']>;
 }) {
   const t = useTranslations('admin.overview');
-  const { few, alike, weights = [], weights_undecided: undecided = [] } = discloses;
+  const { few, alike, weights = [], weights_undecided: undecided = [], groups = [] } = discloses;
   const about = (places: number[], key: 'disclosedAlike' | 'disclosedWeights' | 'disclosedUndecided') =>
     places.map((place) => <p key={place}>{t(key, { title: contests[place]?.title ?? '' })}</p>);
-  const isCertain = few !== undefined || alike.length + weights.length > 0;
+  const isCertain = few !== undefined || alike.length + weights.length > 0 || groups.some(({ cause }) => cause === 'alike');
   return (
     <Notice tone="warning" title={t(isCertain ? 'disclosedTitle' : 'disclosedMaybeTitle')}>
       {few !== undefined && <p>{t('disclosedFew', { count: few })}</p>}
       {about(alike, 'disclosedAlike')}
       {about(weights, 'disclosedWeights')}
       {about(undecided, 'disclosedUndecided')}
+      <GroupRisks groups={groups} contests={contests} />
       <p>{t('disclosedBody')}</p>
     </Notice>
   );

@@ -4,9 +4,9 @@
  */
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { Contest, Election } from 'voting-sdk/api/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { withTexts } from '../../i18n/sections';
 import type { RemarksProps } from '../mistakes/Remarks';
-import { ownRulesOf } from './ownRules';
 
 export const Extra = lazy(() => withTexts('questions', () => import('../questions/Extra')));
 
@@ -54,6 +54,6 @@ export function Candidate(props: CandidateProps): ReactNode {
   const { contest, option, children } = props;
   const hasMore = contest.presentations?.some((one) => one.option === option) || mayHaveLinks(contest.options[option]?.description);
   const shown = hasMore ? <Extra part="candidate" {...props} /> : children;
-  const { lists, ballot } = ownRulesOf(contest);
+  const { lists, ballot } = rulesOf(contest);
   return lists && !ballot ? <Ruled part="list" {...props}>{shown}</Ruled> : shown;
 }

@@ -1,10 +1,11 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
 import { factsOf, hasThresholds } from 'voting-sdk/ballot/form';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { useMethodTitle } from '../../i18n/methods';
 import { isMotion } from './answers';
 import { majorityOf, type Rule, useMajorityWords } from './majority';
-import { hasOwnBallot, ownRulesOf } from './ownRules';
+import { hasOwnBallot } from './ownRules';
 
 interface RuleLinesProps {
   contest: Contest;
@@ -20,7 +21,7 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
   const share = useMajorityWords()(contest);
   const { method, options, thresholds, unranked, tie_order: order, motion } = contest;
   const { quorum_percent: percent, quorum_of: of, ties } = thresholds;
-  const isCountedOnce = hasThresholds(method);
+  const isCountedOnce = hasThresholds(method) && !rulesOf(contest).method;
   const fails = ties === 'fail';
   const isYesOrNo = isMotion(options.map(({ name }) => name));
   const tie = order ? 'listed' : !fails ? 'lot' : isYesOrNo ? 'motion' : 'nobody';
@@ -36,7 +37,7 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
       )}
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. A motion's majority already says what a tie means. */}
-      {((isCountedOnce && !brief) || fails || order) && !motion && !ownRulesOf(contest).ties && <li>{t(`ties.${tie}`)}</li>}
+      {((isCountedOnce && !brief) || fails || order) && !motion && !rulesOf(contest).ties && <li>{t(`ties.${tie}`)}</li>}
       {unranked === 'no-opinion' && <li>{t('noOpinion')}</li>}
     </ul>
   );
@@ -47,7 +48,7 @@ const needsMoreThanMost = (contest: Rule): boolean => contest.method === 'plural
 
 /** Whether the method's title tells the truth. Those of marks and scores say who wins, which a question's own rules may change. */
 export function hasTrueTitle(contest: Rule): boolean {
-  const { method, conditions, limits } = ownRulesOf(contest);
+  const { method, conditions, limits } = rulesOf(contest);
   const { form, lists } = factsOf(contest.method);
   const isChanged = form !== 'ranking' && !lists && (hasOwnBallot(contest) || conditions || limits);
   return Boolean(method) || !(isChanged || needsMoreThanMost(contest));
@@ -55,7 +56,7 @@ export function hasTrueTitle(contest: Rule): boolean {
 
 function MethodLine({ contest }: { contest: Contest }) {
   const t = useTranslations('election');
-  const title = useMethodTitle()(ownRulesOf(contest).method ?? contest.method);
+  const title = useMethodTitle()(rulesOf(contest).method ?? contest.method);
   const { method, seats } = contest;
   const { form, equalRanks } = factsOf(method);
   const line = [hasTrueTitle(contest) && title, seats > 1 && t('seats', { count: seats })].filter(Boolean).join(', ');

@@ -163,7 +163,10 @@ function Option({ mark, children }: { mark: Choice['mark']; children: ReactNode 
     <li style={{ display: 'grid', gridTemplateColumns: 'auto minmax(0, 1fr)', gap: '3mm', alignItems: 'center', padding: '1mm 0' }}>
       {mark === 'yes-no' ? (
         <span style={{ display: 'flex', alignItems: 'center', gap: '2mm', paddingRight: '4mm' }}>
-          <Box isRound /> {t('yes')} <Box isRound /> {t('no')}
+          <Box isRound />
+          <span style={{ paddingRight: '6mm' }}>{t('yes')}</span>
+          <Box isRound />
+          {t('no')}
         </span>
       ) : mark === 'strike' ? (
         <span style={{ width: '14mm' }} />

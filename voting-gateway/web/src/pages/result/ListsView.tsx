@@ -1,7 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Seated } from 'voting-sdk/bylaws/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { useVotes } from '../../ui/votes';
-import { ownRulesOf } from '../elections/ownRules';
 import { type Account, nameIn } from './account';
 import { Wide } from './More';
 import { findingsOf, seatedName } from './ownRules';
@@ -11,7 +11,7 @@ export function ListsView({ account }: { account: Account }) {
   const t = useTranslations('result');
   const { votes: write } = useVotes();
   const { lists = [], seated = [], substitutes = [] } = findingsOf(account) ?? {};
-  if (!ownRulesOf(account).lists || seated.length === 0) return null;
+  if (!rulesOf(account).lists || seated.length === 0) return null;
   const title = t('own.listsOf', { title: account.title });
   const names = (people: Seated[], list: string): string =>
     people

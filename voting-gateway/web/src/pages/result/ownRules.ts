@@ -1,6 +1,6 @@
 /** Reads what an account says of a count under the question's own rules. */
 import type { Findings, Seated } from 'voting-sdk/bylaws/types';
-import { ownRulesOf } from '../elections/ownRules';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { type Account, nameIn } from './account';
 
 export const findingsOf = ({ findings }: Account): Findings | undefined => findings as unknown as Findings | undefined;
@@ -8,7 +8,7 @@ export const findingsOf = ({ findings }: Account): Findings | undefined => findi
 export const hasNoVotes = ({ options }: Pick<Account, 'options'>): boolean => options.some(({ against }) => against !== undefined);
 
 /** Whether the highest share of yes wins. */
-export const isByShare = (account: Pick<Account, 'rules'>): boolean => ownRulesOf(account).ballot === 'yes-no-by-share';
+export const isByShare = (account: Pick<Account, 'rules'>): boolean => rulesOf(account).ballot === 'yes-no-by-share';
 
 /** Whether the quorum that was missed is about something other than the turnout, such as attendance or one group. */
 export const missesOtherQuorum = ({ verdict, rules, quorum }: Account): boolean => verdict === 'no-quorum' && rules !== undefined && !quorum;
@@ -23,4 +23,10 @@ export function seatedName(account: Account, { who, seat }: Seated): string {
 export function isChangedByLimits(account: Account): boolean {
   const { passed_over: passed = [], shortfalls = [] } = findingsOf(account) ?? {};
   return passed.some(({ reason: { kind } }) => kind === 'maximum' || kind === 'minimum') || shortfalls.some((one) => one.leaves_vacant);
+}
+
+/** Whether a question is withheld because the sums of its groups would have been those of too few, however many voted overall. */
+export function isWithheldForGroup(account: Account): boolean {
+  const { conditions = [] } = rulesOf(account);
+  return account.verdict === 'withheld' && conditions.some(({ among, measure }) => among && measure !== 'turnout' && measure !== 'attendance');
 }

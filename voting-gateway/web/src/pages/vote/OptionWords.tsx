@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { CurrentContest } from 'voting-sdk/api/elections';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { Extra, mayHaveLinks, Ruled } from '../elections/Extras';
-import { ownRulesOf } from '../elections/ownRules';
 
 interface OptionWordsProps {
   contest: CurrentContest;
@@ -23,7 +23,7 @@ export function OptionWords({ contest, option, children }: OptionWordsProps) {
         {children}
         {corrections?.[0] ? <Extra part="corrected" name={name} corrections={corrections} /> : name}
       </span>
-      {ownRulesOf(contest).candidates && <Ruled part="labels" contest={contest} option={option} />}
+      {rulesOf(contest).candidates && <Ruled part="labels" contest={contest} option={option} />}
       {contest.withdrawn.includes(option) && (
         <span className="option-note">{gone ? t('leftOut', { reason: gone.reason }) : t('withdrawn')}</span>
       )}

@@ -2,7 +2,8 @@
 import type { Contest } from 'voting-sdk/api/types';
 import type { Selection } from 'voting-sdk/ballot';
 import { formOf } from 'voting-sdk/ballot/form';
-import { hasCells, ownRulesOf } from '../elections/ownRules';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
+import { hasCells } from '../elections/ownRules';
 
 /** Marks, scores or ranks, as the contest's method asks for; `blank` is a choice of its own. */
 export interface Draft {
@@ -34,7 +35,7 @@ export function issueOf(contest: Contest, draft: Draft): Issue | null {
   const count = numChosen(contest, draft);
   if (count === 0) return contest.allow_blank && (draft.blank || !contest.motion) ? null : 'choose';
   // Any list is a whole answer, and the inputs for cells keep to the maximum themselves.
-  if (count < contest.min && ownRulesOf(contest).ballot !== 'strike-outs') return 'tooFew';
+  if (count < contest.min && rulesOf(contest).ballot !== 'strike-outs') return 'tooFew';
   return count > contest.max && !hasCells(contest) ? 'tooMany' : null;
 }
 
@@ -62,7 +63,7 @@ export function draftOf(selection: Selection): Draft {
 
 /** Returns what a ballot may no longer mark. With yes and no, that includes the no for a withdrawn option. */
 export const withdrawnIn = (contest: Contest): number[] =>
-  ownRulesOf(contest).ballot?.startsWith('yes-no') ? contest.withdrawn.flatMap((option) => [option, contest.options.length + option]) : contest.withdrawn;
+  rulesOf(contest).ballot?.startsWith('yes-no') ? contest.withdrawn.flatMap((option) => [option, contest.options.length + option]) : contest.withdrawn;
 
 /** Removes withdrawn options. Returns the same object if it has none. */
 export function withoutWithdrawn(draft: Draft, withdrawn: readonly number[]): Draft {
