@@ -41,9 +41,16 @@ impl AudiencesApi {
         for (contest, _) in (0_u16..).zip(&election.definition().contests) {
             list.contests.extend(audience_name(&election, contest.into()).and_then(|name| describe(contest, name)));
             let groups = election.terms().bylaws(contest.into()).groups().into_iter().filter_map(|name| describe(contest, name));
-            // Everybody answers such a question, so nobody's ballot stands out.
-            list.groups.extend(groups.map(|group| ContestAudience { exposes_others: None, ..group }));
+            let views = election.terms().bylaws(contest.into()).views(election.terms().question(contest.into()).is_by_head);
+            list.groups.extend(groups.map(|group| {
+                // A quorum only counts who voted, which is public anyway.
+                let has_sums = views.iter().any(|view| view.has_sums && view.among.as_ref() == Some(&group.name));
+                let size = if group.size == AudienceSize::Small && !has_sums { AudienceSize::Fine } else { group.size };
+                // Everybody answers such a question, so nobody's ballot stands out.
+                ContestAudience { exposes_others: None, size, ..group }
+            }));
         }
+        list.at_risk = self.0.rolls.small_classes(&home, &election, MIN_ANONYMOUS_BALLOTS).await?;
         Ok(Json(list))
     }
 

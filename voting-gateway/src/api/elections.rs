@@ -764,5 +764,6 @@ fn disclosure_model(found: Disclosure) -> DisclosureModel {
     model.alike = found.alike;
     model.weights = found.weights;
     model.weights_undecided = found.weights_undecided;
+    model.groups = found.groups;
     model
 }

@@ -158,6 +158,7 @@ const WITH_LATER_FIELDS: &[&str] = &[
     "MemberErased",
     "Network",
     "PaperStatus",
+    "SecrecyWarning",
     "Standing",
 ];
 

@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::group_disclosure::GroupDisclosure;
+
 /// The ways in which a secret vote may show how members voted. It follows from who is entitled, so it is known beforehand.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
 #[serde(default)]
 #[non_exhaustive]
@@ -19,6 +21,10 @@ pub struct SecrecyWarning {
     /// between the results may show their votes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub differs_by: Option<u64>,
+    /// The same for the groups that a question's rules add up separately. Omitted if none is at risk.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub groups: Vec<GroupDisclosure>,
 }
 
 impl SecrecyWarning {
@@ -40,7 +46,7 @@ pub struct AnnouncedVerdict {
     pub outcome: AnnouncedOutcome,
     /// The options that won, in the order of the ballot. Empty for a motion.
     pub winners: Vec<AnnouncedWinner>,
-    /// Present if the paper decided a ranked count, and online ballots that stay sealed might have changed it.
+    /// Present if the paper decided, and online ballots that stay sealed might have changed it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub inconclusive: Option<bool>,
 }

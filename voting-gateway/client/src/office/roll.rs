@@ -105,6 +105,11 @@ impl Election {
         Ok(self.client().get_private::<full::AudienceList>(self.path("/audiences")).await?.groups)
     }
 
+    /// Lists the voters of a secret election who are so few that the sums of those groups may show their votes.
+    pub async fn groups_at_risk(&self) -> Result<Vec<voting_api::GroupDisclosure>> {
+        Ok(self.client().get_private::<full::AudienceList>(self.path("/audiences")).await?.at_risk)
+    }
+
     /// Freezes the roll for good, so that only the voters whose keys are certified can vote.
     pub async fn freeze_roll(&self) -> Result<FrozenRoll> {
         self.client().act(self.path("/roll/freeze")).await

@@ -1,6 +1,7 @@
 //! The rules and procedures that the gateway adds to those of the ledger. The roll has [its own module](crate::roll).
 
 mod ballots;
+pub(crate) mod by_head;
 pub mod ceremony;
 mod charters;
 mod copies;
@@ -10,6 +11,7 @@ pub mod disclosure;
 pub mod forget;
 mod open_ties;
 mod opened;
+pub(crate) mod own_rules;
 pub mod partnered;
 mod partnered_publication;
 pub mod phases;

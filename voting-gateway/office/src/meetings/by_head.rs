@@ -1,7 +1,7 @@
 //! Changes a vote so that every member has one vote, where their weights would reveal their choices.
 
 use voting_api::VoteTime;
-use voting_core::election::{Charter, Phase, Question, VoteOf};
+use voting_core::election::{Phase, VoteOf};
 use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, MeetingRefusal, Refusal};
 
@@ -9,6 +9,7 @@ use super::service::Meetings;
 use super::view::call_of;
 use super::votes::same_subject;
 use crate::codes::Code;
+use crate::elections::by_head::{by_head, condition_by_weight};
 use crate::problem::Problem;
 
 /// The public reason for cancelling the weighted vote.
@@ -20,6 +21,10 @@ impl Meetings {
     pub async fn count_by_head(&self, meeting: &ElectionState, vote: &ElectionState) -> Result<ElectionId, Problem> {
         if (0..vote.definition().contests.len()).all(|at| vote.terms().question(at).is_by_head) {
             return Ok(vote.id());
+        }
+        if let Some(title) = condition_by_weight(&vote.charter()) {
+            let detail = format!("the rules of `{title}` need its votes counted by weight: change them, or set up another vote");
+            return Err(Problem::new(Code::OutOfOrder, detail));
         }
         let wrong_phase = |detail| Err(Problem::new(Code::WrongPhase, detail));
         match vote.phase() {
@@ -48,10 +53,4 @@ impl Meetings {
         self.end_vote(vote.id(), CALLED_AGAIN.to_owned()).await?;
         self.create_vote(meeting, charter, VoteTime::Now).await.map(|()| id)
     }
-}
-
-fn by_head(Charter { definition, terms }: Charter) -> Charter {
-    let questions = (0..definition.contests.len()).map(|at| Question { is_by_head: true, ..terms.question(at).clone() }).collect();
-    let audiences = terms.audiences().to_vec();
-    Charter { definition, terms: terms.with_questions(audiences, questions) }
 }

@@ -10,7 +10,7 @@ use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice};
 use voting_core::time::Timestamp;
 
-use crate::elections::disclosure::{Memo, forecast, telling_difference};
+use crate::elections::disclosure::{Memo, forecast, warn_of_difference};
 use crate::problem::Problem;
 
 /// The warnings of votes that have been called. Nothing that they depend on changes after the call.
@@ -61,11 +61,10 @@ fn examine(
         return SecrecyWarning::default();
     }
     let counted = std::iter::successors(earlier, |round| round_before(state, round)).filter(|round| round.report().is_some());
-    let difference = |round: &ElectionState| {
-        telling_difference(charter, &entitled(meeting, Some(round), round.vote()?.call()?.timestamp), voices)
-    };
     let mut warning = forecast(charter, voices);
-    warning.differs_by = counted.filter_map(difference).min();
+    for before in counted.filter_map(|round| Some(entitled(meeting, Some(round), round.vote()?.call()?.timestamp))) {
+        warn_of_difference(&mut warning, charter, &before, voices);
+    }
     warning
 }
 

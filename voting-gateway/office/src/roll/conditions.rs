@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use voting_api::Scale;
+use voting_api::{GroupDisclosure, GroupRisk, Scale};
 use voting_core::count::bylaws::{Base, Condition};
-use voting_core::election::{Charter, Phase};
+use voting_core::election::{Charter, Entitlement, Phase};
 use voting_core::state::ElectionState;
 use voting_core::text::{join_with_and, pluralize};
 
@@ -13,11 +13,34 @@ use super::scales::stored_scale;
 use super::service::Rolls;
 use crate::codes::Code;
 use crate::problem::Problem;
+use crate::weights;
 
 /// The number of voters with each set of audiences.
 type Classes = BTreeMap<u32, u64>;
 
 impl Rolls {
+    /// Names those on the roll of `owner` whom the groups of a secret election's conditions set apart, if they are fewer than `least`.
+    pub async fn small_classes(
+        &self,
+        owner: &ElectionState,
+        election: &ElectionState,
+        least: u64,
+    ) -> Result<Vec<GroupDisclosure>, Problem> {
+        let (terms, mut found) = (election.terms(), Vec::new());
+        let has_group_sums = terms.further_sums().any(|sum| sum.has_votes && sum.audience.is_some());
+        if !has_group_sums || election.definition().secrecy.trustees().is_none() || election.phase() > Phase::Open {
+            return Ok(found);
+        }
+        let mut sizes = Classes::new();
+        each_voter(self.store.as_ref(), owner.id(), |voter, _| *sizes.entry(voter.audiences).or_default() += 1).await?;
+        for contest in 0..election.definition().contests.len() {
+            let voters = sizes.iter().map(|(&audiences, &voters)| (Entitlement { weight: 1, audiences }, voters));
+            let Some(classes) = weights::Classes::of(terms, contest, voters) else { continue };
+            found.extend(classes.small(classes.sizes(), least, GroupRisk::Few));
+        }
+        Ok(found)
+    }
+
     /// Checks the conditions of an election that is about to be announced, or of a meeting's agenda. Its voters must be assigned.
     pub(super) async fn check_all_conditions(&self, election: &ElectionState) -> Result<(), Problem> {
         self.check_conditions(election, &election.charter()).await?;

@@ -15,7 +15,7 @@ use voting_core::state::ElectionState;
 use super::directory::stamp;
 use super::{READ_BATCH_LEN, page};
 use crate::ledger::members::roll_id;
-use crate::weights::{Exposure, Weights};
+use crate::weights::{Classes, Exposure, Part, Weights};
 
 /// Far more weighted, sealed elections than are ever prepared or open at one time.
 const MAX_ROLLS: NonZeroUsize = NonZeroUsize::new(256).expect("not zero");
@@ -92,19 +92,23 @@ impl RollWeights {
     }
 }
 
-/// Examines each audience with the contests in which its weights count.
+/// Examines each audience with the contests in which its weights count, and then each contest's further sums.
 fn examine(voters: &Entitlements, Charter { definition, terms }: &Charter) -> Exposure {
-    let mut by_audience = BTreeMap::new();
-    for (at, contest) in definition.contests.iter().enumerate().filter(|(at, _)| !terms.question(*at).is_by_head) {
+    let (cells, mut by_audience) = (terms.cells(definition), BTreeMap::new());
+    for (at, contest) in cells.contests.iter().enumerate().filter(|(at, _)| !terms.question(*at).is_by_head) {
         by_audience.entry(terms.question(at).audience).or_insert((at, Vec::new())).1.push(contest.clone());
     }
-    let exposures = by_audience.values().map(|(first, contests)| {
-        let weights = voters.iter().flat_map(|(&(weight, audiences), &voters)| {
-            std::iter::repeat_n(terms.weight_in(*first, Entitlement { weight, audiences }), voters as usize)
-        });
-        weights.collect::<Weights>().on_roll(contests)
+    let entitlements = || voters.iter().map(|(&(weight, audiences), &voters)| (Entitlement { weight, audiences }, voters));
+    let weights = |weigh: &dyn Fn(Entitlement) -> u64| -> Weights {
+        entitlements().flat_map(|(voter, voters)| std::iter::repeat_n(weigh(voter), voters as usize)).collect()
+    };
+    let own = by_audience.values().map(|(first, contests)| weights(&|voter| terms.weight_in(*first, voter)).on_roll(contests));
+    let further = cells.contests.iter().enumerate().filter_map(|(at, contest)| {
+        let classes = Classes::of(terms, at, entitlements())?;
+        let on_roll = |part: &Part<'_>| weights(&|voter| part.weight_of(voter)).on_roll(std::slice::from_ref(contest));
+        classes.parts(contest.max_score).iter().map(on_roll).find(|exposure| *exposure != Exposure::Hidden)
     });
-    exposures.max().unwrap_or(Exposure::Hidden)
+    own.chain(further).find(|exposure| *exposure != Exposure::Hidden).unwrap_or(Exposure::Hidden)
 }
 
 /// Whether the weights can change only together with the size that the ledger declares.

@@ -7,11 +7,15 @@
 //!
 //! | file | job |
 //! |---|---|
+//! | `form` | what a ballot can say |
+//! | `parts` | whose sums are known, where conditions ask for further ones |
 //! | `sums` | what counts as a revealed choice |
 //! | `search` | finds ballots that give the sums |
 //! | `forecast` | tries likely results on a roll, before anybody has voted |
 
 mod forecast;
+mod form;
+mod parts;
 mod search;
 mod sums;
 #[cfg(test)]
@@ -19,10 +23,13 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-use voting_core::election::{BallotForm, Contest};
+use voting_core::election::Contest;
 use voting_core::tally::ContestTally;
 
-use search::{Effort, Group, Limits};
+pub(crate) use form::Form;
+use form::limits;
+pub(crate) use parts::{Classes, Part};
+use search::{Effort, Group};
 use sums::Sums;
 
 /// Search steps for one result or one roll. They take a fraction of a second, and a request may be waiting.
@@ -61,22 +68,23 @@ impl FromIterator<u64> for Weights {
 
 impl Weights {
     /// Examines each contest of a result. `self` holds the weights of the counted ballots.
-    pub(crate) fn in_result(&self, contests: &[Contest], tallies: &[ContestTally]) -> Vec<Exposure> {
-        self.examine(contests, tallies, Exposure::Undecided)
+    pub(crate) fn in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
+        self.examine(forms, tallies, Exposure::Undecided)
     }
 
     /// Like [`Self::in_result`], where each weight is that of several ballots that are taken to be alike. If the sums show that
     /// they were not, this has found nothing.
-    pub(crate) fn as_blocs_in_result(&self, contests: &[Contest], tallies: &[ContestTally]) -> Vec<Exposure> {
-        self.examine(contests, tallies, Exposure::Hidden)
+    pub(crate) fn as_blocs_in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
+        self.examine(forms, tallies, Exposure::Hidden)
     }
 
-    fn examine(&self, contests: &[Contest], tallies: &[ContestTally], if_impossible: Exposure) -> Vec<Exposure> {
+    fn examine(&self, forms: &[Form], tallies: &[ContestTally], if_impossible: Exposure) -> Vec<Exposure> {
         let (groups, mut effort) = (self.groups(), Effort::new(MAX_STEPS));
-        let examine = |(contest, tally): (&Contest, &ContestTally)| {
-            Sums::new(&groups, limits(contest), &tally.options, tally.blank).exposure(&mut effort).unwrap_or(if_impossible)
+        let examine = |(form, tally): (&Form, &ContestTally)| {
+            let questions = form.questions(tally).map(|(limits, sums)| Sums::new(&groups, limits, &sums, tally.blank));
+            questions.map(|sums| sums.exposure(&mut effort).unwrap_or(if_impossible)).max().unwrap_or(Exposure::Hidden)
         };
-        contests.iter().zip(tallies).map(examine).collect()
+        forms.iter().zip(tallies).map(examine).collect()
     }
 
     /// Examines the results that these contests are likely to have. `self` holds the weights of the roll.
@@ -99,15 +107,6 @@ impl Weights {
     fn groups(&self) -> Vec<Group> {
         self.0.iter().rev().map(|(&weight, &voters)| Group { weight, voters }).collect()
     }
-}
-
-fn limits(contest: &Contest) -> Limits {
-    let options = contest.options.len() as u64;
-    if contest.method.form() == BallotForm::Scores {
-        let each = u64::from(contest.max_score.max(1));
-        return Limits { each, min: 0, max: options * each };
-    }
-    Limits { each: 1, min: contest.min.into(), max: contest.max.into() }
 }
 
 /// The greatest common divisor. A 0 leaves the other number as it is.

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::CountMethodId;
 
 use super::Exposure::{Hidden, Revealed, Undecided};
+use super::search::Limits;
 use super::*;
 
 const SHARES: [u64; 12] = [48211, 20533, 9107, 7750, 3318, 1502, 977, 405, 230, 96, 41, 12];
@@ -40,7 +42,7 @@ fn scattered(voters: u64, least: u64, range: u64) -> Vec<u64> {
 
 fn examine(weights: &Weights, contest: &Contest, options: &[u64], blank: u64) -> Exposure {
     let tally = ContestTally { options: options.to_vec(), blank, ..ContestTally::default() };
-    weights.in_result(std::slice::from_ref(contest), &[tally])[0]
+    weights.in_result(&[Form::of(contest, Bylaws::none())], &[tally])[0]
 }
 
 /// The sums if each voter marks the option that `choice` gives for their place.

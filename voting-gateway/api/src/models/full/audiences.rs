@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::ContestAudience;
+use crate::models::{ContestAudience, GroupDisclosure};
 
 /// The questions that not everyone may answer, and the groups that their conditions name.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -15,4 +15,9 @@ pub struct AudienceList {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<ContestAudience>,
+    /// The voters on the roll of a secret election who are so few that the sums of these groups may show their votes: in a group, in
+    /// several, or in none. Omitted if there are none, and once voting has closed.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub at_risk: Vec<GroupDisclosure>,
 }

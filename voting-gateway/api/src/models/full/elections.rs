@@ -253,6 +253,10 @@ pub struct DisclosureModel {
     #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub few_in: Vec<u16>,
+    /// The groups whose separate sums reveal votes, where a contest's rules ask for such sums.
+    #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub groups: Vec<crate::GroupDisclosure>,
 }
 
 /// An election in a list.

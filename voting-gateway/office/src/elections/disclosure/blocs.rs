@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use voting_core::election::{BallotForm, Contest, Terms};
+use voting_core::election::Terms;
 use voting_core::state::Voice;
 use voting_core::tally::ContestTally;
 
-use crate::weights::{Exposure, Weights};
+use crate::weights::{Exposure, Form, Part, Weights};
 
 /// The weights in a contest: of each ballot, and of each person's ballots together.
 pub(super) struct Blocs {
@@ -20,9 +20,9 @@ impl Blocs {
         Self::weighed(voices.map(|voice| (voice, terms.weight_in(contest, voice.entitlement))), terms)
     }
 
-    /// Like [`Self::of`], as if the contest were counted by head.
-    pub(super) fn by_head(voices: impl Iterator<Item = Voice>, terms: &Terms, contest: usize) -> Self {
-        Self::weighed(voices.map(|voice| (voice, terms.weight_in(contest, voice.entitlement).min(1))), terms)
+    /// Takes the voices that are in a part.
+    pub(super) fn in_part(voices: impl Iterator<Item = Voice>, terms: &Terms, part: &Part<'_>) -> Self {
+        Self::weighed(voices.map(|voice| (voice, part.weight_of(voice.entitlement))), terms)
     }
 
     fn weighed(voices: impl Iterator<Item = (Voice, u64)>, terms: &Terms) -> Self {
@@ -44,23 +44,18 @@ impl Blocs {
     }
 
     /// Examines the results of contests that have these weights.
-    pub(super) fn in_result(&self, contests: &[Contest], tallies: &[ContestTally]) -> Vec<Exposure> {
-        let single = self.ballots.in_result(contests, tallies);
+    pub(super) fn in_result(&self, forms: &[Form], tallies: &[ContestTally]) -> Vec<Exposure> {
+        let single = self.ballots.in_result(forms, tallies);
         if self.people == self.ballots {
             return single;
         }
-        let both = single.into_iter().zip(self.people.as_blocs_in_result(contests, tallies)).zip(contests);
-        both.map(|((single, together), contest)| if has_sums(contest) { single.max(together) } else { single }).collect()
+        let both = single.into_iter().zip(self.people.as_blocs_in_result(forms, tallies)).zip(forms);
+        both.map(|((single, together), form)| if form.has_sums() { single.max(together) } else { single }).collect()
     }
 
     /// Examines the results that a contest is likely to have if all of them vote.
-    pub(super) fn forecast(&self, contest: &Contest) -> Exposure {
-        let weights = if has_sums(contest) { &self.people } else { &self.ballots };
-        weights.in_hall(contest)
+    pub(super) fn forecast(&self, form: &Form) -> Exposure {
+        let weights = if form.has_sums() { &self.people } else { &self.ballots };
+        weights.in_hall(&form.cells)
     }
-}
-
-/// Rankings are mixed, and then decrypted one by one.
-fn has_sums(contest: &Contest) -> bool {
-    contest.method.form() != BallotForm::Ranking
 }

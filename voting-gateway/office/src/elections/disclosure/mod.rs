@@ -8,17 +8,21 @@
 //! | before a meeting's vote | those entitled to it | [`forecast()`] | the chair and the members are warned |
 //! | after the decryption | those who voted | [`Disclosure`] | only the organisers see the result, until they publish it |
 //!
+//! Where conditions have groups added up separately, the same goes for each [part](crate::weights::Part) of the voters whose sums
+//! follow from the result.
+//!
 //! [`Threshold`] is the only difference between an election and a hall.
 
 mod blocs;
 mod forecast;
+mod groups;
 mod memo;
 mod public;
 mod result;
 
 use voting_core::state::ElectionState;
 
-pub(crate) use forecast::{forecast, telling_difference};
+pub(crate) use forecast::{forecast, warn_of_difference};
 pub(crate) use memo::Memo;
 pub use public::{has_public_sealed_ballots, why_hidden};
 pub use result::{Disclosure, has_unexamined_figures};

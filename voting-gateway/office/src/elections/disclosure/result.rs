@@ -6,14 +6,15 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use voting_api::GroupDisclosure;
 use voting_core::ballot::Selection;
-use voting_core::election::{Contest, Headcount, Phase};
+use voting_core::election::{Headcount, Phase};
 use voting_core::state::ElectionState;
 use voting_core::tally::ContestTally;
 
 use super::blocs::Blocs;
-use super::{Memo, Threshold};
-use crate::weights::Exposure;
+use super::{Memo, Threshold, groups};
+use crate::weights::{Exposure, Form};
 
 /// The results that were examined, by the digest of their election's state.
 static EXAMINED: LazyLock<Memo<Disclosure>> = LazyLock::new(Memo::new);
@@ -31,6 +32,8 @@ pub struct Disclosure {
     pub weights: Vec<u16>,
     /// Indices of the contests for which that could not be ruled out.
     pub weights_undecided: Vec<u16>,
+    /// The voters whom the further sums give away.
+    pub groups: Vec<GroupDisclosure>,
 }
 
 impl Disclosure {
@@ -46,8 +49,17 @@ impl Disclosure {
 
     fn examine(election: &ElectionState, tallies: &[ContestTally]) -> Self {
         let has_figures = |at: usize| !election.has_unopened_ballots(at) || election.unopened_beside_paper(at).is_some();
-        let contests = tallies.iter().zip(&election.definition().contests).enumerate().filter(|(at, _)| has_figures(*at));
-        let findings = findings(election, contests.flat_map(|(at, (tally, rules))| Answers::of(election, at, rules, tally)));
+        let contests = election.definition().contests.iter().enumerate();
+        let forms: Vec<_> = contests.map(|(at, contest)| Form::of(contest, election.terms().bylaws(at))).collect();
+        let contests = tallies.iter().zip(&forms).enumerate().filter(|(at, _)| has_figures(*at));
+        let mut findings = findings(election, contests.flat_map(|(at, (tally, form))| Answers::of(election, at, form, tally)));
+        let mut at_risk = Vec::new();
+        // What holds for all voters needs no saying for each group.
+        for (at, finding) in findings.iter_mut().filter(|(_, finding)| finding.few.is_none() && !finding.is_alike) {
+            let (together, found) = groups::in_result(election, *at, &forms[*at], tallies);
+            finding.exposure = finding.exposure.max(together);
+            at_risk.extend(found);
+        }
         let with = |wanted: &dyn Fn(&Finding) -> bool| -> Vec<u16> {
             findings.iter().filter(|(_, finding)| wanted(finding)).map(|(contest, _)| *contest as u16).collect()
         };
@@ -59,6 +71,7 @@ impl Disclosure {
             alike: with(&|finding| finding.is_alike),
             weights: with(&|finding| finding.exposure == Exposure::Revealed),
             weights_undecided: with(&|finding| finding.exposure == Exposure::Undecided),
+            groups: at_risk,
         }
     }
 }
@@ -81,14 +94,14 @@ struct Finding {
 /// The sums of the ballots with which a contest is examined.
 struct Answers<'a> {
     contest: usize,
-    rules: &'a Contest,
+    form: &'a Form,
     tally: ContestTally,
     is_on_paper: bool,
 }
 
 impl<'a> Answers<'a> {
     /// Splits a contest's tally into its online part and its paper part, as far as it has them.
-    fn of(election: &ElectionState, contest: usize, rules: &'a Contest, all: &ContestTally) -> Vec<Self> {
+    fn of(election: &ElectionState, contest: usize, form: &'a Form, all: &ContestTally) -> Vec<Self> {
         let sums = |Headcount { voters, weight }, blank, options| ContestTally {
             ballots: voters,
             weight,
@@ -99,22 +112,22 @@ impl<'a> Answers<'a> {
         let paper = election.paper().and_then(|paper| paper.contests().get(contest));
         let Some((paper, (_, figures))) = paper.and_then(|paper| Some((paper.turnout(), paper.agreed()?))) else {
             let tally = sums(Headcount { voters: all.ballots, weight: all.weight }, all.blank, all.options.clone());
-            return vec![Self { contest, rules, tally, is_on_paper: false }];
+            return vec![Self { contest, form, tally, is_on_paper: false }];
         };
-        let mut ranked = ContestTally::new(rules);
+        let mut ranked = ContestTally::new(&form.cells);
         for (ranking, weight) in &figures.rankings {
-            let _ = ranked.add(rules, &Selection::Ranking(ranking.clone()), *weight); // the ledger has added the same
+            let _ = ranked.add(&form.cells, &Selection::Ranking(ranking.clone()), *weight); // the ledger has added the same
         }
         let on_paper = if figures.votes.is_empty() { &ranked.options } else { &figures.votes };
         let online = election.turnout_of(contest);
-        let paper_part = Self { contest, rules, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
+        let paper_part = Self { contest, form, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
         // Fewer online ballots than the minimum are never decrypted, so they are no part of the figures.
         if election.definition().secrecy.trustees().is_some_and(|trustees| online.voters < trustees.min_ballots) {
             return vec![paper_part];
         }
         let mut tally = sums(online, all.blank.saturating_sub(figures.blank), all.options.clone());
         tally.options.iter_mut().zip(on_paper).for_each(|(votes, on_paper)| *votes = votes.saturating_sub(*on_paper));
-        vec![Self { contest, rules, tally, is_on_paper: false }, paper_part]
+        vec![Self { contest, form, tally, is_on_paper: false }, paper_part]
     }
 }
 
@@ -131,7 +144,7 @@ fn findings<'a>(election: &ElectionState, answers: impl Iterator<Item = Answers<
         let threshold = if is_on_paper { Threshold::SinglesOut } else { Threshold::of(election) };
         let (people, exposures) = weigh(election, &same);
         for (answers, exposure) in same.iter().zip(exposures) {
-            let is_alike = are_alike(answers.rules, &answers.tally);
+            let is_alike = answers.form.are_alike(&answers.tally);
             let few = Some(people).filter(|people| (1..threshold.min_people()).contains(people));
             let finding =
                 findings.entry(answers.contest).or_insert(Finding { few: None, is_alike: false, exposure: Exposure::Hidden });
@@ -156,41 +169,6 @@ fn weigh(election: &ElectionState, same: &[Answers<'_>]) -> (u64, Vec<Exposure>)
     } else {
         Blocs::of(election.online_voices(), terms, first.contest)
     };
-    let (rules, tallies): (Vec<_>, Vec<_>) = same.iter().map(|answers| (answers.rules.clone(), answers.tally.clone())).unzip();
-    (blocs.people(), blocs.in_result(&rules, &tallies))
-}
-
-/// Whether each option got either the maximum or nothing from all ballots.
-fn are_alike(rules: &Contest, tally: &ContestTally) -> bool {
-    let highest = tally.weight.saturating_mul(u64::from(rules.max_score.max(1)));
-    let is_common = |total: u64, most: u64| total == 0 || total == most;
-    tally.ballots > 1 && is_common(tally.blank, tally.weight) && tally.options.iter().all(|total| is_common(*total, highest))
-}
-
-#[cfg(test)]
-mod tests {
-    use voting_core::election::CountMethodId;
-
-    use super::*;
-
-    #[test]
-    fn ballots_are_alike_where_every_sum_is_all_or_nothing() {
-        let tally = |options: &[u64], blank| ContestTally {
-            options: options.to_vec(),
-            ballots: 20,
-            weight: 25,
-            blank,
-            ..ContestTally::default()
-        };
-        let marks = Contest::new("Who?", CountMethodId::Approval, ["Ada", "Bob"]);
-        assert!(
-            are_alike(&marks, &tally(&[25, 0], 0))
-                && are_alike(&marks, &tally(&[25, 25], 0))
-                && are_alike(&marks, &tally(&[0, 0], 25))
-        );
-        assert!(!are_alike(&marks, &tally(&[24, 1], 0)) && !are_alike(&marks, &tally(&[24, 0], 1)));
-        let scores = Contest::new("Which?", CountMethodId::Score, ["Ada", "Bob"]);
-        assert!(are_alike(&scores, &tally(&[125, 0], 0)) && !are_alike(&scores, &tally(&[25, 0], 0)));
-        assert!(!are_alike(&marks, &ContestTally { ballots: 1, ..tally(&[25, 0], 0) }), "one ballot is few, and like no other");
-    }
+    let (forms, tallies): (Vec<_>, Vec<_>) = same.iter().map(|answers| (answers.form.clone(), answers.tally.clone())).unzip();
+    (blocs.people(), blocs.in_result(&forms, &tallies))
 }

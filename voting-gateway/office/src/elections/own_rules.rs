@@ -1,0 +1,153 @@
+//! Keeps a question's own rules in step with its candidates and seats, when those change in a draft or in a copy.
+
+use std::collections::BTreeSet;
+
+use voting_core::count::bylaws::{Bylaws, Condition, Limit, Measure, TieStep};
+use voting_core::election::Contest;
+use voting_core::state::ElectionState;
+
+/// Returns the rules of `before` for `after`, whose options are the same but may be spelt differently.
+pub(crate) fn renamed(bylaws: &Bylaws, before: &Contest, after: &Contest) -> Bylaws {
+    let rename = |name: &mut String| {
+        if let Some((_, new)) = before.options.iter().zip(&after.options).find(|(old, _)| old.name == *name) {
+            name.clone_from(&new.name);
+        }
+    };
+    let (mut bylaws, list_label) = (bylaws.clone(), label_of_options(bylaws, before));
+    for candidate in &mut bylaws.candidates {
+        match list_label {
+            Some(label) => candidate.labels.get_mut(label).into_iter().for_each(rename),
+            None => rename(&mut candidate.name),
+        }
+    }
+    bylaws.default_option.iter_mut().for_each(rename);
+    // Where people stand on lists, conditions name the lists.
+    if !bylaws.ballot.is_for_people_on_lists() {
+        bylaws.conditions.iter_mut().flat_map(|condition| condition.only.iter_mut().chain(&mut condition.except)).for_each(rename);
+    }
+    bylaws
+}
+
+/// Returns the rules without what they say about options that `contest` no longer has. A condition goes if it was only about those.
+pub(crate) fn narrowed(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
+    let stands = |name: &str| contest.options.iter().any(|option| option.name == name);
+    let (mut bylaws, list_label) = (bylaws.clone(), label_of_options(bylaws, contest));
+    bylaws.candidates.retain(|candidate| stands(list_label.and_then(|label| candidate.get(label)).unwrap_or(&candidate.name)));
+    let lists: Vec<String> = bylaws.list_names(contest).into_iter().map(str::to_owned).collect();
+    let is_known = |item: &String| item.contains('=') || stands(item) || lists.contains(item);
+    bylaws.conditions.retain_mut(|Condition { only, except, .. }| {
+        let is_for_all = only.is_empty();
+        only.retain(is_known);
+        except.retain(is_known);
+        is_for_all || !only.is_empty()
+    });
+    bylaws
+}
+
+/// Keeps the names of so many `seats`, after those that are `taken`.
+pub(crate) fn name_seats(bylaws: &mut Bylaws, mut taken: u16, mut seats: u16) {
+    bylaws.named_seats.retain_mut(|named| {
+        let skipped = taken.min(named.seats);
+        named.seats = (named.seats - skipped).min(seats);
+        (taken, seats) = (taken - skipped, seats - named.seats);
+        named.seats > 0
+    });
+}
+
+/// Returns the labels that limits and steps for ties go by.
+pub(crate) fn needed_labels(bylaws: &Bylaws) -> BTreeSet<&str> {
+    let for_ties = bylaws.ties.iter().filter_map(|step| if let TieStep::Lowest(label) = step { Some(label) } else { None });
+    bylaws.limits.iter().map(|limit| &limit.label).chain(for_ties).map(String::as_str).collect()
+}
+
+/// Whether any candidate has this label.
+pub(crate) fn is_given(bylaws: &Bylaws, label: &str) -> bool {
+    bylaws.candidates.iter().any(|candidate| candidate.get(label).is_some())
+}
+
+/// Returns the option that the others must be preferred to, if the rules have one.
+pub(crate) fn default_option(bylaws: &Bylaws, contest: &Contest) -> Option<u16> {
+    let compares = bylaws.conditions.iter().any(|condition| condition.measure == Measure::AboveDefault);
+    bylaws.default_index(contest).filter(|_| compares || bylaws.default_option.is_some())
+}
+
+/// Returns the label and the value of a maximum that these people would break if they all had a seat.
+pub(crate) fn broken_maximum<'a>(bylaws: &'a Bylaws, names: &[impl AsRef<str>]) -> Option<(&'a str, &'a str)> {
+    let broken = |limit: &'a Limit| {
+        let values: Vec<&str> = names.iter().filter_map(|name| bylaws.labels_of(name.as_ref())?.get(&limit.label)).collect();
+        let room = |value: &str| limit.at_most.map(|most| usize::from(most.saturating_sub(limit.held_by(value))));
+        let mut limited = values.iter().copied().filter(|value| limit.value.as_deref().is_none_or(|only| only == *value));
+        let over = limited.find(|value| room(value).is_some_and(|room| values.iter().filter(|own| *own == value).count() > room));
+        over.map(|value| (limit.label.as_str(), value))
+    };
+    bylaws.limits.iter().find_map(broken)
+}
+
+/// Whether a candidate has won another question of a counted election, and may not hold both offices.
+pub(crate) fn holds_other_office(election: &ElectionState, contest: usize, name: &str) -> bool {
+    let (terms, contests) = (election.terms(), &election.rules().contests);
+    let person = terms.bylaws(contest).person(name);
+    let has_won = |at: usize| {
+        let is_it = |winner: &str| terms.bylaws(at).person(winner) == person;
+        match (election.findings(at), election.outcomes().get(at)) {
+            (Some(findings), _) => findings.seated.iter().any(|seated| is_it(&seated.who.name)),
+            (None, Some(outcome)) => outcome.elected().filter_map(|won| election.rules().option_name(at as u16, won)).any(is_it),
+            (None, None) => false,
+        }
+    };
+    // Of two questions, it is the later one that bars the winners of the other.
+    (0..contests.len()).any(|at| at != contest && terms.bylaws(at.max(contest)).one_office && has_won(at))
+}
+
+/// Returns the label that names an option, if the options are lists and the candidates are their people.
+fn label_of_options<'a>(bylaws: &'a Bylaws, contest: &Contest) -> Option<&'a str> {
+    bylaws.lists.as_ref().filter(|_| contest.method.is_list_method()).map(|lists| lists.label.as_str())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::{Value, from_value, json};
+    use voting_core::election::CountMethodId;
+
+    use super::*;
+
+    fn rules(document: Value) -> Bylaws {
+        from_value(document).unwrap()
+    }
+
+    fn of(method: CountMethodId, names: &[&str]) -> Contest {
+        Contest::new("Board", method, names.iter().copied())
+    }
+
+    #[test]
+    fn labels_and_conditions_follow_a_corrected_name_and_leave_with_a_candidate() {
+        let about = |name: &str| {
+            let condition = json!({"measure": "votes", "needs": 5, "only": [name]});
+            rules(json!({"conditions": [condition], "candidates": [{"name": name, "employer": "Acme"}]}))
+        };
+        let [typo, right, without] =
+            [&["Adda", "Bob"][..], &["Ada", "Bob"], &["Bob"]].map(|names| of(CountMethodId::Approval, names));
+        assert_eq!(renamed(&about("Adda"), &typo, &right), about("Ada"));
+        assert_eq!(narrowed(&about("Ada"), &right), about("Ada"));
+        assert!(narrowed(&about("Ada"), &without).is_empty());
+    }
+
+    #[test]
+    fn people_follow_their_list() {
+        let on = |list: &str| rules(json!({"lists": {}, "candidates": [{"name": "Ada", "list": list}]}));
+        let [typo, right, without] =
+            [&["Rde", "Blue"][..], &["Red", "Blue"], &["Blue"]].map(|names| of(CountMethodId::Dhondt, names));
+        assert_eq!(renamed(&on("Rde"), &typo, &right), on("Red"));
+        assert_eq!(narrowed(&on("Red"), &right), on("Red"));
+        assert!(narrowed(&on("Red"), &without).candidates.is_empty());
+    }
+
+    #[test]
+    fn sitting_members_count_towards_a_maximum() {
+        let candidates = ["Ada", "Bob"].map(|name| json!({"name": name, "employer": "Acme"}));
+        let cap = rules(json!({"limits": [{"label": "employer", "at_most": 2, "held": {"Acme": 1}}], "candidates": candidates}));
+        assert_eq!(broken_maximum(&cap, &["Ada", "Cyd"]), None);
+        assert_eq!(broken_maximum(&cap, &["Ada", "Bob"]), Some(("employer", "Acme")));
+    }
+}
