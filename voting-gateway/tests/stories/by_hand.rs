@@ -2,12 +2,14 @@
 
 use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
+use voting_core::count::bylaws::IfTooFew;
 
 use crate::campaign::{Troupe, Twin};
-use crate::laws::stranger;
+use crate::laws::{own_rules, stranger};
 use crate::pairs::Feature;
 use crate::site::Site;
 use crate::stage::play;
+use crate::story::own_rules::{OwnRules, TieChain};
 use crate::story::{
     AGAINST, Audience, Caps, Declaration, Desk, FOR, GUEST, Hand, Item, MOTION, Matter, Member, Name, Occasion, Procedure,
     Question, Quorum, Secrecy, Step, Story, Who,
@@ -26,6 +28,7 @@ fn motion(secrecy: Secrecy, steps: impl IntoIterator<Item = Step>) -> Story {
         ties_fail: true,
         is_by_head: false,
         audience: Audience::Everyone,
+        own: OwnRules::default(),
     };
     Story {
         members: vec![Member { hundredths: 100, is_youth: false, is_namesake: false, has_address: true, is_forgotten: false }; 3],
@@ -123,6 +126,29 @@ async fn a_nominee_wins_the_replacement_with_or_without_corrections_and_a_practi
     let passed = outcome.unwrap_or_else(|fault| panic!("{fault:?}\n{:#?}", troupe.diary));
     let expected = [Feature::Nominations, Feature::Replacement, Feature::Correction, Feature::SingleMember, Feature::Practice];
     assert!(passed.has_twin && expected.iter().all(|feature| passed.features[0].contains(feature)), "{:#?}", troupe.diary);
+}
+
+#[tokio::test]
+async fn a_strike_makes_a_tie_that_a_person_decides_and_the_winners_are_left_out_of_the_next_question() {
+    let vote = |who: Who, names: &[Name]| Step::Cast { item: 0, who, caster: who, mind: vec![names.to_vec(); 2] };
+    let ballots = [vote(0, &["Ada", "Bob"]), vote(1, &["Bob", "Ada", "Cyd", "Dee"]), vote(2, &["Cyd"])];
+    let mut story = motion(Secrecy::Server, ballots.into_iter().chain([Step::Close { item: 0 }, Step::Strike { who: 2 }]));
+    (story.proxies, story.desk.allows_striking) = (None, true);
+    let (options, plain) = (vec!["Ada", "Bob", "Cyd", "Dee"], story.agenda[0].questions[0].clone());
+    let own = OwnRules { has_maximum: true, has_named_seats: true, ties: Some(TieChain::Person), ..OwnRules::default() };
+    let board = Question { title: "Chair", method: CountMethodId::Approval, options, seats: 2, ties_fail: false, own, ..plain };
+    let own = OwnRules { has_one_office: true, minimum: Some(IfTooFew::Lapse), substitutes: 1, ..OwnRules::default() };
+    let ranking = Question { title: "Budget", method: CountMethodId::Schulze, seats: 1, own, ..board.clone() };
+    story.agenda[0].questions = vec![board, ranking];
+
+    let (mut site, mut diary) = (Site::start(&story).await, Vec::new());
+    let played = play(&story, &mut site, &mut diary).await;
+    let counted = played.unwrap_or_else(|fault| panic!("{fault:?}\n{diary:#?}")).year.unwrap().counted.remove(0);
+    let winners: Vec<_> = counted.accounts.iter().map(|account| account.winner_names().join(" and ")).collect();
+    assert_eq!(winners, ["Bob and Dee", "Ada"]);
+    let expected = counted.model.outcome(&counted.model.votes[0], 1, voting_core::Digest::ZERO).effects;
+    assert_eq!(expected, Some(own_rules::effects_of(&counted.accounts[1])), "the model must know a ranking without a lot");
+    site.switch_off().await;
 }
 
 #[tokio::test]

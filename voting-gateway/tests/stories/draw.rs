@@ -10,12 +10,13 @@ use voting_core::count::{Comparison, MajorityBase, RequiredMajority};
 use voting_core::election::Precedence;
 use voting_core::{CountMethodId, Digest};
 
+use crate::story::own_rules::{self, OwnRules};
 use crate::story::{
     AGAINST, Audience, CANDIDATES, Caps, Desk, FOR, Hand, Item, Keep, Member, Mind, Occasion, Procedure, Question, Quorum, REOPEN,
     SPOILT, Secrecy, Step, Story, Who,
 };
 
-const TITLES: [[&str; 2]; 2] = [["Chair", "Budget"], ["Treasurer", "Statutes"]];
+pub(crate) const TITLES: [[&str; 2]; 2] = [["Chair", "Budget"], ["Treasurer", "Statutes"]];
 /// The most things that usually happen while members vote.
 const MOST_DEEDS: usize = 4;
 
@@ -142,6 +143,7 @@ fn question(title: &'static str) -> BoxedStrategy<Question> {
             ties_fail,
             is_by_head,
             audience,
+            own: OwnRules::default(),
         })
         .boxed()
 }
@@ -183,6 +185,7 @@ pub(crate) fn sensible(mut story: Story) -> Story {
             question.is_by_head |= question.is_ranked() && has_weights && is_secret && !item.is_by_name;
         }
     }
+    own_rules::make_sensible(&mut story);
     for item in 0..story.agenda.len() {
         if story.agenda[item].is_amendment {
             let amendment = story.agenda[story.motion_of(item)].amendment(story.agenda[item].questions[0].text);

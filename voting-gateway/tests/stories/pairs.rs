@@ -7,6 +7,7 @@ use std::fmt::{self, Write as _};
 use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 use voting_core::count::BallotForm;
+use voting_core::count::bylaws::FurtherMethod;
 
 use crate::model::{Model, Phase, Session};
 use crate::story::{Audience, GUEST, Matter, REOPEN, Step};
@@ -34,6 +35,8 @@ features! {
     DeclinedProxy, Correction, Nominations, SingleMember, Practice,
     Place, NewNotice, Topic, Reordering, Representative, Adjournment, SecondCall,
     Hands, Unopposed, InPlaceOfBallot, CastingVote, Retraction, AmendmentBallot, WithdrawnAmendment, AmendedMotion, Copying,
+    Striking, OwnQuorum, GroupCondition, BothUnits, TieChain,
+    OneOffice, Maximum, Minimum, NamedSeats, Substitutes, SpareSeat, YesNo, PointsTotal, Ers97, ListPeople, LargestRemainder,
 }
 
 /// The feature that a step uses, where the count does not show it.
@@ -44,6 +47,7 @@ pub(crate) fn feature_of(step: &Step) -> Option<Feature> {
         Step::OpenEarly { .. } => Feature::EarlyVoting,
         Step::ChangeDevice { .. } => Feature::OtherDevice,
         Step::AddLate { .. } => Feature::LateVoter,
+        Step::Strike { .. } => Feature::Striking,
         Step::Restart => Feature::Restart,
         Step::Restore => Feature::Restore,
         Step::Erase => Feature::Erasure,
@@ -90,6 +94,7 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
     let is_secret = story.is_secret(&vote.rules);
     let has_quorum = matches!(story.occasion, crate::story::Occasion::Meeting { quorum: Some(_) });
     let of_question = |(place, question): (usize, &crate::story::Question)| {
+        let own = &question.own;
         let uses = [
             (Feature::Weights, members().any(|member| member.hundredths != 100)),
             (Feature::Decimals, model.decimals > 0),
@@ -113,6 +118,22 @@ pub(crate) fn features_of(model: &Model<'_>, item: usize) -> Vec<BTreeSet<Featur
             (Feature::Withdrawal, !vote.withdrawn_from(place).is_empty()),
             (Feature::Nominations, model.nominated == Some(item) && question.title == story.title_of(Matter::Item(item))),
             (Feature::Place, !model.proceedings.notice.place.is_empty()),
+            (Feature::OwnQuorum, own.quorum.is_some()),
+            (Feature::GroupCondition, own.mention_youth()),
+            (Feature::BothUnits, own.needs_both_units),
+            (Feature::TieChain, own.ties.is_some()),
+            // The earlier question has a part in this too.
+            (Feature::OneOffice, vote.rules.questions.iter().any(|other| other.own.has_one_office)),
+            (Feature::Maximum, own.has_maximum),
+            (Feature::Minimum, own.minimum.is_some()),
+            (Feature::NamedSeats, own.has_named_seats),
+            (Feature::Substitutes, own.substitutes > 0),
+            (Feature::SpareSeat, own.has_spare_seat),
+            (Feature::YesNo, own.is_yes_no),
+            (Feature::PointsTotal, own.has_total),
+            (Feature::Ers97, own.method == Some(FurtherMethod::Ers97)),
+            (Feature::ListPeople, own.has_people),
+            (Feature::LargestRemainder, own.method == Some(FurtherMethod::LargestRemainder)),
             (Feature::Method(CountMethodId::ALL.iter().position(|method| *method == question.method).unwrap()), true),
         ];
         uses.into_iter().filter(|(_, is_used)| *is_used).map(|(feature, _)| feature).collect()
@@ -131,6 +152,7 @@ fn exclude_each_other(one: Feature, other: Feature) -> bool {
         (OpenBallots | ServerKey, ServerKey | Trustees)
         | (Motion, Seats | Reopen | Withdrawal | Nominations)
         | (Method(_), Method(_)) => true,
+        (_, rule) if (Striking..=LargestRemainder).contains(&rule) => excludes_own_rule(one, rule),
         (feature, Method(place)) => {
             let method = CountMethodId::ALL[place];
             match feature {
@@ -141,10 +163,45 @@ fn exclude_each_other(one: Feature, other: Feature) -> bool {
                 Reopen | RunOff | InPlaceOfBallot | CastingVote => method.is_list_method(),
                 // Only people can be nominated.
                 Nominations => method.is_list_method(),
-                _ => false,
+                TieChain => method == CountMethodId::RankedPairs,
+                Maximum => method.is_list_method(),
+                NamedSeats => method.is_list_method() || method.fills_one_seat(),
+                SpareSeat => method.fills_one_seat(),
+                ListPeople => !method.is_list_method(),
+                _ => method_of(feature).is_some_and(|needed| needed != method),
             }
         }
         _ => false,
+    }
+}
+
+/// The method that an own rule needs. People may stand on the lists of either method, but they exclude the same.
+fn method_of(rule: Feature) -> Option<CountMethodId> {
+    match rule {
+        Feature::YesNo => Some(CountMethodId::Approval),
+        Feature::PointsTotal => Some(CountMethodId::Score),
+        Feature::Ers97 => Some(CountMethodId::WigmStv),
+        Feature::ListPeople | Feature::LargestRemainder => Some(CountMethodId::Dhondt),
+        _ => None,
+    }
+}
+
+/// Like [`exclude_each_other`], where the second is striking or one of a question's own rules.
+fn excludes_own_rule(one: Feature, rule: Feature) -> bool {
+    use Feature::*;
+    let place = method_of(rule).and_then(|needed| CountMethodId::ALL.iter().position(|method| *method == needed));
+    match (one, rule) {
+        (Meeting | Proxies | Leaving | Revoking | EarlyVoting | Repeat | DeclinedProxy, Striking) => true,
+        (_, Striking) => (Place..=Copying).contains(&one),
+        // A question for one group has no conditions for groups, and tellers count one pile.
+        (Groups, GroupCondition) | (Paper, BothUnits) => true,
+        (Motion, _) => rule > OneOffice,
+        (AmendmentBallot | WithdrawnAmendment | AmendedMotion, _) => rule >= OneOffice,
+        // Several questions need ballots.
+        (InPlaceOfBallot, OneOffice) => true,
+        // A person's decision leaves no tie, and with a seat for everybody there is none for the last.
+        (CastingVote, TieChain | SpareSeat) | (Nominations, SpareSeat) => true,
+        _ => place.is_some_and(|place| exclude_each_other(one, Method(place))),
     }
 }
 

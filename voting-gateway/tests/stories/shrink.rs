@@ -1,7 +1,27 @@
 //! Makes a story simpler. Its steps depend on the roll and on each other, so they are removed here, not by proptest's value trees.
 
 use crate::draw::sensible;
+use crate::story::own_rules::OwnRules;
 use crate::story::{Audience, GUEST, Occasion, Procedure, Secrecy, Step, Story, Who};
+
+/// Each of these drops some of a question's own rules.
+const WITHOUT_A_RULE: [fn(&mut OwnRules); 15] = [
+    |own| *own = OwnRules::default(),
+    |own| own.has_maximum = false,
+    |own| own.minimum = None,
+    |own| own.has_one_office = false,
+    |own| own.has_named_seats = false,
+    |own| own.substitutes = 0,
+    |own| own.has_spare_seat = false,
+    |own| own.quorum = None,
+    |own| own.needs_youth = false,
+    |own| own.needs_both_units = false,
+    |own| own.ties = None,
+    |own| own.is_yes_no = false,
+    |own| own.has_total = false,
+    |own| own.has_people = false,
+    |own| own.method = None,
+];
 
 /// Makes one change after the other, until the story would pass with any further one.
 pub(crate) async fn simplest(mut story: Story, mut still_fails: impl AsyncFnMut(&Story) -> bool) -> Story {
@@ -55,6 +75,7 @@ fn simpler(story: &Story) -> Vec<Story> {
     change(&|story| story.procedure.is_copied = false);
     change(&|story| story.desk.has_nominations = false);
     change(&|story| story.desk.adds_singly = false);
+    change(&|story| story.desk.allows_striking = false);
     change(&|story| story.proxies = None);
     change(&|story| story.proxies.iter_mut().for_each(|caps| caps.most_percent = None));
     change(&|story| match &mut story.occasion {
@@ -73,6 +94,9 @@ fn simpler(story: &Story) -> Vec<Story> {
         change(&|story| story.agenda[at].is_by_name = false);
         change(&|story| story.agenda[at].is_from_the_floor = false);
         for place in 0..item.questions.len() {
+            for drop_rule in WITHOUT_A_RULE {
+                change(&|story| drop_rule(&mut story.agenda[at].questions[place].own));
+            }
             change(&|story| story.agenda[at].questions[place].text = "");
             change(&|story| story.agenda[at].questions[place].majority = None);
             change(&|story| story.agenda[at].questions[place].quorum = 0);
@@ -119,6 +143,16 @@ async fn a_story_shrinks_to_what_makes_it_fail() {
     let short = simplest(long, async |story| fails(story)).await;
     assert!(matches!(short.steps[..], [Step::Grant { .. }, Step::Again { .. }]), "{short:?}");
     assert_eq!((short.members.len(), short.agenda.len(), short.secrecy), (3, 1, Secrecy::Open));
+}
+
+#[tokio::test]
+async fn a_story_keeps_only_the_own_rule_that_makes_it_fail() {
+    let fails = |story: &Story| story.questions().any(|question| question.own.is_yes_no);
+    let has_more = |story: &Story| story.questions().any(|question| question.own.is_yes_no && question.own.has_maximum);
+    let long = (0..).map(crate::weave::story_of).find(has_more).unwrap();
+    let short = simplest(long, async |story| fails(story)).await;
+    let left: Vec<_> = short.questions().map(|question| question.own.clone()).filter(|own| !own.are_none()).collect();
+    assert_eq!(left, [OwnRules { is_yes_no: true, ..OwnRules::default() }]);
 }
 
 #[tokio::test]

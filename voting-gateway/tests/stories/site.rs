@@ -169,6 +169,12 @@ impl Site {
         Traces { elections, own, mails }
     }
 
+    /// Whether the ledger has any trustee's part of an election's decryption.
+    pub(crate) fn has_begun_to_decrypt(&self, id: ElectionId) -> bool {
+        let state = self.server().gateway().backend().replica.state();
+        state.election(id).unwrap().sealed().is_some_and(|sealed| !sealed.parts().is_empty())
+    }
+
     pub(crate) fn take_server_error(&self) -> Option<String> {
         self.line.server_errors.lock().unwrap().drain(..).next()
     }

@@ -1,11 +1,15 @@
 //! What a story consists of: an organisation, its rules, and what its people do.
 
+pub(crate) mod own_rules;
+
 use std::fmt;
 
 use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 use voting_core::count::{BallotForm, RequiredMajority};
 use voting_core::election::Precedence;
+
+use self::own_rules::{OwnRules, POINTS};
 
 /// A member, by their place on the list, or the [`GUEST`].
 pub(crate) type Who = usize;
@@ -130,6 +134,8 @@ pub(crate) struct Desk {
     pub(crate) has_nominations: bool,
     /// Whether a late voter comes from the member list, and not from a file.
     pub(crate) adds_singly: bool,
+    /// Whether the election announces that voters may be struck from its roll.
+    pub(crate) allows_striking: bool,
 }
 
 /// An election's ballot, or one vote of a meeting.
@@ -158,6 +164,7 @@ pub(crate) struct Question {
     pub(crate) ties_fail: bool,
     pub(crate) is_by_head: bool,
     pub(crate) audience: Audience,
+    pub(crate) own: OwnRules,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -232,6 +239,10 @@ pub(crate) enum Step {
     AddLate {
         who: Who,
     },
+    /// Two organisers strike a voter from the election's roll.
+    Strike {
+        who: Who,
+    },
     ChangeDevice {
         who: Who,
     },
@@ -264,7 +275,7 @@ pub(crate) enum Step {
     Close {
         item: usize,
     },
-    /// Tellers and trustees do their part.
+    /// The roll is declared final if it has to be. Tellers and trustees do their part, and a person decides the ties that are theirs.
     Count {
         item: usize,
     },
@@ -400,9 +411,10 @@ impl Item {
         !self.is_from_the_floor && !self.is_amendment
     }
 
-    /// An amendment needs more than half of the votes cast, and otherwise has the rules of its motion.
+    /// An amendment needs more than half of the votes cast, and is put like its motion, but without that one's own rules.
     pub(crate) fn amendment(&self, text: &'static str) -> Self {
-        let question = Question { title: AMENDMENT, text, majority: Some(RequiredMajority::SIMPLE), ..self.questions[0].clone() };
+        let (majority, own) = (Some(RequiredMajority::SIMPLE), OwnRules::default());
+        let question = Question { title: AMENDMENT, text, majority, own, ..self.questions[0].clone() };
         Self { questions: vec![question], is_amendment: true, ..self.clone() }
     }
 }
@@ -453,7 +465,7 @@ impl Question {
     /// The most options that one answer has.
     pub(crate) fn most_choices(&self) -> usize {
         match self.method {
-            CountMethodId::Plurality => self.seats.into(),
+            CountMethodId::Plurality => self.options.len().min(self.seats.into()),
             method if method.is_list_method() => 1,
             _ => self.options.len(),
         }
@@ -463,9 +475,16 @@ impl Question {
     pub(crate) fn worth(&self, answer: &[Name], option: Name) -> u64 {
         match answer.iter().position(|name| *name == option) {
             None => 0,
+            Some(_) if self.says_no(answer, option) => 0,
+            Some(place) if self.own.has_total => POINTS.get(place).copied().map_or(0, u64::from),
             Some(place) if self.is_scored() => u64::from(TOP_SCORE).saturating_sub(place as u64),
             Some(place) => u64::from(place == 0 || !self.is_ranked()),
         }
+    }
+
+    /// On a ballot with yes and no, every second name of an answer gets a no.
+    pub(crate) fn says_no(&self, answer: &[Name], option: Name) -> bool {
+        self.own.is_yes_no && answer.iter().skip(1).step_by(2).any(|name| *name == option)
     }
 }
 
@@ -481,6 +500,7 @@ impl Step {
             | Self::Revoke { who, .. }
             | Self::Decline { who }
             | Self::AddLate { who }
+            | Self::Strike { who }
             | Self::EditMember { who }
             | Self::ChangeDevice { who }
             | Self::HandInPaper { who, .. }

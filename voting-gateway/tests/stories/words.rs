@@ -1,9 +1,11 @@
 //! Tells a story in plain words.
 
 use voting_client::api::DecidedBy;
+use voting_core::count::bylaws::{FurtherMethod, IfTooFew};
 use voting_core::election::Precedence;
 
 use crate::model::Model;
+use crate::story::own_rules::{OwnQuorum, OwnRules, TieChain};
 use crate::story::{
     Audience, Declaration, GUEST, Hand, Item, Keep, Matter, Member, Mind, Occasion, Person, Question, Secrecy, Step, Story, Who,
     decimal,
@@ -43,6 +45,7 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
         (procedure.second_call.is_some(), format!("The second call needs {second_call} members.")),
         (procedure.has_representative, format!("{} is no member, but may hold proxies.", Person(GUEST))),
         (story.desk.adds_singly, "Late voters come from the member list.".to_owned()),
+        (story.desk.allows_striking, "Voters may be struck from the roll.".to_owned()),
     ];
     lines.extend(further.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words));
     lines.extend(story.agenda.iter().enumerate().map(|(place, item)| format!("Vote {}: {}.", place + 1, describe_item(item))));
@@ -79,6 +82,7 @@ fn describe_item(item: &Item) -> String {
 
 fn describe_question(question: &Question) -> String {
     let Question { title, method, options, seats, majority, quorum, .. } = question;
+    let (method, own) = (question.own.method.map_or(method.as_str(), FurtherMethod::as_str), describe_own_rules(&question.own));
     let kind = if question.is_motion() { "a motion".to_owned() } else { format!("{method} among {}", options.join(", ")) };
     let audience = match question.audience {
         Audience::Everyone => String::new(),
@@ -95,7 +99,32 @@ fn describe_question(question: &Question) -> String {
         (question.is_by_head, "by head"),
         (!audience.is_empty(), &audience),
     ];
-    format!("“{title}”, {kind}{}", in_brackets(&traits))
+    format!("“{title}”, {kind}{}{own}", in_brackets(&traits))
+}
+
+fn describe_own_rules(own: &OwnRules) -> String {
+    let substitutes = format!("substitutes: {}", own.substitutes);
+    let traits = [
+        (own.is_yes_no, "yes and no in turn, and more yes than no"),
+        (own.has_total, "4 points in all"),
+        (own.has_people, "two people on each list"),
+        (own.quorum == Some(OwnQuorum::Turnout), "two thirds must vote"),
+        (own.quorum == Some(OwnQuorum::YouthTurnout), "two thirds of the youth must vote"),
+        (own.quorum == Some(OwnQuorum::Attendance), "two thirds must attend"),
+        (own.needs_youth, "a share of the youth's votes too"),
+        (own.needs_both_units, "a share of both heads and weights"),
+        (own.has_one_office, "one office for each person"),
+        (own.has_maximum, "not both Ada and Bob of Acme, or Cyd and Dee of Zenith"),
+        (own.minimum == Some(IfTooFew::Lapse), "one from the south if possible, like Bob and Dee"),
+        (own.minimum == Some(IfTooFew::Vacant), "a seat kept for the south, where Bob and Dee live"),
+        (own.unlabelled.is_some(), "no labels for the nominee"),
+        (own.has_named_seats, "a long term for the first winner"),
+        (own.substitutes > 0, substitutes.as_str()),
+        (own.ties == Some(TieChain::EldestThenPerson), "in a tie the eldest, in the order Ada or Cyd, Bob, Dee"),
+        (own.ties.is_some(), "a person decides ties"),
+    ];
+    let rules = in_brackets(&traits);
+    if rules.is_empty() { rules } else { format!(", under its own rules{rules}") }
 }
 
 fn describe_declaration(Declaration { by, is_carried, hands, sets_aside }: Declaration, elected: &[&str]) -> String {
@@ -140,6 +169,7 @@ pub(crate) fn step(model: &Model<'_>, step: &Step) -> String {
         Step::Revoke { who, hand } => format!("{} revokes their proxy{}", Person(*who), by(hand)),
         Step::Decline { who } => format!("The holder of {}'s proxy declines it", Person(*who)),
         Step::AddLate { who } => format!("Two organisers add {} to the roll", Person(*who)),
+        Step::Strike { who } => format!("Two organisers strike {} from the roll", Person(*who)),
         Step::ChangeDevice { who } => format!("{} changes to another device", Person(*who)),
         Step::OpenEarly { item } => format!("Early voting opens for vote {}", item + 1),
         Step::Open { item } => format!("Vote {} opens", item + 1),

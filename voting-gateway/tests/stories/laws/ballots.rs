@@ -30,7 +30,16 @@ pub(crate) fn check(counted: &Counted<'_>, confirmed: &[Confirmed], bundle: &[u8
 
     let in_this_vote = confirmed.iter().filter(|confirmed| confirmed.ballot.election == counted.id);
     let mut last: BTreeMap<Who, &Confirmed> = in_this_vote.map(|confirmed| (confirmed.who, confirmed)).collect();
-    last.retain(|_, confirmed| !confirmed.is_known_to_be_replaced);
+    let struck = &counted.model.votes[counted.item].struck;
+    for Confirmed { who, ballot, .. } in confirmed.iter().filter(|confirmed| struck.contains(&confirmed.who)) {
+        ensure!(
+            !ballots.contains(ballot),
+            AStruckBallotCountsNowhere,
+            "{} was struck, but has a ballot that counts.",
+            Person(*who)
+        );
+    }
+    last.retain(|who, confirmed| !confirmed.is_known_to_be_replaced && !struck.contains(who));
     for (who, confirmed) in &last {
         ensure!(ballots.contains(&confirmed.ballot), NoBallotVanishes, "The last ballot of {} does not count.", Person(*who));
     }

@@ -64,13 +64,18 @@ pub(crate) fn check_remarks(record: &str, text: &str, home: ElectionId, year: &Y
     Ok(())
 }
 
-/// A bundle has format version 7 only if it needs it, and names nobody who nominated, supported or was refused.
+/// A bundle has format version 7 or 8 only if it needs it, and names nobody who nominated, supported or was refused.
 pub(crate) fn check_bundle(bundle: &[u8], home: ElectionId, year: &Year<'_>) -> Checked {
     let story = year.model.story;
     let needs_it = year.nominated_in == Some(home) || year.corrections.iter().any(|made| made.home == home);
     // A run-off, a replacement or a copy inherits the nominations if it has the same candidates.
     let has_nominations = story.nominated_item().is_some();
-    let is_right = if bundle.starts_with(b"voting/bundle/v7") { needs_it || has_nominations } else { !needs_it };
+    let has_rules = story.desk.allows_striking || story.questions().any(|question| !question.own.are_none());
+    let is_right = match &bundle[..16] {
+        b"voting/bundle/v8" => has_rules,
+        b"voting/bundle/v7" => needs_it || has_nominations,
+        _ => !needs_it,
+    };
     ensure!(is_right, APlainElectionKeepsItsFormat, "The bundle is a {}.", bundle[..16].escape_ascii());
     if has_nominations {
         let members = NOMINATORS.into_iter().flat_map(|who| [story.name_of(who).to_owned(), address_of(who)]);

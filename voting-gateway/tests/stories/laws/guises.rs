@@ -4,6 +4,7 @@ use voting_client::api::{PlainVerdict, ResultAccount, TieEnding};
 use voting_core::CountMethodId;
 use voting_core::election::Precedence;
 
+use super::own_rules::effects_of;
 use crate::draw::sensible;
 use crate::fault::{Checked, ensure};
 use crate::stage::Counted;
@@ -99,7 +100,7 @@ pub(crate) fn check(guise: Guise, first: &[ResultAccount], second: &[ResultAccou
     let verdict = |account: &ResultAccount| {
         let mut seats: Vec<_> = account.options.iter().map(|option| (option.name.clone(), option.seats)).collect();
         seats.sort();
-        (account.verdict, seats)
+        (account.verdict, seats, effects_of(account))
     };
     let [first, second] = [first, second].map(|accounts| accounts.iter().map(verdict).collect::<Vec<_>>());
     ensure!(first == second, TheGuiseDoesNotMatter, "The verdict was {first:?}. In the guise {guise:?}, it is {second:?}.");

@@ -131,8 +131,9 @@ pub(crate) fn check_casting_vote(beside_result: &[DecisionModel], decided: Optio
 
 pub(crate) fn check_bundle(bundle: &[u8], verified: &ElectionState, model: &Model<'_>) -> Checked {
     let (proceedings, is_used) = (verified.proceedings(), model.proceedings.is_used);
-    // Version 7 has a law of its own.
-    let has_format = bundle.starts_with(b"voting/bundle/v6") == is_used || bundle.starts_with(b"voting/bundle/v7");
+    // Later versions have a law of their own.
+    let is_later = bundle.starts_with(b"voting/bundle/v7") || bundle.starts_with(b"voting/bundle/v8");
+    let has_format = bundle.starts_with(b"voting/bundle/v6") == is_used || is_later;
     let is_right = has_format && proceedings.is_empty() != is_used;
     ensure!(is_right, APlainMeetingKeepsItsFormat, "The bundle is a {}, with {proceedings:?}.", bundle[..16].escape_ascii());
     let mut found = Vec::new();

@@ -12,7 +12,8 @@ use voting_client::{Client, Result};
 use voting_core::ElectionId;
 use voting_core::verify::Options;
 
-use super::{ballots, desk, proceedings};
+use super::{ballots, desk, own_rules, proceedings};
+use crate::draw::TITLES;
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::model::proceedings::Fate;
 use crate::stage::{Corrected, Counted, Stage, Year};
@@ -89,7 +90,12 @@ async fn check_hidden(stage: &Stage<'_, '_>, home: ElectionId, rounds: &[&Counte
     let (stranger, is_members_only) = (stage.site.device(), stage.story.is_members_only);
     for counted in rounds {
         let result = stranger.reported_result_full(counted.id).await;
-        if counted.is_held || is_members_only { check_refused("result", result)? } else { drop(result?) }
+        if counted.is_held || is_members_only {
+            check_refused("result", result)?
+        } else {
+            drop(result?)
+        }
+        own_rules::check_explanations_held(&stranger, counted).await?;
     }
     let is_held = rounds.iter().any(|counted| counted.is_held);
     if is_held || is_members_only {
@@ -129,6 +135,9 @@ fn proposal(counted: &Counted<'_>) -> &'static str {
 fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]) -> Checked {
     // The minutes go back from the amendments to their motion without its title, and a mail has that title within each amendment.
     let text = text.replace("Final wording", MOTION).replace(&format!("to “{MOTION}” Changes:"), "");
+    // Whoever is left out because of another office is told which.
+    let text = TITLES.iter().fold(text, |text, [first, _]| text.replace(&format!(", having won “{first}”"), ""));
+    own_rules::check_struck(record, &text, rounds)?;
     let titles: BTreeSet<_> = year.model.story.questions().map(|question| question.title).collect();
     let mut starts: Vec<_> =
         titles.iter().flat_map(|title| text.match_indices(*title)).map(|(at, _)| at).chain([text.len()]).collect();
@@ -139,6 +148,10 @@ fn check_text(record: &str, text: &str, year: &Year<'_>, rounds: &[&Counted<'_>]
             continue;
         }
         let mut phrases = phrases(record, account, proposal(counted), correction(year, counted, account));
+        // A corrected name is longer in a record than in the API's sentences.
+        if correction(year, counted, account).is_none() {
+            phrases.extend(own_rules::reasons(account, counted.model.decimals > 0));
+        }
         // A casting vote takes the place of the verdict, and leaves the figures as they are.
         if let Some(decided) = year.casting_vote(counted.id).filter(|_| account.contest == 0) {
             phrases[0] = proceedings::sentence(decided);
@@ -168,7 +181,8 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
     let mut announced: Vec<(&str, PlainVerdict)> = Vec::new();
     for counted in rounds.iter().filter(|counted| counted.is_held) {
         for account in &counted.accounts {
-            let (title, figures) = (heading(counted, account), figures(record, account, correction(year, counted, account)));
+            let (title, mut figures) = (heading(counted, account), figures(record, account, correction(year, counted, account)));
+            figures.extend(own_rules::reasons(account, false));
             let shows_them = |passage: &&str| passage.starts_with(title) && figures.iter().any(|figure| passage.contains(figure));
             ensure!(!passages.iter().any(shows_them), StrangersLearnNothing, "The {record} has held figures: {passages:?}");
             let has_casting_vote = account.contest == 0 && year.casting_vote(counted.id).is_some();
@@ -192,22 +206,29 @@ fn check_held(record: &str, passages: &[&str], year: &Year<'_>, rounds: &[&Count
 /// What a record says of a question. The verdict comes first.
 fn phrases(record: &str, account: &ResultAccount, proposal: &str, correction: Option<&Corrected>) -> Vec<String> {
     let (carried, rejected) = (format!("The {proposal} is carried."), format!("The {proposal} is rejected."));
+    let people = account.findings().filter(|_| account.kind == QuestionKind::Lists).unwrap_or_default().seated;
     let verdict = match account.verdict {
         PlainVerdict::Carried => carried.as_str(),
         PlainVerdict::Rejected => rejected.as_str(),
+        PlainVerdict::Elected if !people.is_empty() => "Elected: ",
         PlainVerdict::Elected if account.kind == QuestionKind::Lists && record == "minutes" => "The seats are allocated",
         PlainVerdict::Elected if account.kind == QuestionKind::Lists => "Seats: ",
         PlainVerdict::Elected => "Elected: ",
         PlainVerdict::Vacant => "nominations re-open",
         PlainVerdict::NoQuorum => "the quorum was not met",
         PlainVerdict::NoMajority => "nobody reached the required majority",
+        PlainVerdict::NobodyQualified => "because of the rules for this question",
         PlainVerdict::Tied => "the vote is tied",
         PlainVerdict::NoVotes => "no valid votes were cast",
         PlainVerdict::Withheld => "There is no result.",
         other => unreachable!("no story ends as {other:?}"),
     };
-    let winners: Vec<_> = account.winners().map(|option| marked(&option.name, correction)).collect();
-    let names = match winners.split_last().filter(|_| account.kind == QuestionKind::Candidates) {
+    let with = |name: String, detail: Option<&String>| detail.map_or(name.clone(), |detail| format!("{name} ({detail})"));
+    let candidates = account.winners().filter(|_| account.kind == QuestionKind::Candidates);
+    let candidates = candidates.map(|option| with(marked(&option.name, correction), option.seat.as_ref()));
+    let winners: Vec<_> =
+        candidates.chain(people.iter().map(|person| with(person.who.name.clone(), person.list.as_ref()))).collect();
+    let names = match winners.split_last() {
         None => String::new(),
         Some((only, [])) => only.clone(),
         Some((last, others)) => format!("{} and {last}", others.join(", ")),
@@ -235,6 +256,14 @@ fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>
     let has_figures = account.verdict != PlainVerdict::Withheld;
     let standing = account.options.iter().filter(|option| has_figures && option.mark != Some(OptionMark::Withdrawn));
     let name = |option: &voting_client::api::OptionAccount| marked(&option.name, correction);
+    let yes_and_no = |option: &voting_client::api::OptionAccount| {
+        let [yes, no] = [option.votes, option.against?].map(|votes| decimal(votes, account.decimals));
+        Some(if record == "minutes" {
+            format!("{} {yes} {no} ", name(option))
+        } else {
+            format!("{}: {yes} yes, {no} no ", name(option))
+        })
+    };
     let figure = |option: &voting_client::api::OptionAccount| match record {
         "minutes" => format!("{} {} ", name(option), decimal(option.votes, account.decimals)),
         _ if option.mark == Some(OptionMark::Excluded) => format!("{}: ", name(option)),
@@ -243,7 +272,7 @@ fn figures(record: &str, account: &ResultAccount, correction: Option<&Corrected>
         }
         _ => format!("{}: {} ", name(option), option.deciding),
     };
-    standing.map(figure).collect()
+    standing.map(|option| yes_and_no(option).unwrap_or_else(|| figure(option))).collect()
 }
 
 pub(crate) async fn bundle(client: &Client, id: ElectionId) -> Result<Vec<u8>> {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use voting_client::api::{MajorityComparison, MajorityOf, OptionMark, PlainVerdict, ResultAccount};
+use voting_client::api::{MajorityComparison, MajorityOf, OptionAccount, OptionMark, PlainVerdict, ResultAccount, TieEnding};
 use voting_core::Digest;
 
+use super::own_rules;
 use crate::fault::{Checked, ensure};
 use crate::model::count::{Decision, Outcome};
 use crate::stage::Counted;
@@ -15,18 +16,33 @@ pub(crate) fn check(counted: &Counted<'_>, lot: Digest) -> Checked {
     ensure!(counted.accounts.len() == vote.rules.questions.len(), TheResultIsTheModels, "The result lacks a question.");
     for (place, (account, question)) in counted.accounts.iter().zip(&vote.rules.questions).enumerate() {
         check_consistency(account)?;
+        own_rules::check_account(account)?;
+        let struck = vote.struck.iter().filter(|who| model.may_answer(question, **who)).count() as u64;
+        ensure!(
+            account.struck.unwrap_or(0) == struck,
+            AStruckBallotCountsNowhere,
+            "{:?} are struck, not {struck}.",
+            account.struck
+        );
         let (title, decimals) = (question.title, if question.is_by_head { 0 } else { model.decimals });
         ensure!(account.decimals == decimals, TheResultIsTheModels, "“{title}” has {} decimals, not {decimals}.", account.decimals);
-        let expected = model.outcome(vote, place, lot);
-        let standing = account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn));
+        let mut expected = model.outcome(vote, place, lot);
+        // A run-off has no rules if none of them is about anybody who is left.
+        expected.effects = expected.effects.filter(|_| account.rules.is_some() || vote.round == 1);
+        let figures = |figure: fn(&OptionAccount) -> u64| -> BTreeMap<Name, u64> {
+            let standing = account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn));
+            standing.map(|option| (name_in(question, &option.name), figure(option))).collect()
+        };
         let found = Outcome {
             entitled: account.entitled.voters,
             ballots: account.ballots,
             weight: account.weight,
             invalid: account.invalid,
             blank: expected.blank.map(|_| account.blank),
-            sums: expected.sums.as_ref().map(|_| standing.map(|option| (name_in(question, &option.name), option.votes)).collect()),
+            sums: expected.sums.as_ref().map(|_| figures(|option| option.votes)),
+            against: expected.against.as_ref().map(|_| figures(|option| option.against.unwrap_or(u64::MAX))),
             decision: expected.decision.as_ref().map(|_| decision_of(account, question)),
+            effects: expected.effects.as_ref().map(|_| own_rules::effects_of(account)),
         };
         ensure!(found == expected, TheResultIsTheModels, "The result of “{title}” is\n  {found:?}, but should be\n  {expected:?}.");
     }
@@ -48,7 +64,8 @@ fn check_consistency(account: &ResultAccount) -> Checked {
         return Ok(());
     }
     let (in_favour, against) = (account.options[0].votes, account.options[1].votes);
-    let is_enough = account.majority.map_or(in_favour > against, |majority| {
+    let has_won_tie = in_favour == against && account.tied(TieEnding::Person).next().is_some();
+    let is_enough = account.majority.map_or(in_favour > against || has_won_tie, |majority| {
         let base = match majority.rule.base {
             MajorityOf::Cast => in_favour + against,
             MajorityOf::WithAbstentions => in_favour + against + account.blank,

@@ -1,6 +1,6 @@
 //! A further round is offered for an open seat, and has the right people on its ballot.
 
-use voting_client::api::{OptionMark, PlainVerdict, ResultAccount, RunOffOffer};
+use voting_client::api::{OptionAccount, OptionMark, PlainVerdict, QuestionKind, ResultAccount, RunOffOffer};
 use voting_core::Contest;
 
 use super::result::name_in;
@@ -23,9 +23,10 @@ fn has_open_seat(account: &ResultAccount) -> bool {
 pub(crate) fn check_offers(counted: &Counted<'_>, offers: &[RunOffOffer]) -> Checked {
     for account in &counted.accounts {
         let is_offered = offers.iter().any(|offer| offer.contest == account.contest);
-        let is_settled = !has_open_seat(account) && account.unfilled_seats == 0;
+        let is_settled = !has_open_seat(account) && account.unfilled_seats == 0 && account.verdict != PlainVerdict::NobodyQualified;
         let has_a_choice = account.options.iter().filter(|option| option.mark != Some(OptionMark::Withdrawn)).count() > 1;
-        let is_right = if is_offered { !is_settled } else { !has_open_seat(account) || !has_a_choice };
+        let may_bar_everybody = account.bylaws().is_some_and(|bylaws| bylaws.one_office || !bylaws.limits.is_empty());
+        let is_right = if is_offered { !is_settled } else { !has_open_seat(account) || !has_a_choice || may_bar_everybody };
         ensure!(is_right, ARunOffIsFair, "“{}” ends as {:?}, and the offers are {offers:?}.", account.title, account.verdict);
     }
     Ok(())
@@ -47,14 +48,29 @@ pub(crate) fn check(earlier: &Vote, counted: Option<&Counted<'_>>, keep: Keep, c
             ARunOffIsFair,
             "Somebody who has withdrawn stands again."
         );
-        if let Some(account) = counted.map(|counted| &counted.accounts[place]) {
+        let mut own = question.own.clone();
+        if let Some(counted) = counted {
+            let account = &counted.accounts[place];
             let is_run_off = contest.seats < question.seats || has_open_seat(account);
             next.is_run_off |= is_run_off;
             let filled: u16 = account.options.iter().map(|option| option.seats).sum();
-            let is_fair = contest.seats == question.seats
-                || (contest.seats + filled == question.seats && account.winners().all(|won| !stands(&won.name)));
+            // Own rules can leave fewer candidates than open seats.
+            let are_the_rest =
+                contest.seats + filled == question.seats || (!own.are_none() && contest.seats + filled < question.seats);
+            let is_fair = contest.seats == question.seats || (are_the_rest && account.winners().all(|won| !stands(&won.name)));
             ensure!(is_fair, ARunOffIsFair, "{options:?} stand for {} seats, after {filled} were filled.", contest.seats);
-            let losers = || account.options.iter().filter(|option| option.seats == 0 && option.mark != Some(OptionMark::Withdrawn));
+            if contest.seats < question.seats && (own.has_limits() || own.has_named_seats) {
+                own.sitting.extend(account.winners().map(|won| name_in(question, &won.name)));
+            }
+            let has_office = own.has_one_office && contests.len() == 1 && counted.accounts[0].kind == QuestionKind::Candidates;
+            let holders = if has_office { counted.accounts[0].winner_names() } else { Vec::new() };
+            let is_barred = |option: &OptionAccount| {
+                holders.contains(&option.name) || own.keep_apart(name_in(question, &option.name), &own.sitting)
+            };
+            let in_vain = account.options.iter().find(|option| is_barred(option) && stands(&option.name));
+            ensure!(in_vain.is_none(), ARunOffIsFair, "{in_vain:?} stands again, but could not have a seat.");
+            let has_lost = |option: &&OptionAccount| option.seats == 0 && option.mark != Some(OptionMark::Withdrawn);
+            let losers = || account.options.iter().filter(has_lost).filter(|option| !is_barred(option));
             let votes = |stays: bool| {
                 losers().filter(move |option| option.name != REOPEN && stands(&option.name) == stays).map(|option| option.votes)
             };
@@ -67,7 +83,9 @@ pub(crate) fn check(earlier: &Vote, counted: Option<&Counted<'_>>, keep: Keep, c
             ensure!(is_fair, ARunOffIsFair, "{options:?} stand again, after {:?}.", account.options);
         }
         next.withdrawn.extend(withdrawn);
-        next.questions.push(Question { options, seats: contest.seats, ..question.clone() });
+        own.has_one_office &= contests.len() > 1;
+        own.has_spare_seat = usize::from(contest.seats) > options.len() && (own.has_people || !question.method.is_list_method());
+        next.questions.push(Question { options, seats: contest.seats, own, ..question.clone() });
     }
     Ok(next)
 }

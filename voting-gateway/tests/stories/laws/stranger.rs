@@ -12,7 +12,7 @@ use crate::story::{Secrecy, Step, Story};
 /// The fields that depend on when something was done, on what else the server holds, or on a lot that orders equal victories.
 const INCIDENTAL: [&str; 9] = ["locked", "height", "next", "votes_next", "cursor", "position", "id", "closing_height", "index"];
 
-/// Returns the story in which two members with the same weight and questions have swapped their secret choices.
+/// Returns the story in which two members with the same weight, questions and sums have swapped their secret choices.
 pub(crate) fn swap(year: &Year<'_>) -> Option<Story> {
     let story = year.model.story;
     // The server and a trustee act in either order, and the proxies that a replacement takes over may or may not share an entry.
@@ -29,7 +29,9 @@ pub(crate) fn swap(year: &Year<'_>) -> Option<Story> {
         let mut pairs = vote.counted_online().flat_map(|one| vote.counted_online().map(move |other| (one, other)));
         let (one, other) = pairs.find(|((one, first), (other, second))| {
             let has_same_questions = first.answers.iter().map(Option::is_some).eq(second.answers.iter().map(Option::is_some));
-            model.weight(*one) == model.weight(*other) && has_same_questions && first.answers != second.answers
+            let has_same_sums = story.members[*one].is_youth == story.members[*other].is_youth
+                || vote.rules.questions.iter().all(|question| !question.own.needs_youth);
+            model.weight(*one) == model.weight(*other) && has_same_questions && has_same_sums && first.answers != second.answers
         })?;
         let mut twin = story.clone();
         for ((who, _), (_, ballot)) in [(one, other), (other, one)] {
@@ -48,6 +50,8 @@ pub(crate) async fn view(stranger: &Client, year: &Year<'_>) -> Checked<Vec<Stri
     let mut pages = Vec::new();
     let below = ["", "/results?votes=1000", "/events", "/secrecy", "/candidates"];
     let paths = year.counted.iter().flat_map(|counted| below.map(|below| format!("/elections/{}{below}", counted.id)));
+    let with_rules = year.counted.iter().filter(|counted| counted.accounts.iter().any(|account| account.rules.is_some()));
+    let paths = paths.chain(with_rules.map(|counted| format!("/elections/{}/rules", counted.id)));
     for path in paths.chain(year.model.story.is_meeting().then(|| format!("/meetings/{}", year.home()))) {
         pages.push(blot_json(stranger.get(&path).await?).to_string());
     }

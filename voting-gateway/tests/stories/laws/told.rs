@@ -92,7 +92,7 @@ pub(crate) async fn check_turnout(stage: &Stage<'_, '_>, counted: &Counted<'_>, 
 
 /// After an erasure, the roll names nobody.
 pub(crate) async fn check_erased(election: &Election) -> Checked {
-    for below in ["voters", "links", "proxies"] {
+    for below in ["voters", "links", "proxies", "strikes"] {
         let page = election.client().get::<Value>(&format!("/elections/{}/{below}", election.id())).await.unwrap_or_default();
         ensure!(!page.to_string().contains("Ann Lee"), WhatPeopleAreToldIsTrue, "The erased election still has {page}.");
     }

@@ -90,6 +90,13 @@ impl Model<'_> {
         let is_contested = vote.candidates().len() > usize::from(question.seats);
         refuse_if(declaration.by == DecidedBy::Unopposed && is_contested, "others stand too")?;
         self.check_hall(declaration, Some(question))?;
+        let elected = self.elected(matter, declaration);
+        refuse_if(elected.iter().any(|&name| question.own.keep_apart(name, &elected)), "they have the same employer")?;
+        if question.own.quorum.is_some() {
+            unsaid_if(vote.is_superseded)?;
+            let attending: Vec<_> = self.entitled_at_call(&vote.online).into_iter().collect();
+            refuse_if(!self.make_own_quorum(question, &attending, &self.roll), "too few attend for the vote's own quorum")?;
+        }
         unsaid_if(declaration.hands.is_some() && !takes_half(question))
     }
 
@@ -110,6 +117,7 @@ impl Model<'_> {
         let (vote, question) = (&self.votes[item], &self.votes[item].rules.questions[0]);
         refuse_if(declaration.by != DecidedBy::CastingVote || declaration.hands.is_some(), "members have voted by ballot")?;
         refuse_if(!vote.has_public_outcome(), "the outcome is not public")?;
+        unsaid_if(!question.own.are_none())?;
         let tied = self.tied(vote).ok_or(Ruling::Unsaid)?;
         refuse_if(tied.is_empty(), "there is no tie")?;
         if question.is_motion() {

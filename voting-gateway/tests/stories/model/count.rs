@@ -1,10 +1,13 @@
 //! What a vote should decide, and whether that may be published at once.
 
+mod own_rules;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::{CountMethodId, Digest};
 use voting_count::{BallotBox, Comparison, MajorityBase, Rules, Seed, Thresholds, TieBreak, Ties};
 
+pub(crate) use self::own_rules::Effects;
 use super::{Model, Vote};
 use crate::story::{AGAINST, Answer, Audience, FOR, Name, Question, REOPEN, SPOILT, TOP_SCORE, Who};
 
@@ -22,8 +25,12 @@ pub(crate) struct Outcome {
     pub(crate) blank: Option<u64>,
     /// Each option's votes or points. Rankings and unopened ballots have none.
     pub(crate) sums: Option<BTreeMap<Name, u64>>,
+    /// Each option's no votes, if the ballot has them.
+    pub(crate) against: Option<BTreeMap<Name, u64>>,
     /// `None` where the guides leave it to a lot that the model cannot draw, or to trials that they do not describe.
     pub(crate) decision: Option<Decision>,
+    /// Present if own rules have filled the seats, and the model knows how.
+    pub(crate) effects: Option<Effects>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,7 +72,9 @@ impl Model<'_> {
     fn is_unopened(&self, vote: &Vote, place: usize) -> bool {
         let is_limited = vote.rules.questions[place].audience != Audience::Everyone;
         let answered = self.online_answers(vote, place).len();
-        answered > 0 && if is_limited { answered } else { vote.counted_online().count() } < self.fewest_ballots(&vote.rules)
+        let (ballots, fewest) =
+            (if is_limited { answered } else { vote.counted_online().count() }, self.fewest_ballots(&vote.rules));
+        answered > 0 && (ballots < fewest || self.has_small_class(vote, place, fewest))
     }
 
     pub(crate) fn outcome(&self, vote: &Vote, place: usize, lot: Digest) -> Outcome {
@@ -78,15 +87,19 @@ impl Model<'_> {
         let contest = Contest { question, withdrawn: vote.withdrawn_from(place), weights, lot: (place == 0).then_some(lot) };
         let (online, paper) = (self.online_answers(vote, place), self.paper_answers(vote, place));
         let (all, is_unopened) = ([&online[..], &paper].concat(), self.is_unopened(vote, place));
-        let decision = if is_unopened && paper.is_empty() {
-            Some(Decision::Withheld)
-        } else if all.len() * 100 < usize::from(question.quorum) * entitled.len() {
-            Some(Decision::NoQuorum)
+        let (decision, effects) = if is_unopened && paper.is_empty() {
+            (Some(Decision::Withheld), None)
+        } else if all.len() * 100 < usize::from(question.quorum) * entitled.len() || !self.has_own_quorum(vote, place) {
+            (Some(Decision::NoQuorum), None)
         } else if is_unopened {
-            contest.decide_by_paper(&paper, weight_of(&online))
+            (contest.decide_by_paper(&paper, weight_of(&online)), None)
+        } else if question.own.are_none() {
+            (contest.decide(&all), None)
         } else {
-            contest.decide(&all)
+            self.decide_by_own_rules(vote, place, &contest, lot)
+                .map_or((None, None), |(decision, effects)| (Some(decision), effects))
         };
+        let against = (question.own.is_yes_no && !is_unopened).then(|| contest.against(&all));
         let sums = (!question.is_ranked() && !is_unopened).then(|| contest.sums(&all));
         let weigh = |wanted: &[Name]| all.iter().filter(|(_, answer)| answer == wanted).map(|(weight, _)| weight).sum();
         let (invalid, blank) = (weigh(&[SPOILT]), (!is_unopened && contest.withdrawn.is_empty()).then(|| weigh(&[])));
@@ -97,7 +110,9 @@ impl Model<'_> {
             invalid,
             blank,
             sums,
+            against,
             decision,
+            effects,
         }
     }
 
@@ -121,7 +136,9 @@ impl Model<'_> {
             let is_small_election = !self.story.is_meeting() && (1..10).contains(&people.len());
             let tells = |answers: &[Weighed]| question.is_motion() && weights_tell_a_vote(answers);
             let online: Vec<_> = people.values().flatten().cloned().collect();
+            let has_small_class = !self.is_unopened(vote, place) && self.has_small_class(vote, place, 3);
             if is_small_election
+                || has_small_class
                 || [people.len(), hands.len()].iter().any(|count| (1..3).contains(count))
                 || tells(&online)
                 || tells(&paper)
@@ -131,6 +148,8 @@ impl Model<'_> {
             let weights: BTreeSet<_> =
                 people.values().map(|answers| weight_of(answers)).chain(paper.iter().map(|ballot| ballot.0)).collect();
             is_plain &= weights.len() <= 1 && online.len() == people.len() && paper.len() == hands.len();
+            // Further sums and no votes are more figures, from which more can follow.
+            is_plain &= !question.own.have_further_sums() && !question.own.is_yes_no;
             // An election also waits if it is unanimous, which several marks or ranks can be in many ways.
             let is_divided = question.most_choices() == 1
                 && online.iter().filter_map(|(_, answer)| answer.first()).collect::<BTreeSet<_>>().len() > 1;
@@ -165,7 +184,7 @@ impl Contest<'_> {
 
     /// The paper decides if nothing that the unopened ballots might say would change its outcome.
     fn decide_by_paper(&self, paper: &[Weighed], unopened: u64) -> Option<Decision> {
-        if self.question.is_ranked() {
+        if self.question.is_ranked() || !self.question.own.are_none() {
             return None;
         }
         // A ballot can be valid and help nobody, such as one whose scores are all 0.
@@ -174,12 +193,15 @@ impl Contest<'_> {
         Some(if trials.iter().all(|trial| *trial == trials[0]) { trials[0].clone() } else { Decision::Withheld })
     }
 
+    fn valid_weight(&self, answers: &[Weighed]) -> u64 {
+        let is_emptied = |answer: &Answer| self.question.most_choices() == 1 && self.withdrawn.contains(&answer[0]);
+        answers.iter().filter(|(_, answer)| !answer.is_empty() && !is_emptied(answer)).map(|(weight, _)| weight).sum()
+    }
+
     fn needed(&self, answers: &[Weighed]) -> Option<u64> {
         let majority = self.question.majority?;
-        let is_emptied = |answer: &Answer| self.question.most_choices() == 1 && self.withdrawn.contains(&answer[0]);
-        let valid = answers.iter().filter(|(_, answer)| !answer.is_empty() && !is_emptied(answer));
         let base = match majority.base() {
-            MajorityBase::Cast => valid.map(|(weight, _)| weight).sum(),
+            MajorityBase::Cast => self.valid_weight(answers),
             MajorityBase::WithAbstentions => weight_of(answers),
             MajorityBase::Present => self.weights.0,
             _ => self.weights.1,
@@ -191,24 +213,38 @@ impl Contest<'_> {
 
     /// Calls the count method.
     fn seats(&self, answers: &[Weighed]) -> Option<BTreeMap<Name, u16>> {
+        if self.question.is_scored() && !answers.iter().any(|(_, answer)| self.names_an_option(answer)) {
+            return Some(BTreeMap::new());
+        }
+        let count = self.ballot_box(answers).count(&self.rules()).unwrap();
+        let is_known = self.lot.is_some() || count.outcome.ties.iter().all(|tie| tie.by != TieBreak::Lot);
+        let seats = self.question.options.iter().zip(0..).map(|(option, index)| (*option, count.won(index)));
+        is_known.then(|| seats.filter(|(_, seats)| *seats > 0).collect())
+    }
+
+    fn names_an_option(&self, answer: &[Name]) -> bool {
+        answer.iter().any(|name| self.question.options.contains(name))
+    }
+
+    fn ballot_box(&self, answers: &[Weighed]) -> BallotBox {
         let question = self.question;
         let mut ballots = BallotBox::new(question.options.clone());
-        let chosen: Vec<_> =
-            answers.iter().filter(|(_, answer)| answer.iter().any(|name| question.options.contains(name))).collect();
-        for (weight, answer) in &chosen {
+        for (weight, answer) in answers.iter().filter(|(_, answer)| self.names_an_option(answer)) {
             if question.is_scored() {
                 ballots.add_scores(*weight, answer.iter().map(|option| (*option, question.worth(answer, option) as u16))).unwrap();
             } else {
                 ballots.add_ranking(*weight, answer.iter().copied()).unwrap();
             }
         }
-        if question.is_scored() && chosen.is_empty() {
-            return Some(BTreeMap::new());
-        }
+        ballots
+    }
+
+    fn rules(&self) -> Rules {
+        let question = self.question;
         // From a file, plurality reads one mark of each ballot. Approval is the same count, and reads them all.
         let method = if question.method == CountMethodId::Plurality { CountMethodId::Approval } else { question.method };
         let reopen = question.options.iter().position(|option| *option == REOPEN);
-        let rules = Rules {
+        Rules {
             seats: Some(question.seats),
             withdrawn: self.withdrawn.iter().map(ToString::to_string).collect(),
             thresholds: reopen.map_or_else(Thresholds::default, |option| Thresholds::default().with_reopen(option as u16)),
@@ -216,11 +252,7 @@ impl Contest<'_> {
             max_score: question.is_scored().then_some(TOP_SCORE),
             seed: Seed::Given(self.lot.unwrap_or(Digest::ZERO)),
             ..Rules::of(method)
-        };
-        let count = ballots.count(&rules).unwrap();
-        let is_known = self.lot.is_some() || count.outcome.ties.iter().all(|tie| tie.by != TieBreak::Lot);
-        let seats = question.options.iter().zip(0..).map(|(option, index)| (*option, count.won(index)));
-        is_known.then(|| seats.filter(|(_, seats)| *seats > 0).collect())
+        }
     }
 }
 

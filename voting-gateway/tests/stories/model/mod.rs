@@ -63,6 +63,8 @@ pub(crate) struct Vote {
     pub(crate) paper: BTreeMap<Who, Answers>,
     /// Those who cast their own ballot on a device that they no longer use.
     pub(crate) left_behind: BTreeSet<Who>,
+    /// Those who were struck from its roll. They are in none of the fields above.
+    pub(crate) struck: BTreeSet<Who>,
     /// The candidates who have left the first question.
     pub(crate) withdrawn: Vec<Name>,
     /// Whether the chair has announced its outcome while the figures were held.
@@ -126,6 +128,14 @@ impl<'a> Model<'a> {
                 if !self.story.is_meeting() {
                     (self.votes[0].entitled, self.votes[0].roll) = (self.roll.clone(), self.roll.clone());
                 }
+            }
+            Step::Strike { who } => {
+                let vote = &mut self.votes[0];
+                for members in [&mut self.roll, &mut vote.roll, &mut vote.entitled, &mut vote.left_behind] {
+                    members.remove(&who);
+                }
+                vote.online.remove(&who);
+                vote.struck.insert(who);
             }
             Step::ChangeDevice { who } if self.votes[0].online.get(&who).is_some_and(|ballot| ballot.caster == who) => {
                 self.votes[0].left_behind.insert(who);
@@ -233,7 +243,7 @@ impl<'a> Model<'a> {
             let stands =
                 |name: &&Name| **name == SPOILT || question.options.contains(name) && !vote.withdrawn_from(place).contains(name);
             let mut answer: Answer = mind[place].iter().filter(stands).take(question.most_choices()).copied().collect();
-            if !question.is_ranked() && !question.is_scored() {
+            if !question.is_ranked() && !question.is_scored() && !question.own.is_yes_no {
                 answer.sort_unstable();
             }
             self.may_answer(question, who).then_some(answer)
@@ -272,6 +282,7 @@ impl Vote {
             online: BTreeMap::new(),
             paper: BTreeMap::new(),
             left_behind: BTreeSet::new(),
+            struck: BTreeSet::new(),
             withdrawn: Vec::new(),
             is_announced: false,
             is_superseded: false,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use voting_core::election::Precedence;
 
 use super::{Ballot, Model, Phase, Session, Vote, decimals_of};
-use crate::story::{CANDIDATES, GUEST, Hand, Item, Keep, Name, Step, Who};
+use crate::story::{Audience, CANDIDATES, GUEST, Hand, Item, Keep, NOMINATORS, Name, Step, Who};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Ruling {
@@ -38,6 +38,15 @@ impl Model<'_> {
         self.story.agenda.iter().try_for_each(as_if_secret).err().unwrap_or(Ruling::Allowed)
     }
 
+    /// Whether a run-off, a replacement or next year's election could be set up in the same way without this member.
+    pub(crate) fn can_do_without(&self, who: Who) -> bool {
+        let (story, later) = (self.story, Self::new(self.story, &self.roll - &BTreeSet::from([who])));
+        let is_named = story.questions().any(|question| question.audience == Audience::AllBut(who))
+            || (story.nominated_item().is_some() && NOMINATORS.contains(&who));
+        let needs_classes = story.has_trustees() && story.questions().any(|question| question.own.needs_youth);
+        !is_named && !needs_classes && later.decimals == self.decimals && later.ruling_on_announcing() == Ruling::Allowed
+    }
+
     fn check(&self, step: &Step) -> Check {
         match *step {
             Step::OpenMeeting => {
@@ -63,8 +72,16 @@ impl Model<'_> {
             }
             Step::AddLate { who } => {
                 refuse_if(self.roll.contains(&who), "they are on the roll")?;
+                refuse_if(self.votes[0].struck.contains(&who), "they have been struck")?;
                 refuse_if(self.is_over(), "voting is over")?;
                 refuse_if(decimals_of(self.story.members[who].hundredths) > self.decimals, "their weight has more decimals")
+            }
+            Step::Strike { who } => {
+                refuse_if(!self.story.desk.allows_striking, "striking was not announced")?;
+                let is_in_time = matches!(self.votes[0].phase, Phase::Open | Phase::Closed);
+                refuse_if(!is_in_time, "voters are struck from the opening to the final roll")?;
+                refuse_if(self.votes[0].paper.contains_key(&who), "they are marked as having voted on paper")?;
+                self.check_on_roll(who)
             }
             Step::OpenEarly { item } => {
                 unsaid_if(matches!(self.votes[item].phase, Phase::Early | Phase::Open))?;
@@ -198,7 +215,10 @@ impl Model<'_> {
 
     fn check_enough_voters(&self, rules: &Item, entitled: &BTreeSet<Who>) -> Check {
         let voters = rules.questions.iter().map(|question| entitled.iter().filter(|who| self.may_answer(question, **who)).count());
-        refuse_if(voters.min() < Some(self.fewest_ballots(rules)), "too few may answer")
+        refuse_if(voters.min() < Some(self.fewest_ballots(rules)), "too few may answer")?;
+        let youth = entitled.iter().filter(|who| self.story.members[**who].is_youth).count();
+        let mention_youth = rules.questions.iter().any(|question| question.own.mention_youth());
+        refuse_if(mention_youth && youth < self.fewest_ballots(rules), "too few are in the group of a condition")
     }
 
     fn check_ballot(&self, vote: &Vote, who: Who, caster: Who) -> Check {

@@ -19,10 +19,13 @@ use crate::story::{Person, Question, SPOILT, label_of};
 impl Stage<'_, '_> {
     pub(super) async fn count(&mut self, item: usize) -> Checked {
         let Ok(election) = self.round(item) else { unreachable!("a closed vote has an id") };
+        if self.story.desk.allows_striking {
+            Box::pin(self.declare_roll_final(&election)).await?;
+        }
         if self.year.model.votes[item].rules.paper.is_some() {
             self.count_paper(item, &election).await?;
         }
-        let phase = until(async || self.advance(&election).await).await?;
+        let phase = until(async || self.advance(item, &election).await).await?;
         let (model, id) = (&self.year.model, election.id());
         let has_result = matches!(phase, LedgerPhase::Tallied | LedgerPhase::Published);
         let vote = &model.votes[item];
@@ -39,19 +42,25 @@ impl Stage<'_, '_> {
         }
         let (result, is_held) = (self.office.client().reported_result_full(id).await?, phase == LedgerPhase::Tallied);
         let lot = result.lot_seed().unwrap().unwrap();
+        let has_lot = result.contests.iter().flat_map(|contest| &contest.ties).any(|tie| tie.by == "lot")
+            // Under its own rules, a ranking records no lot that only orders its table.
+            || vote.rules.questions.iter().any(|question| question.is_ranked() && !question.own.are_none());
         let counted = Counted {
             id,
             home: self.year.home(),
             item,
             model: model.clone(),
             accounts: result.accounts,
-            has_lot: result.contests.iter().flat_map(|contest| &contest.ties).any(|tie| tie.by == "lot"),
+            has_lot,
             is_held,
             is_announced: false,
         };
         laws::result::check(&counted, lot)?;
         laws::told::check_turnout(self, &counted, result.total_votes).await?;
-        self.results.push(json!({"election": election.show().await?, "accounts": counted.accounts}));
+        // The check of the spreadsheets knows no own rules.
+        if counted.accounts.iter().all(|account| account.rules.is_none()) {
+            self.results.push(json!({"election": election.show().await?, "accounts": counted.accounts}));
+        }
         if !is_held {
             laws::run_off::check_offers(&counted, &election.run_offs().await?)?;
         }
@@ -60,8 +69,8 @@ impl Stage<'_, '_> {
         Ok(())
     }
 
-    /// Lets the trustees act, and presses *Close* again. Returns the phase once the vote is counted, or the organiser is told why not.
-    async fn advance(&self, election: &Election) -> Checked<Option<LedgerPhase>> {
+    /// Decides a tie or lets the trustees act, and presses *Close* again. Returns the phase once the vote is counted, or the organiser is told why not.
+    async fn advance(&self, item: usize, election: &Election) -> Checked<Option<LedgerPhase>> {
         let (id, home) = (election.id(), self.year.home());
         let (phase, is_hopeless) = if self.story.is_meeting() {
             let vote = self.office.meeting(home).vote(id).close_full().await?;
@@ -75,6 +84,9 @@ impl Stage<'_, '_> {
         };
         if phase != LedgerPhase::Closed || is_hopeless {
             return Ok(Some(phase));
+        }
+        if Box::pin(self.decide_tie(item, election)).await? {
+            return Ok(None);
         }
         for trustee in self.trustees_of(home) {
             let trustee = if self.story.is_meeting() { trustee.in_vote(id) } else { trustee };
@@ -140,12 +152,16 @@ fn figures(question: &Question, envelopes: &[Weighed]) -> FiguresModel {
         ranking: answer.iter().map(|name| vec![index(*name)]).collect(),
         weight: *weight,
     };
-    let sum = |option: &&'static str| valid.iter().map(|(weight, answer)| weight * question.worth(answer, option)).sum();
+    let sum = |option: &&'static str| valid.iter().map(|(weight, answer)| weight * question.worth(answer, option)).sum::<u64>();
+    let against = |option: &&'static str| -> u64 {
+        valid.iter().map(|(weight, answer)| weight * u64::from(question.says_no(answer, option))).sum()
+    };
+    let no_votes = question.options.iter().filter(|_| question.own.is_yes_no).map(against);
     FiguresModel {
         valid: weight_of(&valid),
         blank: weight_of(&blank),
         invalid: weight_of(&spoilt),
-        votes: (!question.is_ranked()).then(|| question.options.iter().map(sum).collect()),
+        votes: (!question.is_ranked()).then(|| question.options.iter().map(sum).chain(no_votes).collect()),
         rankings: question.is_ranked().then(|| valid.iter().map(ranking).collect()),
     }
 }

@@ -121,6 +121,10 @@ fn without_proxy(holder: Who, is_allowed: bool) -> Setback {
 fn choice(question: &Question, answer: &Answer) -> Choice {
     match answer.clone() {
         names if names.is_empty() => Choice::Blank,
+        names if question.own.is_yes_no => {
+            let (no, yes): (Answer, Answer) = names.into_iter().partition(|&name| question.says_no(answer, name));
+            Choice::yes_no(yes, no)
+        }
         names if question.is_ranked() => Choice::ranked(names),
         names if question.is_scored() => Choice::scored(names.iter().map(|name| (*name, question.worth(answer, name) as u16))),
         names => Choice::several(names),

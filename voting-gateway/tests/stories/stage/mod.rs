@@ -3,6 +3,7 @@
 mod chair;
 mod copy;
 mod counting;
+mod decisions;
 mod desk;
 mod members;
 mod nominations;
@@ -322,6 +323,7 @@ impl<'a> Stage<'a, '_> {
             Step::Grant { who, holder, hand } => self.change_proxy(who, Some(holder), hand).await,
             Step::Revoke { who, hand } => self.change_proxy(who, None, hand).await,
             Step::Decline { who } => self.decline_proxy(who).await,
+            Step::Strike { who } => Box::pin(self.strike(who)).await,
             Step::Cast { item, who, caster, ref mind } => self.cast(item, who, caster, mind).await,
             Step::ChangeDevice { who } => {
                 self.sessions.retain(|(member, _), _| *member != who);
@@ -359,7 +361,9 @@ impl<'a> Stage<'a, '_> {
             }
             Step::Close { item } => {
                 let vote = &self.year.model.votes[item];
-                let needs_people = vote.rules.paper.is_some() || (self.story.has_trustees() && self.story.is_secret(&vote.rules));
+                let needs_people = vote.rules.paper.is_some()
+                    || self.story.desk.allows_striking
+                    || (self.story.has_trustees() && self.story.is_secret(&vote.rules));
                 if vote.phase == Phase::Closed && !needs_people { self.count(item).await } else { Ok(()) }
             }
             Step::Erase => {
@@ -440,7 +444,10 @@ impl<'a> Stage<'a, '_> {
         // The roll is copied from an election that has been through these.
         let mut happened = self.year.happened.clone();
         happened.retain(|(_, feature)| {
-            matches!(feature, Feature::LateVoter | Feature::Restart | Feature::Restore | Feature::Erasure | Feature::Copying)
+            matches!(
+                feature,
+                Feature::LateVoter | Feature::Striking | Feature::Restart | Feature::Restore | Feature::Erasure | Feature::Copying
+            )
         });
         happened.insert((None, Feature::NextYear));
         let next = Year { happened, ..Year::new(self.year.model.next_year()) };

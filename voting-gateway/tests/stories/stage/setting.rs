@@ -5,7 +5,7 @@ use std::time::Duration;
 use voting_client::api::full::{NewContest, NewMeeting, NewVote};
 use voting_client::api::{
     Fraction, MajorityComparison, MeetingRules, NewRepresentative, NewSealing, NewTrustee, ProxyRulesModel, QuorumRule, RollSource,
-    SecrecyRule, TieRule, VoteTime,
+    RulesDocument, SecrecyRule, TieRule, VoteTime,
 };
 use voting_client::office::{Election, MemberImport, VoterList};
 use voting_client::system::random_key;
@@ -17,6 +17,7 @@ use voting_core::{Contest, ElectionId};
 use super::{Attempt, Stage, Year, until};
 use crate::fault::{Fault, Law};
 use crate::site::PERIOD;
+use crate::story::own_rules::YOUTH;
 use crate::story::{
     Audience, GUEST, Item, Occasion, PLACE, Procedure, Question, Quorum, REOPEN, Secrecy, Story, TOP_SCORE, Who, address_of,
     decimal, label_of,
@@ -28,7 +29,7 @@ impl Stage<'_, '_> {
     /// Takes the roll from `last_year`, or the whole meeting if the story copies it.
     pub(super) async fn announce(&mut self, last_year: Option<&Year<'_>>) -> Attempt {
         let story = self.story;
-        if story.questions().any(|question| question.audience == Audience::Youth) {
+        if story.questions().any(|question| question.audience == Audience::Youth || question.own.mention_youth()) {
             let import = MemberImport::new(list_of(story, 0..story.members.len())).group_by(["Section"]);
             self.office.members().import(&import).await?;
         }
@@ -126,6 +127,7 @@ impl Stage<'_, '_> {
         (new.title, new.contests) = (TITLE.to_owned(), Some(contests));
         (new.paper, new.revote, new.proxies) = (item.paper.map(Into::into), Some(revote(item).into()), proxy_rules(story));
         (new.secrecy, new.sealing) = ((story.secrecy == Secrecy::Open).then_some(SecrecyRule::Open), sealing);
+        new.striking = story.desk.allows_striking.then_some(true);
         new.timing = Some(voting_core::election::Timing::Officer.into());
         let mut draft = Draft::from(new);
         if story.has_trustees() {
@@ -199,6 +201,8 @@ fn new_contest(question: &Question) -> NewContest {
         Audience::Youth => Some(voting_client::Audience::group("Section", "Youth").into()),
         Audience::AllBut(who) => Some(voting_client::Audience::everyone().except([label_of(who)]).into()),
     };
+    new.rules = (!question.own.are_none()).then(|| RulesDocument::from(&question.bylaws()));
+    new.groups = question.own.mention_youth().then(|| vec![voting_client::Audience::group("Section", "Youth").named(YOUTH).into()]);
     new
 }
 

@@ -11,7 +11,8 @@ use crate::story::{Desk, Step, Story};
 pub(super) fn weave(story: Story, seed: u64) -> Story {
     let mut clerk = Clerk { story, dice: Dice::new("voting/test/desk", seed) };
     let has_late_voter = clerk.story.steps.iter().any(|step| matches!(step, Step::AddLate { .. }));
-    clerk.story.desk = Desk { has_nominations: clerk.dice.chance(0.12), adds_singly: clerk.dice.chance(0.3) && has_late_voter };
+    let (has_nominations, adds_singly) = (clerk.dice.chance(0.12), clerk.dice.chance(0.3) && has_late_voter);
+    clerk.story.desk = Desk { has_nominations, adds_singly, ..Desk::default() };
     if clerk.dice.chance(0.1) && !clerk.story.is_meeting() {
         clerk.replace();
     }

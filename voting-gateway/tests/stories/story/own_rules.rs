@@ -1,0 +1,247 @@
+//! The rules that an organisation adds to a question. Every candidate has the same labels in every story.
+
+use voting_core::CountMethodId;
+use voting_core::count::Comparison;
+use voting_core::count::bylaws::{
+    BallotKind, Bar, Base, Bylaws, Condition, FurtherMethod, IfTooFew, Labelled, Limit, Lists, Measure, NamedSeats, StvLimits,
+    TieStep, Unit,
+};
+
+use super::{Audience, CANDIDATES, Item, Name, Question, Story};
+
+/// The name of the group that conditions are about.
+pub(crate) const YOUTH: &str = "Youth";
+pub(crate) const FIRST_SEAT: Name = "long term";
+pub(crate) const OTHER_SEATS: Name = "short term";
+/// What a voter gives their first and their second choice, if a ballot has a total.
+pub(super) const POINTS: [u16; 2] = [3, 1];
+/// The region that a minimum is for.
+const SOUTH: &str = "South";
+/// The employer, the region and the year of birth of each of the [`CANDIDATES`]. The two eldest are as old as each other.
+const PROFILES: [[&str; 3]; 4] =
+    [["Acme", "North", "1960"], ["Acme", SOUTH, "1970"], ["Zenith", "North", "1960"], ["Zenith", SOUTH, "1980"]];
+/// If the [`CANDIDATES`] are lists, these stand on them. The second of each is from the south.
+const PEOPLE: [[Name; 2]; 4] = [["Una", "Uri"], ["Val", "Vic"], ["Wes", "Wyn"], ["Yan", "Yul"]];
+/// With a seat to spare, more options would make too many winners for each to have a quarter of the votes.
+const MOST_OPTIONS_WITH_SPARE_SEAT: usize = 3;
+
+/// A question's own rules. By default, it has none.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct OwnRules {
+    /// Whether no two winners may have the same employer.
+    pub(crate) has_maximum: bool,
+    /// Present if one winner must be from the south.
+    pub(crate) minimum: Option<IfTooFew>,
+    pub(crate) has_one_office: bool,
+    pub(crate) has_named_seats: bool,
+    pub(crate) substitutes: u16,
+    /// Whether there are more seats than options.
+    pub(crate) has_spare_seat: bool,
+    pub(crate) quorum: Option<OwnQuorum>,
+    /// Whether a motion also needs more than half of the youth's votes, and anybody else a quarter of them.
+    pub(crate) needs_youth: bool,
+    /// Whether the same share is needed by heads, or by weight if the question counts heads.
+    pub(crate) needs_both_units: bool,
+    pub(crate) ties: Option<TieChain>,
+    /// Whether voters say yes and no in turn. A winner then needs more yes than no.
+    pub(crate) is_yes_no: bool,
+    pub(crate) has_total: bool,
+    /// Whether people stand on its lists.
+    pub(crate) has_people: bool,
+    /// ERS97, or largest remainders.
+    pub(crate) method: Option<FurtherMethod>,
+    /// A nominee has no labels, because the rules are written before anybody is proposed.
+    pub(crate) unlabelled: Option<Name>,
+    /// In a run-off, those who have won a seat already.
+    pub(crate) sitting: Vec<Name>,
+}
+
+/// Who must make up two thirds of those on the roll.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OwnQuorum {
+    Turnout,
+    /// The same, among the youth alone.
+    YouthTurnout,
+    Attendance,
+}
+
+/// How a tie is broken. The person picks the last on the ballot, or carries the motion.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TieChain {
+    Person,
+    EldestThenPerson,
+}
+
+impl OwnRules {
+    pub(crate) fn are_none(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(crate) fn has_limits(&self) -> bool {
+        self.has_maximum || self.minimum.is_some()
+    }
+
+    pub(crate) fn mention_youth(&self) -> bool {
+        self.needs_youth || self.quorum == Some(OwnQuorum::YouthTurnout)
+    }
+
+    /// Whether some votes are added up a second time.
+    pub(crate) fn have_further_sums(&self) -> bool {
+        self.needs_youth || self.needs_both_units
+    }
+
+    fn use_labels(&self) -> bool {
+        self.has_limits() || self.ties == Some(TieChain::EldestThenPerson)
+    }
+
+    fn profile_of(&self, name: Name) -> Option<[&'static str; 3]> {
+        CANDIDATES.iter().position(|other| *other == name && self.unlabelled != Some(name)).map(|place| PROFILES[place])
+    }
+
+    /// Whether the maximum keeps somebody from sitting with these winners.
+    pub(crate) fn keep_apart(&self, name: Name, winners: &[Name]) -> bool {
+        let employer = |name: Name| self.profile_of(name).map(|[employer, ..]| employer);
+        self.has_maximum
+            && employer(name).is_some()
+            && winners.iter().any(|&other| other != name && employer(other) == employer(name))
+    }
+
+    pub(crate) fn is_from_the_south(&self, name: Name) -> bool {
+        self.profile_of(name).is_some_and(|[_, region, _]| region == SOUTH) || PEOPLE.iter().any(|[_, second]| *second == name)
+    }
+
+    pub(crate) fn birth_of(&self, name: Name) -> Option<&'static str> {
+        self.profile_of(name).map(|[.., born]| born)
+    }
+
+    /// Returns the people on a list, in order.
+    pub(crate) fn people_on(&self, list: Name) -> Vec<Name> {
+        let lists = CANDIDATES.into_iter().zip(PEOPLE).filter(|(name, _)| *name == list && self.has_people);
+        lists.flat_map(|(_, people)| people).collect()
+    }
+}
+
+impl Question {
+    /// Writes its own rules down, as its organiser would.
+    pub(crate) fn bylaws(&self) -> Bylaws {
+        let (own, mut bylaws) = (&self.own, Bylaws::default());
+        bylaws.ballot = if own.is_yes_no { BallotKind::YesNo } else { BallotKind::Usual };
+        bylaws.total_points = own.has_total.then_some(POINTS[0] + POINTS[1]);
+        (bylaws.conditions, bylaws.method, bylaws.lists) = (self.conditions(), own.method, own.has_people.then(Lists::default));
+        bylaws.limits.extend(own.has_maximum.then(|| Limit::at_most("employer", 1)));
+        if let Some(if_too_few) = own.minimum {
+            let mut limit = Limit::at_least("region", 1).only_for(SOUTH);
+            limit.if_too_few = if_too_few;
+            bylaws.limits.push(limit);
+        }
+        bylaws.stv_limits = (own.has_limits() && self.method.transfers_votes()).then_some(StvLimits::MoveUp);
+        (bylaws.one_office, bylaws.substitutes) = (own.has_one_office, own.substitutes);
+        let first = u16::from(own.sitting.is_empty());
+        for (name, seats) in [(FIRST_SEAT, first), (OTHER_SEATS, self.seats - first)] {
+            bylaws.named_seats.extend((own.has_named_seats && seats > 0).then(|| NamedSeats::new(name, seats)));
+        }
+        bylaws.ties.extend((own.ties == Some(TieChain::EldestThenPerson)).then(|| TieStep::Lowest("born".to_owned())));
+        bylaws.ties.extend(own.ties.map(|_| TieStep::Person));
+        bylaws.candidates = self.options.iter().copied().flat_map(|option| self.labels(option)).collect();
+        bylaws
+    }
+
+    fn conditions(&self) -> Vec<Condition> {
+        let (own, mut conditions) = (&self.own, Vec::new());
+        if let Some(quorum) = own.quorum {
+            let measure = if quorum == OwnQuorum::Attendance { Measure::Attendance } else { Measure::Turnout };
+            let mut condition = Condition::new(measure, Bar::share(Comparison::AtLeast, 2, 3));
+            condition.among = (quorum == OwnQuorum::YouthTurnout).then(|| YOUTH.to_owned());
+            conditions.push(condition);
+        }
+        let most = Bar::share(Comparison::MoreThan, 1, 2);
+        let share = if self.is_motion() { most } else { Bar::share(Comparison::AtLeast, 1, 4) };
+        let [mut of_youth, mut in_other_unit, mut more_yes] = [share, share, most].map(|bar| Condition::new(Measure::Votes, bar));
+        of_youth.among = Some(YOUTH.to_owned());
+        in_other_unit.by = Some(if self.is_by_head { Unit::Weight } else { Unit::Heads });
+        more_yes.of = Some(Base::ForAndAgainst);
+        conditions.extend(own.needs_youth.then_some(of_youth));
+        conditions.extend(own.needs_both_units.then_some(in_other_unit));
+        conditions.extend(own.is_yes_no.then_some(more_yes));
+        conditions
+    }
+
+    /// Returns the labels of a candidate, or those of the people on a list.
+    fn labels(&self, option: Name) -> Vec<Labelled> {
+        let own = &self.own;
+        if own.has_people {
+            let region = |person: Name| if own.is_from_the_south(person) { SOUTH } else { "North" };
+            let labelled = |person: Name| Labelled::new(person).with("list", option).with("region", region(person));
+            return own.people_on(option).into_iter().map(labelled).collect();
+        }
+        let Some([employer, region, born]) = own.profile_of(option).filter(|_| own.use_labels()) else { return Vec::new() };
+        vec![Labelled::new(option).with("employer", employer).with("region", region).with("born", born)]
+    }
+}
+
+/// Drops the rules that the guides exclude for a question, and those with which a later round or year could not be announced.
+pub(crate) fn make_sensible(story: &mut Story) {
+    story.desk.allows_striking &= !story.is_meeting() && story.proxies.is_none();
+    let setting = story.clone();
+    for (item, rules) in setting.agenda.iter().enumerate() {
+        for (place, question) in story.agenda[item].questions.iter_mut().enumerate() {
+            let nominee = (place == 0 && setting.nominated_item() == Some(item)).then(|| question.last_candidate());
+            fit_conditions(question, &setting, rules);
+            fit_ballot(question);
+            fit_ties(question, nominee);
+            fit_seats(question, place, nominee);
+            let own = &mut question.own;
+            own.unlabelled = if own.use_labels() { nominee.or(own.unlabelled) } else { None };
+            own.sitting.clear();
+            // Ranked pairs needs its lot once it has any rules.
+            let needs_lot = own.ties.is_some() || (question.method == CountMethodId::RankedPairs && !own.are_none());
+            question.ties_fail &= question.is_motion() || !needs_lot;
+        }
+    }
+}
+
+fn fit_conditions(question: &mut Question, story: &Story, item: &Item) {
+    let fewest = if story.has_trustees() { 3 } else { 1 };
+    let listed = |is_youth: bool| story.members.iter().filter(|member| member.is_youth == is_youth && !member.is_forgotten).count();
+    // A meeting's groups are fixed when it is announced.
+    let may_name_youth = question.audience == Audience::Everyone && !item.is_from_the_floor && listed(true) >= fewest;
+    let hides_the_others = !story.has_trustees() || listed(false) >= fewest || story.members.iter().all(|member| member.is_youth);
+    let has_one_sum = item.paper.is_some() || (question.is_ranked() && story.is_secret(item));
+    let own = &mut question.own;
+    own.needs_youth &= !has_one_sum && may_name_youth && hides_the_others;
+    own.needs_both_units &= !has_one_sum;
+    own.quorum = own.quorum.map(|quorum| match quorum {
+        OwnQuorum::YouthTurnout if !may_name_youth => OwnQuorum::Turnout,
+        OwnQuorum::Attendance if !story.is_meeting() => OwnQuorum::Turnout,
+        possible => possible,
+    });
+}
+
+fn fit_ballot(question: &mut Question) {
+    let (method, own) = (question.method, &mut question.own);
+    own.is_yes_no &= method == CountMethodId::Approval;
+    own.has_total &= method == CountMethodId::Score;
+    own.has_people &= method.is_list_method();
+    own.method = own.method.filter(|further| further.carrier() == method);
+}
+
+fn fit_ties(question: &mut Question, nominee: Option<Name>) {
+    let has_ages = !question.is_motion() && !question.method.is_list_method() && nominee != Some(question.options[0]);
+    // A tied motion has no majority.
+    let is_possible = question.method != CountMethodId::RankedPairs && !(question.is_motion() && question.majority.is_some());
+    question.own.ties = question.own.ties.filter(|_| is_possible).map(|chain| if has_ages { chain } else { TieChain::Person });
+}
+
+fn fit_seats(question: &mut Question, place: usize, nominee: Option<Name>) {
+    let (method, options) = (question.method, question.options.len());
+    let elects_people = !question.is_motion() && (question.own.has_people || !method.is_list_method());
+    let has_labels = elects_people && nominee != Some(question.options[0]);
+    let own = &mut question.own;
+    own.has_spare_seat &= elects_people && !method.fills_one_seat() && options <= MOST_OPTIONS_WITH_SPARE_SEAT && nominee.is_none();
+    question.seats = if own.has_spare_seat { options as u16 + 1 } else { question.seats.min(2) };
+    own.has_maximum &= has_labels && !method.is_list_method();
+    own.minimum = own.minimum.filter(|_| has_labels);
+    own.has_one_office &= elects_people && place > 0;
+    own.has_named_seats &= question.seats > 1 && !method.is_list_method();
+    own.substitutes *= u16::from(elects_people);
+}
