@@ -25,7 +25,8 @@ impl RunOffApi {
     ///
     /// For those who run the election. Once the result is published, a contest is listed if seats stayed unfilled for lack of a
     /// majority, or because a tie failed. Motions, withheld contests, those that missed their quorum and those that a casting vote has
-    /// decided have no run-off.
+    /// decided have no run-off. Under a contest's own rules, a missed condition on votes counts like a missed majority. Those whom a
+    /// maximum or another office bars do not stand again, and lists and rankings against a default option have no run-off.
     #[oai(path = "/elections/:id/run-off", method = "get", operation_id = "listRunOffs")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<RunOffOffers>, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;

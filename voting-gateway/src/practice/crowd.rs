@@ -112,22 +112,23 @@ impl Crowd {
         }
         if !election.terms().allow_proxy_ballots() {
             let has_voted = member.election().await?.election.full.my_sequence.unwrap_or(0) > 0;
-            return if has_voted { Ok(()) } else { cast(&member, number).await };
+            return if has_voted { Ok(()) } else { cast(&member, number, election).await };
         }
         let voter = if election.meeting_id().is_some() { member.in_vote(election.id()) } else { member };
         for ballot in voter.ballots().await? {
             if ballot.is_due {
-                cast(&ballot.voter, number).await?;
+                cast(&ballot.voter, number, election).await?;
             }
         }
         Ok(())
     }
 }
 
-async fn cast(voter: &Voter, number: u16) -> voting_client::Result<()> {
+async fn cast(voter: &Voter, number: u16, election: &ElectionState) -> voting_client::Result<()> {
     let booth = voter.booth().await?;
     let seed = booth.election().context;
-    let answers = booth.questions()?.iter().map(|(_, contest)| answer(contest, seed, number)).collect();
+    let answer_to = |at: usize| Some(answer(election.rules().contests.get(at)?, election.terms().bylaws(at), seed, number));
+    let answers = booth.questions()?.iter().filter_map(|(at, _)| answer_to(*at)).collect();
     let selections = booth.complete(answers)?;
     booth.plan(Some(selections)).await?.carry_out().await.map(drop)
 }

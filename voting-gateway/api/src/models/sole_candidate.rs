@@ -1,9 +1,12 @@
 //! A candidate who stands alone. A ballot with only their name elects them with one vote, so they are put as a motion instead.
 
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, from_value, json};
+use voting_core::count::bylaws::{Condition, Labelled};
 use voting_core::election::{Contest, CountMethodId, MAX_TITLE_BYTES};
 
 use super::contests::OptionModel;
+use super::documents::RulesDocument;
 use super::full::{ContestModel, NewContest, NewVote};
 use super::questions::PresentationModel;
 
@@ -30,7 +33,8 @@ impl ForAgainst {
 
 impl NewContest {
     /// Returns the candidate's name if they stand alone for one seat, so that nobody can vote against them. Somebody who stands
-    /// against *re-open nominations* can be opposed.
+    /// against *re-open nominations* can be opposed, and so can somebody on a ballot with yes and no. Nor is it anybody whom limits
+    /// or another office may bar, because a motion cannot apply those.
     #[must_use]
     pub fn sole_candidate(&self) -> Option<&str> {
         self.sole_option().map(|(_, candidate)| candidate.name.as_str())
@@ -38,7 +42,7 @@ impl NewContest {
 
     /// Returns the motion to elect the [sole candidate](Self::sole_candidate), titled as in `Treasurer: Ada`.
     ///
-    /// It keeps the majority, the audience, the text and the documents. The candidate's description, photo and statement stand
+    /// It keeps the majority, the conditions, the audience, the text and the documents. The candidate's description, photo and statement stand
     /// beside the answer that elects them.
     #[must_use]
     pub fn for_against(&self, words: &ForAgainst) -> Option<Self> {
@@ -48,7 +52,13 @@ impl NewContest {
             description: description.to_owned(),
         };
         let presentation = self.presentations.iter().flatten().find(|shown| shown.option == index);
+        let conditions = self.conditions_for(&candidate.name)?;
+        let is_named = |name: &Option<String>| conditions.iter().any(|condition| condition.among == *name);
+        let by_head = self.by_head.or_else(|| self.rule("by_head").as_bool());
         Some(Self {
+            rules: self.rules.as_ref().map(|_| RulesDocument::of(&json!({"conditions": conditions}))),
+            groups: self.groups.as_ref().map(|groups| groups.iter().filter(|group| is_named(&group.name)).cloned().collect()),
+            by_head,
             title: motion_title(&self.title, &candidate.name),
             method: CountMethodId::Plurality.into(),
             motion: Some(true),
@@ -74,13 +84,35 @@ impl NewContest {
         })
     }
 
+    fn rule(&self, key: &str) -> Value {
+        self.rules.as_ref().and_then(|rules| rules.to_value().get(key).cloned()).unwrap_or_default()
+    }
+
+    /// Returns the conditions that apply to a candidate, as those of a motion. `None` if the rules cannot be read.
+    fn conditions_for(&self, name: &str) -> Option<Vec<Condition>> {
+        let labels = from_value::<Option<Vec<Labelled>>>(self.rule("candidates")).ok()?.unwrap_or_default();
+        let mut conditions = from_value::<Option<Vec<Condition>>>(self.rule("conditions")).ok()?.unwrap_or_default();
+        conditions.retain(|condition| condition.applies_to(name, labels.iter().find(|labelled| labelled.name == name)));
+        for condition in &mut conditions {
+            (condition.only, condition.except) = (Vec::new(), Vec::new());
+        }
+        Some(conditions)
+    }
+
+    fn has_rules_for_people(&self) -> bool {
+        let is_unusual = self.rule("ballot").as_str().is_some_and(|ballot| ballot != "usual");
+        let has_limits = self.rule("limits").as_array().is_some_and(|limits| !limits.is_empty());
+        is_unusual || has_limits || self.rule("one_office") == true || !self.rule("lists").is_null()
+    }
+
     fn sole_option(&self) -> Option<(u16, &OptionModel)> {
         let withdrawn = self.withdrawn.as_deref().unwrap_or_default();
         let mut standing = (0_u16..).zip(&self.options).filter(|(index, _)| !withdrawn.contains(index));
         let (index, option) = standing.next()?;
         let is_answer = Contest::new("", CountMethodId::Plurality, [option.name.as_str()]).is_answer(0);
         let is_candidate = self.motion != Some(true) && self.nominated != Some(true) && self.reopen != Some(index) && !is_answer;
-        (is_candidate && standing.next().is_none() && self.seats.unwrap_or(1) == 1).then_some((index, option))
+        let seats = self.seats.map(u64::from).or_else(|| self.rule("seats").as_u64()).unwrap_or(1);
+        (is_candidate && standing.next().is_none() && seats == 1 && !self.has_rules_for_people()).then_some((index, option))
     }
 }
 
@@ -121,8 +153,6 @@ fn motion_title(post: &str, name: &str) -> String {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use serde_json::{Value, json};
-
     use super::*;
 
     fn contest(names: &[&str], mut rules: Value) -> NewContest {
@@ -141,6 +171,8 @@ mod tests {
             (&["Ada", "Somebody else"][..], json!({"reopen": 1})),
             (&["Ada", "Somebody else"][..], json!({"reopen": 1, "withdrawn": [0]})),
             (&["Ada", "Bob"][..], json!({"seats": 2, "withdrawn": [1]})),
+            (&["Ada"][..], json!({"rules": {"ballot": "yes-no"}})),
+            (&["Ada"][..], json!({"rules": {"limits": [{"label": "employer", "at_most": 1}]}})),
             (&["Yes"][..], json!({})),
             (&[][..], json!({"motion": true})),
         ] {
@@ -169,6 +201,17 @@ mod tests {
         for dropped in ["withdrawn", "max", "ties", "allow_blank"] {
             assert_eq!(motion[dropped], Value::Null, "{dropped}");
         }
+    }
+
+    #[test]
+    fn the_motion_keeps_the_conditions_that_apply_to_its_candidate() {
+        let conditions = ["Ada", "Bob"].map(|name| json!({"measure": "votes", "needs": 5, "among": name, "only": [name]}));
+        let rules = json!({"method": "approval", "substitutes": 1, "conditions": conditions});
+        let request = json!({"withdrawn": [0], "rules": rules, "groups": [{"name": "Ada"}, {"name": "Bob"}]});
+        let motion = contest(&["Bob", "Ada"], request).for_against(&ForAgainst::default()).unwrap();
+        let kept = motion.rules.unwrap().bylaws().unwrap();
+        assert_eq!((kept.groups(), kept.substitutes, kept.conditions[0].only.len()), (vec!["Ada"], 0, 0));
+        assert_eq!(motion.groups.unwrap().len(), 1);
     }
 
     #[test]

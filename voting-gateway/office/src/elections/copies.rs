@@ -4,6 +4,8 @@ use voting_core::election::{Charter, Contest, ElectionDefinition, Question, SERV
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 
+use super::own_rules::{self, default_option, renamed};
+use super::preconditions::check_draft;
 use super::run_off::narrowed;
 use super::service::Elections;
 use super::translations;
@@ -36,8 +38,10 @@ pub(super) fn corrected_charter(election: &ElectionState) -> Charter {
         }
     }
     let terms = whole.terms.clone().with_questions(whole.terms.audiences().to_vec(), questions);
+    let contests = whole.terms.all_bylaws().iter().zip(&whole.definition.contests).zip(&definition.contests);
+    let terms = terms.with_bylaws(contests.map(|((bylaws, before), after)| renamed(bylaws, before, after)).collect());
     let charter = Charter { definition, terms };
-    if charter.check().is_ok() { charter } else { whole }
+    if check_draft(&charter).is_ok() { charter } else { whole }
 }
 
 fn text_at<'a>(definition: &'a mut ElectionDefinition, questions: &'a mut [Question], place: Wording) -> Option<&'a mut String> {
@@ -58,22 +62,39 @@ fn text_at<'a>(definition: &'a mut ElectionDefinition, questions: &'a mut [Quest
 }
 
 /// Returns an election's corrected charter without the candidates who withdrew, unless too few would be left for its seats.
+/// Where a question's own rules would no longer fit without them, they stay on it as withdrawn.
 pub(crate) fn current_charter(election: &ElectionState) -> Charter {
     let whole = corrected_charter(election);
-    let (mut contests, mut questions) = (Vec::new(), Vec::new());
+    let (mut contests, mut questions, mut all_bylaws) = (Vec::new(), Vec::new(), Vec::new());
     for (at, (contest, counted)) in whole.definition.contests.iter().zip(&election.rules().contests).enumerate() {
-        let stands = |option: &u16| !counted.withdrawn.contains(option) || counted.is_answer(*option);
+        let (question, bylaws) = (whole.terms.question(at), whole.terms.bylaws(at));
+        let is_answer = |option: u16| counted.is_answer(option) || default_option(bylaws, contest) == Some(option);
+        let stands = |option: &u16| !counted.withdrawn.contains(option) || is_answer(*option);
         let standing: Vec<u16> = (0_u16..).take(contest.options.len()).filter(stands).collect();
-        let question = whole.terms.question(at);
         let (fewer, asked) = narrowed(contest, question, contest.seats, &standing);
-        contests.push(Contest { min: contest.min.min(fewer.max), ..fewer });
-        questions.push(Question { audience: question.audience, ..asked });
+        let fewer = Contest { min: contest.min.min(fewer.max), ..fewer };
+        let rules = own_rules::narrowed(bylaws, &fewer);
+        let fits = || {
+            rules.groups() == bylaws.groups() && rules.check(&Contest { thresholds: counted.thresholds, ..fewer.clone() }).is_ok()
+        };
+        if bylaws.is_empty() || fits() {
+            contests.push(fewer);
+            questions.push(Question { audience: question.audience, ..asked });
+            all_bylaws.push(rules);
+        } else {
+            let withdrawn = counted.withdrawn.iter().copied().filter(|option| !is_answer(*option)).collect();
+            contests.push(Contest { withdrawn, ..contest.clone() });
+            questions.push(question.clone());
+            all_bylaws.push(bylaws.clone());
+        }
     }
     let names_in = |contest: &Contest| contest.options.iter().map(|option| option.name.clone()).collect::<Vec<_>>();
     let names: Vec<_> = whole.definition.contests.iter().map(names_in).collect();
     let languages = whole.terms.languages().map(|all| translations::fitted(all.clone(), &names, &contests));
     let terms = whole.terms.clone().with_questions(whole.terms.audiences().to_vec(), questions).with_languages(languages);
     let fewer = Charter { definition: ElectionDefinition { contests, ..whole.definition.clone() }, terms };
-    let charter = if fewer.check().is_ok() { fewer } else { whole };
+    // An election without rules must not get any, not even leave to have vacancies.
+    let fewer = if whole.terms.have_bylaws() { fewer.with_bylaws(all_bylaws) } else { fewer };
+    let charter = if check_draft(&fewer).is_ok() { fewer } else { whole };
     charter.with_nominations_of(&election.charter())
 }

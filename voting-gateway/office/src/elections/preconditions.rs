@@ -1,10 +1,13 @@
 //! Preconditions that reject an unworkable election before anyone votes.
 
 use voting_api::awaits_nominations;
+use voting_core::count::bylaws::Flaw;
 use voting_core::election::{Charter, DefinitionError, ElectionDefinition, Timing};
 use voting_core::state::ElectionState;
+use voting_core::text::join_with_and;
 use voting_core::time::Timestamp;
 
+use super::own_rules::{default_option, is_given, needed_labels};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::{Size, check_guardable, check_mixable, check_weight};
@@ -13,6 +16,7 @@ use crate::roll::{Size, check_guardable, check_mixable, check_weight};
 pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
     let definition = election.definition();
     check_nominated(definition)?;
+    check_labelled(&election.charter())?;
     // A draft may be older than some of the rules.
     election.charter().check()?;
     check_end(election, now)?;
@@ -34,14 +38,39 @@ pub fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(),
     check_weight(definition, roll)
 }
 
-/// Like [`Charter::check`], for a draft. Nominees have no labels yet, so contradictions in a question that waits for them are left
-/// for the close of nominations, and those in later questions for the announcement.
+/// Like [`Charter::check`], for a draft. Nominees have no labels until the organiser gives them some, which may be after nominations
+/// have closed. So contradictions in the rules of such a draft are left for the announcement, or for the call of a vote.
 pub fn check_draft(charter: &Charter) -> Result<(), DefinitionError> {
     let is_waiting = |contest: usize| charter.definition.contests.get(contest).is_some_and(awaits_nominations);
     match charter.check() {
-        Err(DefinitionError::Bylaws { contest, .. }) if is_waiting(contest) => charter.check_acceptable(),
+        Err(DefinitionError::Bylaws { contest, .. }) if is_waiting(contest) || charter.terms.nominations().is_some() => {
+            charter.check_acceptable()
+        }
         outcome => outcome,
     }
+}
+
+/// Refuses a ballot that nominations have filled while its candidates lack the labels that its rules go by. Elsewhere a candidate
+/// without labels may be meant to have none, but a nominee who was overlooked would escape every limit.
+pub(crate) fn check_labelled(charter: &Charter) -> Result<(), DefinitionError> {
+    if charter.terms.nominations().is_none() {
+        return Ok(());
+    }
+    for (at, (contest, bylaws)) in charter.rules().contests.iter().zip(charter.terms.all_bylaws()).enumerate() {
+        let is_answer = |option: u16| contest.is_answer(option) || default_option(bylaws, contest) == Some(option);
+        for label in needed_labels(bylaws) {
+            let standing =
+                (0_u16..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option) && !is_answer(*option));
+            let lacking = standing.filter(|(_, option)| !is_given(bylaws, label) || bylaws.labels_of(&option.name).is_none());
+            let names: Vec<_> = lacking.map(|(_, option)| format!("`{}`", option.name)).collect();
+            if !names.is_empty() && !contest.method.is_list_method() {
+                let (title, names) = (&contest.title, join_with_and(&names));
+                let reason = format!("the rules of `{title}` need the label `{label}`: edit the question, and add it for {names}");
+                return Err(DefinitionError::Bylaws { contest: at, flaw: Flaw::new("candidates", reason) });
+            }
+        }
+    }
+    charter.check()
 }
 
 /// Refuses a ballot that still keeps places for nominees. It needs no store, so not even a lost one lets such a ballot through.

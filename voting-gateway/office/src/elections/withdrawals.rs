@@ -10,6 +10,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 
+use super::own_rules::default_option;
 use super::service::Elections;
 use crate::accounts::Account;
 use crate::codes::Code;
@@ -52,6 +53,15 @@ impl Withdrawal {
         }
         check_line(&self.reason, MAX_REASON_BYTES)
             .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
+        let at = usize::from(self.contest);
+        if election.rules().contests.get(at).and_then(|rules| default_option(election.terms().bylaws(at), rules))
+            == Some(self.option)
+        {
+            return Err(Problem::new(
+                Code::NotACandidate,
+                "the rules measure every option against this one, so it cannot be withdrawn",
+            ));
+        }
         Ok(election.check_withdrawal(self.contest, self.option)?)
     }
 }

@@ -162,7 +162,7 @@ fn question_title(vote: &ElectionState) -> String {
     vote.definition().contests.first().map(|contest| contest.title.clone()).unwrap_or_default()
 }
 
-/// An amendment is a plain motion, whatever majority its motion needs. The same members vote on it, with the same weights.
+/// An amendment is a plain motion, whatever majority and conditions its motion needs. The same members vote on it, with the same weights.
 fn amendment_charter(
     meeting: &ElectionState,
     motion: &ElectionState,
@@ -185,7 +185,7 @@ fn amendment_charter(
         is_by_head: of_motion.is_by_head,
         ..Question::default()
     };
-    charter.with_questions(motion.terms().audiences().to_vec(), vec![question])
+    charter.with_questions(motion.terms().audiences().to_vec(), vec![question]).with_bylaws(Vec::new())
 }
 
 /// Returns a vote's charter with its item's present wording.

@@ -10,7 +10,7 @@ use super::order::{
 use super::service::Meetings;
 use crate::agenda::{Business, Item, Outline, successor_id, wording_of};
 use crate::codes::Code;
-use crate::elections::preconditions::check_nominated;
+use crate::elections::preconditions::{check_labelled, check_nominated};
 use crate::problem::Problem;
 
 impl Meetings {
@@ -57,6 +57,7 @@ type ItemCheck<'c> = dyn Fn(&Outline<'_>, &Item<'_>) -> Result<(), Problem> + 'c
 /// Refuses to open or call a vote with this charter, if that contradicts the proceedings in this state.
 pub(super) fn check_may_open(state: &LedgerState, charter: &Charter, is_ahead: bool) -> Result<(), Problem> {
     check_nominated(&charter.definition)?;
+    check_labelled(charter)?;
     let Some(VoteOf { meeting, follows }) = charter.terms.vote() else { return Ok(()) };
     let Some(meeting) = state.election(meeting).filter(|meeting| !meeting.proceedings().is_empty()) else { return Ok(()) };
     if meeting.phase() == Phase::Open && !is_ahead {

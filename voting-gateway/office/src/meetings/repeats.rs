@@ -10,7 +10,6 @@ use voting_core::state::ElectionState;
 use super::held::is_held;
 use super::service::Meetings;
 use super::view::is_called;
-use crate::agenda::audience_name;
 use crate::codes::Code;
 use crate::elections::run_off::offers;
 use crate::problem::Problem;
@@ -35,11 +34,18 @@ impl Meetings {
         let mut charter = match contest.filter(|contest| !is_whole || *contest > 0).or_else(|| offered().next()) {
             Some(contest) => {
                 let run_off = self.elections.choose_run_off(earlier, contest, keep)?;
-                let audiences = audience_name(earlier, contest.into()).cloned().into_iter().collect();
-                self.elections.run_off_charter(earlier, &run_off, String::new(), audiences)?
+                self.elections.run_off_charter(earlier, &run_off, String::new())?
             }
             None if keep == RunOffKeep::All => self.same_again(earlier)?,
-            None => return Err(Code::NoRunOff.into()),
+            // The first question says why it has none.
+            None => {
+                return Err(self
+                    .elections
+                    .choose_run_off(earlier, 0, keep)
+                    .err()
+                    .filter(|why| why.is(Code::NoRunOff))
+                    .unwrap_or_else(|| Code::NoRunOff.into()));
+            }
         };
         charter.definition.title = match charter.definition.contests.as_slice() {
             [only] => title(&only.title),

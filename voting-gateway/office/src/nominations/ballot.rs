@@ -3,10 +3,12 @@
 //! A charter refers to options and questions by index, in many places. Here each carries what belongs to it.
 
 use voting_api::{is_kept_place, kept_places, takes_all};
+use voting_core::count::bylaws::{Bylaws, Measure};
 use voting_core::election::{Charter, Contest, ContestOption, ContestTexts, Presentation, Question};
 use voting_core::ids::Digest;
 use voting_core::text::tidied;
 
+use crate::elections::own_rules::{name_seats, narrowed};
 use crate::elections::translations::UNTRANSLATED;
 use crate::mail::template::Language;
 
@@ -24,6 +26,8 @@ pub(super) struct Sheet {
     /// Without anything that names options.
     contest: Contest,
     question: Question,
+    /// They may still have labels for candidates who have left.
+    bylaws: Bylaws,
     /// One for each translation of the charter.
     texts: Vec<ContestTexts>,
     /// `None` if voters may choose all options, however many there are.
@@ -61,6 +65,13 @@ impl Ballot {
         self.sheets.iter().position(|sheet| !sheet.question.is_motion && sheet.title() == title)
     }
 
+    /// Whether the rules may keep one of a post's candidates from a seat although there are seats for all, or need to know who has won.
+    pub(super) fn needs_count(&self, title: &str) -> bool {
+        let from_there = self.post(title).and_then(|at| self.sheets.get(at..)).unwrap_or_default();
+        let decides = |sheet: &Sheet| !sheet.bylaws.limits.is_empty() || sheet.bylaws.named_seats.len() > 1;
+        from_there.first().is_some_and(decides) || from_there.iter().any(|sheet| sheet.bylaws.one_office)
+    }
+
     /// Returns the place that is kept for members' motions, and adds one at the end if there is none.
     pub(super) fn place_for_motions(&mut self) -> usize {
         if let Some(at) = self.sheets.iter().position(Sheet::is_place_for_motions) {
@@ -68,7 +79,15 @@ impl Ballot {
         }
         let contest = Contest::motion(self.language.text("result-nominations-motions"), ["", ""]);
         let (question, texts) = (Question { is_motion: true, ..Question::default() }, Vec::new());
-        self.sheets.push(Sheet { contest, question, texts, max: Some(1), lines: Vec::new(), awaits: true });
+        self.sheets.push(Sheet {
+            contest,
+            question,
+            bylaws: Bylaws::default(),
+            texts,
+            max: Some(1),
+            lines: Vec::new(),
+            awaits: true,
+        });
         self.sheets.len() - 1
     }
 
@@ -83,6 +102,7 @@ impl Ballot {
         let motion = Sheet {
             contest: Contest { title: title.to_owned(), ..place.contest },
             question: Question { text: wording.to_owned(), attachments: Vec::new(), ..place.question },
+            bylaws: place.bylaws,
             texts: Vec::new(),
             max: Some(1),
             lines: vec![answer("result-for"), answer("result-against")],
@@ -132,10 +152,12 @@ impl Ballot {
         }
         definition.contests = self.sheets.iter().map(Sheet::contest).collect();
         let mut questions: Vec<Question> = self.sheets.iter().map(Sheet::question).collect();
+        let both = self.sheets.iter().zip(&definition.contests);
+        let bylaws: Vec<Bylaws> = both.map(|(sheet, contest)| narrowed(&sheet.bylaws, contest)).collect();
         // A vote has all the audiences of its meeting. An election has those that its questions need, in that order.
         let audiences =
-            if terms.vote().is_some() { terms.audiences().to_vec() } else { renumber(&mut questions, terms.audiences()) };
-        Charter { definition, terms: terms.with_questions(audiences, questions).with_languages(languages) }
+            if terms.vote().is_some() { terms.audiences().to_vec() } else { renumber(&mut questions, &bylaws, terms.audiences()) };
+        Charter { definition, terms: terms.with_questions(audiences, questions).with_languages(languages) }.with_bylaws(bylaws)
     }
 }
 
@@ -157,7 +179,15 @@ impl Sheet {
             });
         }
         let (max, awaits) = ((!takes_all(contest)).then_some(contest.max), lines.len() < contest.options.len());
-        Self { contest: contest.clone(), question: question.clone(), texts, max, lines, awaits }
+        Self {
+            contest: contest.clone(),
+            question: question.clone(),
+            bylaws: charter.terms.bylaws(at).clone(),
+            texts,
+            max,
+            lines,
+            awaits,
+        }
     }
 
     pub(super) fn title(&self) -> &str {
@@ -200,10 +230,18 @@ impl Sheet {
         self.lines.retain(|line| !is_removed(&line.option.name));
     }
 
-    /// Ends the wait for nominees. A ledger takes no more seats than options.
+    /// Ends the wait for nominees. More seats than options need a newer format, so only a question with rules keeps them all. Even
+    /// that gives up the empty ones if its few marks would then put a majority out of reach, unless a minimum counts on them.
     pub(super) fn finish(&mut self) {
         let candidates = u16::try_from(self.candidates().len()).unwrap_or(u16::MAX);
-        self.contest.seats = self.contest.seats.min(candidates.max(1));
+        let has_majority = self.question.majority.is_some()
+            || self.contest.thresholds.required().is_some()
+            || self.bylaws.conditions.iter().any(|condition| condition.measure == Measure::Votes);
+        let has_minimum = self.bylaws.limits.iter().any(|limit| limit.at_least > 0);
+        if self.bylaws.is_empty() || (has_majority && !has_minimum) {
+            self.contest.seats = self.contest.seats.min(candidates.max(1));
+            name_seats(&mut self.bylaws, 0, self.contest.seats);
+        }
         self.awaits = false;
     }
 
@@ -257,14 +295,20 @@ fn append(text: &mut String, paragraph: &str) {
     text.push_str(&tidied(paragraph));
 }
 
-/// Numbers the audiences in the order in which the questions first name them, and returns their names.
-fn renumber(questions: &mut [Question], names: &[String]) -> Vec<String> {
-    let mut used: Vec<u8> = Vec::new();
-    for audience in questions.iter_mut().filter_map(|question| question.audience.as_mut()) {
-        if !used.contains(audience) {
-            used.push(*audience);
+/// Numbers the audiences in the order in which the questions and their conditions first name them, and returns their names.
+fn renumber(questions: &mut [Question], bylaws: &[Bylaws], names: &[String]) -> Vec<String> {
+    let mut used: Vec<String> = Vec::new();
+    let mut place = |name: &str| {
+        used.iter().position(|known| known == name).unwrap_or_else(|| {
+            used.push(name.to_owned());
+            used.len() - 1
+        })
+    };
+    for (question, bylaws) in questions.iter_mut().zip(bylaws) {
+        question.audience = question.audience.and_then(|index| names.get(usize::from(index))).map(|name| place(name) as u8);
+        for group in bylaws.groups() {
+            place(group);
         }
-        *audience = used.iter().position(|known| *known == *audience).unwrap_or_default() as u8;
     }
-    used.into_iter().filter_map(|index| names.get(usize::from(index)).cloned()).collect()
+    used
 }

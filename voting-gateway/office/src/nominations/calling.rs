@@ -188,7 +188,7 @@ fn post_in(drafts: &[Arc<ElectionState>], post: &CalledPost) -> Result<(Option<E
     let contest = contests.get(usize::from(post.question)).ok_or_else(|| invalid("posts", "there is no such question"))?;
     let obstacle = if is_proposal(contest) {
         "elects nobody"
-    } else if contest.method.is_list_method() {
+    } else if draft.terms().bylaws(post.question.into()).apportions(contest) {
         "shares its seats out between lists"
     } else if !contest.settings().tie_order.is_empty() {
         "has an order for ties, which can be drawn only once the candidates are known"

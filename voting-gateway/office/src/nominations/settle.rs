@@ -14,6 +14,7 @@ use super::permissions::settled;
 use super::service::Nominations;
 use super::storage;
 use crate::codes::Code;
+use crate::elections::preconditions::check_draft;
 use crate::mail::template::Language;
 use crate::problem::Problem;
 
@@ -84,7 +85,7 @@ impl Nominations {
     pub(super) fn check_ledger_takes(&self, book: &Book, language: Language, refreshed: Option<u32>) -> Result<(), Problem> {
         for step in self.steps(book, language, refreshed)? {
             match step {
-                Step::Redefine(_, charter) | Step::Add(charter) => charter.check()?,
+                Step::Redefine(_, charter) | Step::Add(charter) => check_draft(&charter)?,
                 Step::Delete(vote) => self.meetings.check_may_delete(&vote)?,
                 Step::Cancel(vote) => self.meetings.check_may_cancel(&vote)?,
             }

@@ -17,6 +17,7 @@ use super::book::{Actor, Book, Member, Nomination};
 use super::call::{self, Scope};
 use super::support::Tally;
 use crate::codes::Code;
+use crate::elections::preconditions::{check_draft, check_labelled};
 use crate::mail::template::Language;
 use crate::problem::Problem;
 
@@ -319,6 +320,27 @@ fn a_vote_among_too_few_says_that_seats_stay_vacant() {
     let closed = book.applied_to(&draft());
     assert_eq!(closed.definition.contests[0].seats, 1);
     assert!(closed.terms.question(0).text.contains("the rest stay vacant"));
+}
+
+#[test]
+fn a_question_keeps_its_rules_and_seats_and_is_announced_only_with_labels() {
+    let with = |rules: Value| {
+        let mut plain = draft();
+        "Office".clone_into(&mut plain.definition.created_by);
+        let question = plain.terms.question(0).clone();
+        plain.with_questions(vec!["Staff".to_owned()], vec![question]).with_bylaws(vec![from_value(rules).unwrap()])
+    };
+    let quorum = json!({"measure": "turnout", "needs": 1, "among": "Staff"});
+    let draft = with(json!({"conditions": [quorum], "limits": [{"label": "employer", "at_most": 1}]}));
+    let mut book = too_few("elect");
+    let slate = book.slate(&book.call.posts[0], Some(&draft));
+    assert_eq!(slate.outcome, PostOutcome::Uncontested, "only a count applies a limit");
+    book.call.closing = Some(book.closing(vec![slate], false, on(11).now).unwrap());
+    let closed = book.applied_to(&draft);
+    assert_eq!((closed.definition.contests[0].seats, closed.terms.audiences()), (2, draft.terms.audiences()));
+    assert_eq!(check_draft(&closed), Ok(()));
+    let refusal = check_labelled(&closed).unwrap_err().to_string();
+    assert!(refusal.contains("need the label `employer`") && refusal.ends_with("add it for `Ada`"), "{refusal}");
 }
 
 #[test]

@@ -1,9 +1,11 @@
 //! Marks a charter as a practice, and fits its fixed numbers to the invented roll.
 
 use voting_api::is_kept_place;
-use voting_core::election::{Charter, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
+use voting_core::count::bylaws::{Bar, Bylaws, Labelled};
+use voting_core::election::{Charter, Contest, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
 use voting_core::entry::Procedure;
 
+use crate::elections::own_rules::{is_given, needed_labels};
 use crate::mail::template::Language;
 
 /// Marks the title and its translations. Minutes, letters, mails and the bundle all take it from there.
@@ -41,7 +43,22 @@ pub(super) fn without_nominations(Charter { mut definition, terms }: Charter, la
             };
         }
     }
-    Charter { definition, terms: terms.with_nominations(None) }
+    let bylaws = terms.all_bylaws().iter().zip(&definition.contests).map(|(bylaws, contest)| labelled(bylaws, contest)).collect();
+    Charter { definition, terms: terms.with_nominations(None).with_bylaws(bylaws) }
+}
+
+/// Gives the last candidate each label that the rules need and that nobody has yet, because nominees get theirs later.
+fn labelled(bylaws: &Bylaws, contest: &Contest) -> Bylaws {
+    let (mut labelled, missing) = (bylaws.clone(), needed_labels(bylaws).into_iter().filter(|label| !is_given(bylaws, label)));
+    let Some(last) = contest.options.last() else { return labelled };
+    for label in missing {
+        let wanted = bylaws.limits.iter().filter(|limit| limit.label == label).find_map(|limit| limit.value.as_deref());
+        // A number also suits a label that ties go by.
+        let (known, value) = (labelled.labels_of(&last.name).cloned(), wanted.unwrap_or("1"));
+        labelled.candidates.retain(|candidate| candidate.name != last.name);
+        labelled.candidates.push(known.unwrap_or_else(|| Labelled::new(last.name.clone())).with(label, value));
+    }
+    labelled
 }
 
 /// The sizes of the real roll and of the invented one.
@@ -53,6 +70,8 @@ pub(super) struct Sizes {
 
 impl Sizes {
     pub(super) fn terms(self, terms: Terms) -> Terms {
+        let bylaws = terms.all_bylaws().iter().map(|bylaws| self.bylaws(bylaws.clone())).collect();
+        let terms = terms.with_bylaws(bylaws);
         let (proxies, quorum) = (terms.proxies().map(|rules| self.proxies(rules)), terms.quorum());
         match quorum {
             Some(quorum) => terms.with_proxies(proxies).with_meeting(self.quorum(quorum)),
@@ -72,6 +91,16 @@ impl Sizes {
         Quorum { members: members.min(invented - 1) as u32, ..quorum }
     }
 
+    /// The same for a condition, which a third of the voters must be able to meet: it may be about one group's votes for a winner.
+    fn bylaws(self, mut bylaws: Bylaws) -> Bylaws {
+        let invented = u64::from(self.invented);
+        for bar in bylaws.conditions.iter_mut().map(|condition| &mut condition.needs).filter(|bar| bar.denominator().is_none()) {
+            let number = (u64::from(bar.numerator()) * invented).div_ceil(self.real.max(invented));
+            *bar = Bar::number(bar.comparison(), number.min(invented / 3) as u32);
+        }
+        bylaws
+    }
+
     /// On a roll that shrinks, each voter has a larger share, so the cap grows with it.
     fn proxies(self, rules: ProxyRules) -> ProxyRules {
         let invented = u64::from(self.invented);
@@ -81,6 +110,7 @@ impl Sizes {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests {
     use voting_api::{NO_END, NO_START};
     use voting_core::crypto::SigningKey;
@@ -125,6 +155,10 @@ mod tests {
     fn fixed_numbers_stay_within_reach() {
         let needed = |real, members| Sizes { real, invented: 24 }.quorum(Quorum { members, ..Quorum::default() }).members;
         assert_eq!([needed(2_400, 600), needed(2_400, 1), needed(2_400, 0), needed(7, 5), needed(0, 500)], [6, 1, 0, 5, 23]);
+        let quorum = |number: u32| -> Bylaws {
+            serde_json::from_value(serde_json::json!({"conditions": [{"measure": "turnout", "needs": number}]})).unwrap()
+        };
+        assert_eq!([500, 2_000].map(|number| Sizes { real: 2_400, invented: 24 }.bylaws(quorum(number))), [5, 8].map(quorum));
         let rules = ProxyRules { most_held: 3, most_percent: Some(2), is_either: false };
         let cap = |real| Sizes { real, invented: 24 }.proxies(rules).most_percent;
         assert_eq!([cap(10), cap(240), cap(100_000)], [Some(2), Some(20), Some(100)]);

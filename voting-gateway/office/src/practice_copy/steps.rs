@@ -74,8 +74,13 @@ impl<'a> Services<'a> {
             self.create(charter, &voters).await?;
             self.mail.set_mail_settings(id, mail_settings).await?;
             let procedure = original.proceedings().procedure();
+            let is_scaled = |election: &ElectionState| sizes.terms(election.terms().clone()) != *election.terms();
+            let has_other_thresholds =
+                is_scaled(original) || votes.iter().any(|vote| is_scaled(vote)) || sizes.procedure(procedure) != procedure;
             if original.is_meeting() {
-                let adapt = move |vote: Charter| without_nominations(vote, language);
+                let adapt = move |Charter { definition, terms }: Charter| {
+                    without_nominations(Charter { definition, terms: sizes.terms(terms) }, language)
+                };
                 self.meetings.copy_agenda(original, votes, id, sizes.procedure(procedure), &adapt).await?;
             }
 
@@ -85,7 +90,7 @@ impl<'a> Services<'a> {
                 (PracticeDifference::Dates, (definition.opens_at, definition.closes_at) != (NO_START, NO_END)),
                 (PracticeDifference::Weights, shape.is_weighted()),
                 (PracticeDifference::Groups, !terms.audiences().is_empty()),
-                (PracticeDifference::Thresholds, sizes.terms(terms.clone()) != *terms || sizes.procedure(procedure) != procedure),
+                (PracticeDifference::Thresholds, has_other_thresholds),
                 (PracticeDifference::Files, !has_all_files),
             ];
             let differences = differences.into_iter().filter_map(|(difference, applies)| applies.then_some(difference)).collect();

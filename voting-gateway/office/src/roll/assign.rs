@@ -83,11 +83,14 @@ impl Rolls {
         Ok(self.stored_audiences(election).await?.into_iter().flatten().collect())
     }
 
-    /// Returns a contest's audience for a later election with the same voters, such as a run-off.
-    pub(crate) async fn inherited_audience(&self, election: &ElectionState, contest: usize) -> Result<Option<Audience>, Problem> {
-        let Some(index) = election.terms().question(contest).audience else { return Ok(None) };
-        let audience = self.audiences(election).await?.into_iter().nth(index.into());
-        Ok(audience.map(|audience| audience.inherited(election.id(), index)))
+    /// Returns the audiences with these names for a later election with the same voters, such as a run-off.
+    pub(crate) async fn inherited_audiences(&self, election: &ElectionState, names: &[String]) -> Result<Vec<Audience>, Problem> {
+        let all = if names.is_empty() { Vec::new() } else { self.audiences(election).await? };
+        let inherited = |name: &String| {
+            let (index, audience) = (0_u8..).zip(&all).find(|(_, audience)| audience.name == *name)?;
+            Some(audience.clone().inherited(election.id(), index))
+        };
+        Ok(names.iter().filter_map(inherited).collect())
     }
 
     /// Stores and returns the audiences for the copy of a meeting: the declared ones, and those that `is_needed` names. A needed

@@ -138,6 +138,7 @@ pub enum TooFewCandidates {
     /// Nominations cannot be closed until the deadline has been moved once. After that, members vote anyway.
     Extend,
     /// The candidates are elected without a vote. An election drops the question, and its description names them. In a meeting,
-    /// the item stays on the agenda for the chair to declare.
+    /// the item stays on the agenda for the chair to declare. Members vote anyway if the rules have limits, several names for seats, or
+    /// allow only one office.
     Elect,
 }

@@ -8,12 +8,13 @@
 //! ```
 
 mod offer;
+mod own_rules;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use voting_api::{NO_END, NO_START, RunOffKeep};
-use voting_core::election::{Charter, ElectionDefinition, Phase, Terms, Timing};
+use voting_core::election::{Charter, Contest, ElectionDefinition, Phase, Terms, Timing};
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
@@ -41,13 +42,12 @@ pub struct RunOff {
 
 /// Returns the contests that need a run-off, by index. There are none until the result is public: a draft would give it away.
 pub fn offers(election: &ElectionState) -> impl Iterator<Item = (u16, Offer)> + '_ {
-    let reports =
-        election.report().filter(|_| election.phase() == Phase::Published).into_iter().flat_map(|report| &report.contests);
-    let counted = election.rules().contests.iter().zip(reports).zip(election.outcomes());
-    (0u16..)
-        .zip(counted)
-        .filter(|(at, _)| !election.is_withheld(usize::from(*at)))
-        .filter_map(|(at, ((rules, report), outcome))| Some((at, Offer::of(rules, report, outcome)?)))
+    let contests = if election.phase() == Phase::Published { election.rules().contests.len() } else { 0 };
+    (0_u16..).take(contests).filter_map(|at| Some((at, offer_for(election, at).ok()?)))
+}
+
+fn offer_for(election: &ElectionState, contest: u16) -> Result<Offer, Problem> {
+    if election.is_withheld(contest.into()) { Err(Code::NoRunOff.into()) } else { own_rules::offer(election, contest.into()) }
 }
 
 impl Elections {
@@ -56,7 +56,7 @@ impl Elections {
         if earlier.phase() != Phase::Published {
             return Err(Problem::new(Code::WrongPhase, "a run-off can only follow a published result"));
         }
-        let (_, offer) = offers(earlier).find(|(at, _)| *at == contest).ok_or(Code::NoRunOff)?;
+        let offer = offer_for(earlier, contest)?;
         let no_choice = || Problem::new(Code::NoRunOff, "dropping those with the fewest votes would leave voters no choice");
         let options = offer.options(keep).ok_or_else(no_choice)?;
         if let Some(existing) = self.run_off_of(earlier.id(), contest) {
@@ -111,9 +111,9 @@ impl Elections {
     pub async fn create_run_off(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<(), Problem> {
         let current = || self.ledgers.chains().election(run_off.id);
         if current().is_none() {
-            let audience = self.rolls.inherited_audience(earlier, run_off.contest).await?;
-            let names = audience.iter().map(|audience| audience.name.clone()).collect();
-            self.create_like(self.run_off_charter(earlier, run_off, title, names)?, audience.as_slice(), earlier).await?;
+            let charter = self.run_off_charter(earlier, run_off, title)?;
+            let audiences = self.rolls.inherited_audiences(earlier, charter.terms.audiences()).await?;
+            self.create_like(charter, &audiences, earlier).await?;
         }
         // A roll that has voters may have been edited since.
         if current().is_some_and(|draft| draft.phase() == Phase::Draft && draft.roll_size() == 0) {
@@ -127,16 +127,18 @@ impl Elections {
 
     /// Returns a run-off's charter: the earlier one with a single question, and without a term for the key. It starts from the
     /// whole, so that every other rule carries over.
-    pub(crate) fn run_off_charter(
-        &self,
-        earlier: &ElectionState,
-        run_off: &RunOff,
-        title: String,
-        audiences: Vec<String>,
-    ) -> Result<Charter, Problem> {
+    pub(crate) fn run_off_charter(&self, earlier: &ElectionState, run_off: &RunOff, title: String) -> Result<Charter, Problem> {
         let Charter { definition: before, terms: asked } = source_of(earlier);
         let whole = before.contests.get(run_off.contest).ok_or(Code::NoRunOff)?;
         let (contest, question) = narrowed(whole, asked.question(run_off.contest), run_off.seats, &run_off.options);
+        let counted = Contest {
+            thresholds: earlier.rules().contests.get(run_off.contest).ok_or(Code::NoRunOff)?.thresholds,
+            ..contest.clone()
+        };
+        let bylaws =
+            own_rules::carried(asked.bylaws(run_off.contest), whole, &own_rules::winners(earlier, run_off.contest), &counted)?;
+        let audience = asked.question(run_off.contest).audience.and_then(|index| asked.audiences().get(usize::from(index)));
+        let audiences = audience.map(String::as_str).into_iter().chain(bylaws.groups()).map(str::to_owned).collect();
         let languages = earlier.terms().languages().map(|all| translations::narrowed(all, (run_off.contest, whole), &contest));
         let (opens_at, closes_at) = match before.timing {
             Timing::Officer => (NO_START, NO_END),
@@ -145,7 +147,8 @@ impl Elections {
         let (id, registrar) = (run_off.id, self.ledgers.registrar());
         let definition = ElectionDefinition { id, title, contests: vec![contest], opens_at, closes_at, registrar, ..before };
         let terms = earlier.terms().clone().with_key_terms_of(&Terms::default()).with_languages(languages);
-        Ok(Charter { definition, terms }.with_questions(audiences, vec![question]).with_nominations_of(&earlier.charter()))
+        let charter = Charter { definition, terms }.with_questions(audiences, vec![question]).with_bylaws(vec![bylaws]);
+        Ok(charter.with_nominations_of(&earlier.charter()))
     }
 
     /// The secret keeps others from finding the id in advance.

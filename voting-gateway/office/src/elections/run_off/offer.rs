@@ -12,8 +12,10 @@ use voting_core::tally::{ContestReport, Decision, OptionResult};
 /// The seats that a contest has left unfilled, and those who could fill them.
 #[derive(Debug)]
 pub struct Offer {
-    /// At least 1, and at most the number of candidates.
+    /// At least 1. It exceeds the number of candidates only if the rules keep seats for a minimum.
     pub seats: u16,
+    /// The seats that nobody has, however few could fill them.
+    pub(super) unfilled: u16,
     /// Those who are neither elected nor withdrawn, each with their final total, the highest first.
     candidates: Vec<(u16, u128)>,
     /// The option that re-opens nominations. It is no candidate, and stays on every ballot.
@@ -23,10 +25,15 @@ pub struct Offer {
 impl Offer {
     /// Returns the offer for a contest, if seats are unfilled for lack of a majority or because a tie failed.
     pub(super) fn of(rules: &Contest, report: &ContestReport, outcome: &Outcome) -> Option<Self> {
+        let has_failed_tie = outcome.ties.iter().any(|tie| tie.by == TieBreak::Fails);
+        Self::for_unfilled(rules, report).filter(|_| rules.thresholds.required().is_some() || has_failed_tie)
+    }
+
+    /// Returns the offer for a contest's unfilled seats, whatever has left them so.
+    pub(super) fn for_unfilled(rules: &Contest, report: &ContestReport) -> Option<Self> {
         let is_motion = rules.thresholds.is_motion() || asks_a_question(rules.options.iter().map(|option| &option.name));
         let has_votes_that_count = !matches!(report.decision(), Decision::NoQuorum | Decision::NoVotes);
-        let has_failed_tie = outcome.ties.iter().any(|tie| tie.by == TieBreak::Fails);
-        if is_motion || !has_votes_that_count || (rules.thresholds.required().is_none() && !has_failed_tie) {
+        if is_motion || !has_votes_that_count {
             return None;
         }
         let stands = |option: &u16| !rules.withdrawn.contains(option);
@@ -36,8 +43,19 @@ impl Offer {
             report.options.iter().filter(is_candidate).map(|line| (line.option, line.total.units)).collect();
         candidates.sort_by_key(|(_, total)| Reverse(*total));
         let unfilled = rules.seats.saturating_sub(report.options.iter().map(|line| line.seats).sum());
-        let seats = unfilled.min(u16::try_from(candidates.len()).unwrap_or(u16::MAX));
-        (seats > 0).then_some(Self { seats, candidates, reopen })
+        Self { seats: unfilled, unfilled, candidates, reopen }.among(|_| true)
+    }
+
+    /// Leaves out those who may not stand, and the seats for which nobody is left.
+    pub(super) fn among(mut self, may_stand: impl Fn(u16) -> bool) -> Option<Self> {
+        self.candidates.retain(|(option, _)| may_stand(*option));
+        self.seats = self.seats.min(u16::try_from(self.candidates.len()).unwrap_or(u16::MAX));
+        (self.seats > 0).then_some(self)
+    }
+
+    /// Returns the options of the run-off that leaves nobody out.
+    pub(super) fn everyone(&self) -> Vec<u16> {
+        self.options(RunOffKeep::All).unwrap_or_default()
     }
 
     /// Returns the options on the run-off's ballot, ascending. `None` if dropping the last would leave voters no choice.

@@ -53,9 +53,11 @@ impl Announced {
         Self { place, items: items.into_iter().map(|(_, item)| item).collect() }
     }
 
-    /// Whether one of its votes is limited to the audience with this name.
+    /// Whether one of its votes is limited to the audience with this name, or has a condition for it.
     pub(super) fn needs(&self, audience: &str) -> bool {
-        self.items.iter().any(|item| matches!(item, Item::Vote(vote) if is_limited_to(vote, audience)))
+        let has_condition =
+            |vote: &ElectionState| vote.terms().all_bylaws().iter().any(|bylaws| bylaws.groups().contains(&audience));
+        self.items.iter().any(|item| matches!(item, Item::Vote(vote) if is_limited_to(vote, audience) || has_condition(vote)))
     }
 }
 

@@ -36,6 +36,7 @@ impl Meetings {
                     .into_iter()
                     .chain(carried_over(item, title))
                     .chain(named_in_title(item))
+                    .chain(sitting_members(item, title))
                     .map(|note| note.on(id.to_string(), title)),
             );
             jobs::pulse();
@@ -136,6 +137,14 @@ fn carried_over(item: &Item, title: &str) -> Option<CopyNote> {
     let lists = [("candidates", standing), ("papers", papers)].into_iter().filter(|(_, names)| !names.is_empty());
     let kept = lists.map(|(what, names)| format!("{what} ({})", names.join(", "))).collect::<Vec<_>>().join(" and ");
     (!kept.is_empty()).then(|| CopyNote::new(CopyNoteKind::Other, format!("“{title}” still has the earlier meeting's {kept}.")))
+}
+
+/// The members who sat at the last election are seldom those who sit at the next.
+fn sitting_members(item: &Item, title: &str) -> Option<CopyNote> {
+    let Item::Vote(vote) = item else { return None };
+    let has_any = vote.terms().all_bylaws().iter().flat_map(|bylaws| &bylaws.limits).any(|limit| !limit.held.is_empty());
+    let message = format!("The rules of “{title}” still count the seats that sitting members held last time. Check these numbers.");
+    has_any.then(|| CopyNote::new(CopyNoteKind::Other, message))
 }
 
 /// A sole candidate who was put as For or Against is known only by a title such as `Treasurer: Ada`, which any motion may have.

@@ -1,0 +1,152 @@
+//! Run-offs under a question's own rules. The first round's winners count as sitting members, and keep the seats that they have won.
+
+use voting_core::count::bylaws::{Bylaws, IfTooFew, Labelled, Limit, Measure, TieStep};
+use voting_core::count::findings::ConditionResult;
+use voting_core::election::Contest;
+use voting_core::state::ElectionState;
+
+use super::offer::{Offer, narrowed};
+use crate::codes::Code;
+use crate::elections::own_rules::{self, broken_maximum, default_option, holds_other_office, is_given, name_seats};
+use crate::problem::Problem;
+
+/// Returns the offer for a counted contest, or the reason why it has none.
+pub(super) fn offer(election: &ElectionState, at: usize) -> Result<Offer, Problem> {
+    let report = election.report().and_then(|report| report.contests.get(at));
+    let ((rules, report), outcome) =
+        election.rules().contests.get(at).zip(report).zip(election.outcomes().get(at)).ok_or(Code::NoRunOff)?;
+    let (bylaws, winners) = (election.terms().bylaws(at), winners(election, at));
+    let may_stand = |option: u16| {
+        let together: Vec<&str> = winners.iter().chain([&option]).filter_map(|option| name_of(rules, *option)).collect();
+        broken_maximum(bylaws, &together).is_none()
+            && name_of(rules, option).is_some_and(|name| !holds_other_office(election, at, name))
+    };
+    let Some(findings) = election.findings(at) else {
+        return Ok(Offer::of(rules, report, outcome).and_then(|offer| offer.among(may_stand)).ok_or(Code::NoRunOff)?);
+    };
+    if bylaws.apportions(rules) {
+        return Err(refused("seats that go to lists are shared out in one count, so they have no run-off"));
+    }
+    if default_option(bylaws, rules).is_some() {
+        return Err(refused("this question's default option has decided what stays open: put the whole question again"));
+    }
+    let is_missed =
+        |result: &ConditionResult| result.condition.measure == Measure::Votes && result.checks.iter().any(|check| !check.holds);
+    let is_open = findings.conditions.iter().any(is_missed) || findings.ties.iter().any(|tie| tie.ended_by == TieStep::Fail);
+    let offer =
+        Offer::for_unfilled(rules, report).filter(|_| is_open && findings.missed_quorum().is_none()).ok_or(Code::NoRunOff)?;
+    let mut offer = offer.among(may_stand).ok_or_else(|| refused("the rules let none of the remaining candidates have a seat"))?;
+    // A seat that is kept for a minimum must stay on the ballot, or it would be taken from the others.
+    if bylaws.limits.iter().any(|limit| limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant) {
+        offer.seats = offer.unfilled;
+    }
+    let (again, _) = narrowed(rules, election.terms().question(at), offer.seats, &offer.everyone());
+    carried(bylaws, rules, &winners, &again)?;
+    Ok(offer)
+}
+
+/// Returns the people who have a seat.
+pub(super) fn winners(election: &ElectionState, at: usize) -> Vec<u16> {
+    election.findings(at).into_iter().flat_map(|findings| &findings.seated).filter_map(|seated| seated.who.option).collect()
+}
+
+/// Returns the rules for `again`, which follows a round in which these options of `earlier` have won. Those whom `one_office` bars
+/// do not stand again, and the run-off has no other question.
+pub(super) fn carried(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], again: &Contest) -> Result<Bylaws, Problem> {
+    let sitting: Vec<&Labelled> = winners.iter().filter_map(|option| bylaws.labels_of(name_of(earlier, *option)?)).collect();
+    let mut next = own_rules::narrowed(bylaws, again);
+    next.limits = bylaws.limits.iter().flat_map(|limit| after_round(limit, bylaws, &sitting, again.seats)).collect();
+    let before = next.clone();
+    next.limits.retain(|limit| is_given(&before, &limit.label) || (limit.at_least > 0 && limit.if_too_few == IfTooFew::Vacant));
+    next.ties.retain(|step| !matches!(step, TieStep::Lowest(label) if !is_given(&before, label)));
+    next.stv_limits = next.stv_limits.filter(|_| !next.limits.is_empty());
+    (next.one_office, next.allows_vacancies) = (false, usize::from(again.seats) > again.options.len());
+    name_seats(&mut next, winners.len() as u16, again.seats);
+    if next.is_empty() {
+        return Ok(next);
+    }
+    if kept_vacant(&next) >= usize::from(again.seats) {
+        return Err(refused("the rules keep the open seats for a minimum that none of these candidates can meet"));
+    }
+    next.check(again).map_err(|flaw| refused(format!("the rules do not fit a run-off: {flaw}")))?;
+    Ok(next)
+}
+
+/// Returns a limit's maximum, and its minimum for each value that still lacks seats. A value must not lose its minimum only because
+/// none of its candidates stands again.
+fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16) -> Vec<Limit> {
+    let mut limit = limit.clone();
+    for value in sitting.iter().filter_map(|winner| winner.get(&limit.label)) {
+        let held = limit.held.entry(value.to_owned()).or_default();
+        *held = held.saturating_add(1);
+    }
+    let mut values: Vec<&str> = match &limit.value {
+        Some(value) => vec![value.as_str()],
+        None => bylaws.candidates.iter().filter_map(|candidate| candidate.get(&limit.label)).collect(),
+    };
+    values.sort_unstable();
+    values.dedup();
+    let minimum = |value: &str| {
+        let (mut own, held) = (limit.clone().only_for(value), limit.held_by(value));
+        (own.at_least, own.at_most) = (limit.at_least.min(held.saturating_add(seats)), None);
+        own.held.retain(|other, _| other == value);
+        (own.at_least > held).then_some(own)
+    };
+    let mut maximum = limit.clone();
+    (maximum.at_least, maximum.if_too_few) = (0, IfTooFew::Lapse);
+    Some(maximum).filter(|maximum| maximum.at_most.is_some()).into_iter().chain(values.into_iter().filter_map(minimum)).collect()
+}
+
+/// Returns the seats that stay vacant whatever the voters do.
+fn kept_vacant(bylaws: &Bylaws) -> usize {
+    let missing = |limit: &Limit| {
+        let value = limit.value.as_deref().filter(|_| limit.if_too_few == IfTooFew::Vacant)?;
+        let standing = bylaws.candidates.iter().filter(|candidate| candidate.get(&limit.label) == Some(value)).count();
+        Some(usize::from(limit.at_least.saturating_sub(limit.held_by(value))).saturating_sub(standing))
+    };
+    bylaws.limits.iter().filter_map(missing).sum()
+}
+
+fn name_of(contest: &Contest, option: u16) -> Option<&str> {
+    contest.options.get(usize::from(option)).map(|option| option.name.as_str())
+}
+
+fn refused(detail: impl Into<String>) -> Problem {
+    Problem::new(Code::NoRunOff, detail)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use serde_json::{Value, from_value, json};
+    use voting_core::election::CountMethodId;
+
+    use super::*;
+
+    /// Ada has won the first of two seats.
+    fn after_ada(mut rules: Value, again: &[&str]) -> Result<Value, Problem> {
+        rules["candidates"] = [("Ada", "North"), ("Bob", "North"), ("Cyd", "South")]
+            .iter()
+            .map(|(name, region)| json!({"name": name, "region": region}))
+            .collect();
+        let earlier = Contest { seats: 2, ..Contest::new("Board", CountMethodId::Approval, ["Ada", "Bob", "Cyd"]) };
+        let again = Contest::new("Board", CountMethodId::Approval, again.iter().copied());
+        carried(&from_value(rules).unwrap(), &earlier, &[0], &again).map(|next| json!(next))
+    }
+
+    #[test]
+    fn the_winners_sit_and_keep_their_seats() {
+        let named = json!([{"name": "Long term", "seats": 1}, {"name": "Short term", "seats": 1}]);
+        let rules = json!({"limits": [{"label": "region", "at_least": 1, "at_most": 2}], "named_seats": named});
+        let next = after_ada(rules, &["Bob", "Cyd"]).unwrap();
+        let limits =
+            json!([{"label": "region", "at_most": 2, "held": {"North": 1}}, {"label": "region", "value": "South", "at_least": 1}]);
+        assert_eq!((&next["limits"], &next["named_seats"]), (&limits, &json!([{"name": "Short term", "seats": 1}])));
+    }
+
+    #[test]
+    fn a_seat_that_is_kept_for_others_has_no_run_off() {
+        let rules = json!({"limits": [{"label": "region", "at_least": 1, "if_too_few": "vacant"}]});
+        assert!(after_ada(rules, &["Bob"]).unwrap_err().detail().contains("keep the open seats for a minimum"));
+    }
+}
