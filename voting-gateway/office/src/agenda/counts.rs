@@ -9,7 +9,9 @@ use voting_core::count::RequiredMajority;
 use voting_core::election::Phase;
 use voting_core::state::{ElectionState, LedgerState, Record};
 
+use super::own_rules::Leeway;
 use crate::elections::disclosure::Memo;
+use crate::elections::own_rules::holds_other_office;
 
 /// The counts that were read, by the digest of their vote's state. A projector asks for the agenda four times a second.
 static READ: LazyLock<Memo<Count>> = LazyLock::new(Memo::new);
@@ -39,7 +41,8 @@ impl Count {
         let tie = |account: &ResultAccount| {
             let mut tie = tie_in(account, vote.terms().question(account.contest.into()).reopen)?;
             tie.vote = vote.id().to_string();
-            Some(tie)
+            let is_barred = |name: &String| holds_other_office(vote, account.contest.into(), name);
+            (!tie.candidates.iter().any(is_barred)).then_some(tie)
         };
         Self {
             is_carried: accounts.first().is_some_and(|account| account.verdict == PlainVerdict::Carried),
@@ -56,9 +59,10 @@ fn tie_in(account: &ResultAccount, reopen: Option<u16>) -> Option<OpenTie> {
         return None;
     }
     let seats = account.seats.saturating_sub(account.options.iter().map(|option| option.seats).sum());
-    let left: Vec<_> = account.options.iter().filter(|option| option.mark.is_none()).collect();
-    let mut tied =
-        if account.figure == DecidingFigure::Votes { level_on_votes(account, left) } else { failed_tie(account, left, seats) };
+    let leeway = Leeway::of(account, seats)?;
+    let left: Vec<_> = account.options.iter().filter(|option| option.mark.is_none() && leeway.allows(option)).collect();
+    let is_by_votes = account.figure == DecidingFigure::Votes && !leeway.needs_counted_tie;
+    let mut tied = if is_by_votes { level_on_votes(account, left) } else { failed_tie(account, left, seats) };
     if seats == 0 || tied.len() <= usize::from(seats) {
         return None;
     }

@@ -10,6 +10,7 @@ use voting_core::time::Timestamp;
 
 use super::business::Business;
 use super::counts::Count;
+use super::own_rules::are_unopposed;
 
 /// An item of the agenda.
 pub(crate) struct Item<'a> {
@@ -163,10 +164,12 @@ impl<'a> Item<'a> {
 
     /// Returns the candidates of an election that has no more of them than seats.
     pub(crate) fn unopposed(&self) -> Option<Vec<String>> {
-        let [rules] = self.own.votes.last()?.rules().contests.as_slice() else { return None };
+        let vote = self.own.votes.last()?;
+        let [rules] = vote.rules().contests.as_slice() else { return None };
         let names = candidates(rules);
         let is_election = !is_proposal(rules) && !rules.method.is_list_method() && !awaits_nominations(rules);
-        (is_election && (1..=usize::from(rules.seats)).contains(&names.len())).then_some(names)
+        let has_room = (1..=usize::from(rules.seats)).contains(&names.len());
+        (is_election && has_room && are_unopposed(vote.terms().bylaws(0), rules, &names)).then_some(names)
     }
 
     pub(super) fn businesses(&self) -> impl Iterator<Item = &Business<'a>> {

@@ -17,6 +17,7 @@ mod items;
 mod notice;
 mod origin;
 mod outline;
+mod own_rules;
 mod rules;
 mod venue;
 

@@ -17,8 +17,10 @@ use super::order::{
     already_decided, check_nobody_is_voting, check_not_being_amended, check_open, check_sitting, check_unsettled, invalid, item_id,
     line, out_of_order, passage,
 };
+use super::own_quorum::missed_quorum;
 use crate::agenda::{Business, Item, Matter, Moved, Outline, candidates, is_proposal};
 use crate::codes::Code;
+use crate::elections::own_rules::broken_maximum;
 use crate::elections::preconditions::check_nominated;
 use crate::problem::Problem;
 
@@ -97,7 +99,10 @@ impl Declaration {
         match moved {
             Some(moved) => check_unsettled(item, moved)?,
             None if business.has_ballot() => {}
-            None => self.check_in_place_of_ballot(item, &decision)?,
+            None => {
+                self.check_in_place_of_ballot(item, &decision)?;
+                item.vote().map_or(Ok(()), |vote| check_own_rules(outline, vote, &decision))?;
+            }
         }
         Ok(Finding { decision, is_recorded: false })
     }
@@ -237,13 +242,24 @@ impl Declaration {
     }
 }
 
+/// The chair's word cannot make up for a vote's own quorum, or set its limits aside.
+fn check_own_rules(outline: &Outline<'_>, vote: &ElectionState, decision: &Decision) -> Result<(), Problem> {
+    let title = &vote.definition().title;
+    if missed_quorum(outline.state, vote).is_some() {
+        return Err(out_of_order(format!("too few members attend for the quorum of `{title}`: check more in, or cancel the vote")));
+    }
+    let Ruling::Elected(names) = &decision.ruling else { return Ok(()) };
+    let Some((label, value)) = broken_maximum(vote.terms().bylaws(0), names) else { return Ok(()) };
+    Err(invalid("elected", format!("the rules of `{title}` do not allow so many with `{label}={value}`")))
+}
+
 fn asked_in(vote: &ElectionState) -> Result<Asked, Problem> {
     check_nominated(vote.definition())?;
     let needs_ballots =
         |why: &str| Err(out_of_order(format!("`{}` {why}, so it needs ballots: call the vote", vote.definition().title)));
     match vote.rules().contests.as_slice() {
         [rules] if is_proposal(rules) => Ok(Asked::Proposal),
-        [rules] if rules.method.is_list_method() => needs_ballots("shares its seats out between lists"),
+        [rules] if vote.terms().bylaws(0).apportions(rules) => needs_ballots("shares its seats out between lists"),
         [rules] => Ok(Asked::Election { candidates: candidates(rules), seats: rules.seats }),
         _ => needs_ballots("has several questions"),
     }

@@ -129,7 +129,7 @@ impl Feeds {
             agenda <= view.model.height && view.model == then
         };
         let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
-        // What the votes disclose changes only together with the agenda.
+        // What the votes disclose changes only together with the agenda or the attendance.
         let view = unchanged.unwrap_or_else(|| {
             let disclosed = meeting_model(&state, meeting, |vote| disclosed_vote(&state, vote));
             Arc::new(View { model, disclosed, json: OnceLock::new() })

@@ -19,6 +19,7 @@ mod held;
 mod names;
 mod notice;
 mod order;
+mod own_quorum;
 mod repeats;
 mod service;
 mod session;

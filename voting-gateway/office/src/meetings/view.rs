@@ -8,6 +8,7 @@ use voting_core::ids::Height;
 use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, VoteState};
 
 use super::held::{announced_at, is_held, verdicts};
+use super::own_quorum::missed_quorum;
 use super::warnings::warning;
 use crate::agenda::{self, audience_name, quorum_status};
 use crate::elections::corrections::corrections;
@@ -91,6 +92,7 @@ pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
 pub(super) fn disclosed_vote(state: &LedgerState, vote: &ElectionState) -> MeetingVote {
     let mut model = vote_model(vote);
     model.warning = warning(state, vote);
+    model.missed_quorum = missed_quorum(state, vote);
     if is_held(vote) {
         model.held = Some(true);
         model.verdicts = announced_at(state, vote.id()).map(|_| verdicts(vote));

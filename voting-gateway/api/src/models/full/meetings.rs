@@ -6,8 +6,8 @@ use voting_core::time::Timestamp;
 
 use crate::models::fields::{InvalidField, invalid_as_default, parse};
 use crate::models::{
-    Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, ProxyRulesModel, QuorumRule,
-    QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
+    Adjournment, AgendaItem, AnnouncedVerdict, CorrectionModel, Floor, HeadcountModel, MeetingRules, MissedQuorum, ProxyRulesModel,
+    QuorumRule, QuorumStatus, RollUnits, SecrecyWarning, VoteObstacle,
 };
 
 /// A meeting. It is the same for every caller, and shows nothing secret.
@@ -184,6 +184,10 @@ pub struct MeetingVote {
     /// Present from the call to the close if the result may show how members voted. Tell them before they cast.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<SecrecyWarning>,
+    /// Present during the session, until the vote closes, if too few attend for a quorum in the vote's own rules. It can be called
+    /// all the same, but then decides nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub missed_quorum: Option<MissedQuorum>,
     /// Present if the vote is counted, but its figures would show how members voted. Only those who run the meeting see them,
     /// until they publish them.
     #[serde(skip_serializing_if = "Option::is_none")]
