@@ -34,7 +34,8 @@ pub(super) struct CountArgs {
     /// The question, by title or number; needed where there are several
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// An option's votes or points; may be given several times. Options that are left out have none
+    /// An option's votes or points; may be given several times. Options that are left out have none. With yes and no, name them as
+    /// "Ada: yes" and "Ada: no". With strike-outs, give the ballots of each list, and those that keep each candidate
     #[arg(long, value_name = "NAME=NUMBER", value_parser = parse_votes)]
     votes: Vec<(String, String)>,
     /// For a ranked question, the ballots in any format that `voting count` reads, or - for stdin
@@ -73,8 +74,9 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let contests = &shown.election.contests;
     let at = find_question(contests, args.question.as_deref())?;
     let units = shown.election.full.units;
-    let scale = units.scale().in_contest(&shown.election.full.terms()?, at);
-    let (contest, at) = (&contests[at], at as u16); // an election has few contests
+    let terms = shown.election.full.terms()?;
+    let (scale, cells) = (units.scale().in_contest(&terms, at), terms.bylaws(at).cells(&contests[at]).into_owned());
+    let (contest, at) = (&cells, at as u16); // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,
         None => args.typed(contest, scale)?,

@@ -121,7 +121,9 @@ pub struct FiguresModel {
     pub blank: u64,
     /// The invalid ballots.
     pub invalid: u64,
-    /// The votes or points of each option, in the order of the options. Not for a ranked question.
+    /// The votes or points of each option, in the order of the options. Not for a ranked question. With yes and no, they are the
+    /// yes votes, followed by the no votes. With strike-outs, they are the ballots that keep each candidate, followed by the ballots
+    /// of each list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes: Option<Vec<u64>>,
     /// The valid ballots of a ranked question, in any order.

@@ -14,7 +14,7 @@ use crate::weights::gcd;
 pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFigures, scale: Scale) -> Result<(), Problem> {
     let count = election.paper().and_then(|paper| paper.contests().get(contest)).filter(|count| count.awaits_figures());
     // The ledger says why there is nothing to count.
-    let Some((count, rules)) = count.zip(election.definition().contests.get(contest)) else { return Ok(()) };
+    let Some((count, rules)) = count.zip(election.tallied().contests.get(contest)) else { return Ok(()) };
     let marked = count.turnout().weight;
     match figures.check(rules, marked) {
         Ok(()) => {
