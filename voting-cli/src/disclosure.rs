@@ -1,12 +1,12 @@
 //! Words what a secret vote may reveal, what its result does reveal, and a verdict that is announced without figures.
 
 use voting_client::api::full::DisclosureModel;
-use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, ParsedElection, SecrecyWarning};
+use voting_client::api::{AnnouncedOutcome, AnnouncedVerdict, MissedQuorum, ParsedElection, SecrecyWarning};
 
 use crate::output::pluralize;
 
 /// Returns a sentence for each way in which a meeting's vote may show how members voted.
-pub(crate) fn warnings(warning: SecrecyWarning) -> Vec<String> {
+pub(crate) fn warnings(warning: &SecrecyWarning) -> Vec<String> {
     let few = warning
         .few
         .map(|people| format!("only {} can vote, so the result would show how they voted", pluralize(people, "person", "people")));
@@ -17,14 +17,21 @@ pub(crate) fn warnings(warning: SecrecyWarning) -> Vec<String> {
         let people = pluralize(people, "person has", "people have");
         format!("{people} come or gone since an earlier round, so comparing the two results may show how they voted")
     });
-    [few, weights, repeat].into_iter().flatten().collect()
+    [few, weights, repeat].into_iter().flatten().chain(warning.groups.iter().map(ToString::to_string)).collect()
+}
+
+/// Says that a vote cannot reach the quorum in its own rules. Only the ledger's units of weights are known here, so it omits those.
+pub(crate) fn missed_quorum(MissedQuorum { group, by_weight, needed, attending, .. }: &MissedQuorum) -> String {
+    let of_group = group.as_ref().map(|group| format!(" of `{group}`")).unwrap_or_default();
+    let figures = if *by_weight { String::new() } else { format!(" ({attending} of the {needed} needed)") };
+    format!("too few members{of_group} attend for this vote's own quorum{figures}, so it would decide nothing")
 }
 
 /// Formats what was decided, a line for each question.
 pub(crate) fn describe_verdicts(verdicts: &[AnnouncedVerdict]) -> String {
     let lines = verdicts.iter().map(|verdict| {
         let caveat = match verdict.inconclusive {
-            Some(true) => " The paper ballots decide. The online vote might have changed the outcome of this ranked count.",
+            Some(true) => " The paper ballots decide. The online vote might have changed the outcome.",
             _ => "",
         };
         format!("{}: {}{caveat}\n", verdict.title, describe_outcome(verdict))
@@ -50,7 +57,7 @@ fn describe_outcome(verdict: &AnnouncedVerdict) -> String {
 
 /// Returns a warning if the result would reveal how individuals voted.
 pub(crate) fn revealed(election: &ParsedElection) -> String {
-    let Some(DisclosureModel { few, few_in, alike, weights, weights_undecided, .. }) = &election.full.discloses else {
+    let Some(DisclosureModel { few, few_in, alike, weights, weights_undecided, groups, .. }) = &election.full.discloses else {
         return String::new();
     };
     let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
@@ -66,7 +73,8 @@ pub(crate) fn revealed(election: &ParsedElection) -> String {
     let weights = weights.iter().map(|place| (place, "show")).chain(weights_undecided.iter().map(|place| (place, "may show")));
     let weights = weights
         .map(|(place, show)| format!(" In `{}`, the totals and the public weights {show} how some people voted.", title(place)));
-    few.chain(alike).chain(weights).collect()
+    let groups = groups.iter().map(|group| format!(" In `{}`, {group}.", title(&group.contest)));
+    few.chain(alike).chain(weights).chain(groups).collect()
 }
 
 /// The ledger has the paper figures apart, so either kind of voter can be too few.

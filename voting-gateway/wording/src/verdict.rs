@@ -42,6 +42,8 @@ pub enum Verdict {
         /// Whether there are also paper ballots, which do not decide the question alone.
         has_paper: bool,
     },
+    /// The sums of a question's groups would have been those of too few voters, so none of its ballots were decrypted.
+    WithheldForGroup,
 }
 
 /// What online ballots mean for the outcome, if they stay sealed while the paper ballots are counted.
@@ -81,6 +83,7 @@ impl Language {
             Verdict::Tied { is_proposal: false } => "result-tied",
             Verdict::Withheld { has_paper: true } => "result-withheld-beside-paper",
             Verdict::Withheld { has_paper: false } => "result-withheld",
+            Verdict::WithheldForGroup => "result-withheld-for-group",
         })
     }
 

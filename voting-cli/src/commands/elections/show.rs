@@ -53,9 +53,15 @@ pub(super) async fn run(context: &Context, which: &ElectionArg) -> Result<()> {
 
 /// Warns the organiser of a draft about groups that are so small that votes could be told apart.
 pub(super) async fn warn_of_audiences(handle: &Election, election: &ParsedElection, out: &Output) {
-    let has_audiences = election.full.contests.iter().any(|question| question.audience.is_some());
+    let has_audiences = election.full.contests.iter().any(|question| question.audience.is_some() || !question.groups.is_empty());
     if !has_audiences || election.phase != Phase::Draft || election.full.roll_size == 0 {
         return;
+    }
+    if election.full.contests.iter().any(|question| !question.groups.is_empty()) {
+        for group in handle.groups_at_risk().await.unwrap_or_default() {
+            let title = election.contests.get(usize::from(group.contest)).map_or("?", |contest| contest.title.as_str());
+            out.warn(format!("in `{title}`, {group}"));
+        }
     }
     // A token may run an election without reading its roll. The gateway still refuses to publish what cannot work.
     for ContestAudience { contest, name, voters, size, exposes_others, problem, .. } in handle.audiences().await.unwrap_or_default()

@@ -55,7 +55,7 @@ fn describe_disclosure(vote: &MeetingVote) -> String {
     match (&vote.verdicts, vote.held) {
         (Some(verdicts), _) => format!("\n{}", describe_verdicts(verdicts)),
         (None, Some(_)) => format!("\n{title}: The result is held back, because the figures could show how members voted.\n"),
-        (None, None) => vote.warning.into_iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
+        (None, None) => vote.warning.iter().flat_map(warnings).map(|text| format!("\n{title}: {text}\n")).collect(),
     }
 }
 

@@ -11,7 +11,7 @@ use super::show::turnout;
 use crate::agenda::item_of;
 use crate::client::Client;
 use crate::context::Context;
-use crate::disclosure::{describe_verdicts, revealed, warnings};
+use crate::disclosure::{describe_verdicts, missed_quorum, revealed, warnings};
 use crate::exit::Result;
 use crate::meeting::{describe_members, describe_quorum};
 use crate::output::{Format, fields, pluralize};
@@ -71,7 +71,8 @@ pub(super) async fn print(client: &Client, meeting: &Meeting, vote: &full::Meeti
     }
     let (vote, now) = (&vote, meeting.show_full().await?);
     let succession = Succession::of(&now, vote);
-    if let Some(warning) = vote.warning {
+    vote.missed_quorum.iter().for_each(|missed| context.out.warn(missed_quorum(missed)));
+    if let Some(warning) = &vote.warning {
         warnings(warning).iter().for_each(|text| context.out.warn(text));
         if warning.by_head_helps {
             context.out.note(format!(

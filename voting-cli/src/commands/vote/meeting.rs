@@ -44,10 +44,10 @@ pub(super) async fn warn(voter: &Voter, meeting: ElectionId, out: &Output) -> Re
     if shown.agenda.iter().any(|item| item.id == id && item.final_wording.is_some()) {
         out.warn("this motion has been amended, so a ballot on this wording will not count; vote when the chair calls it");
     }
-    let mut warning = shown.votes.iter().find(|vote| vote.id == id).and_then(|vote| vote.warning).unwrap_or_default();
+    let mut warning = shown.votes.iter().find(|vote| vote.id == id).and_then(|vote| vote.warning.clone()).unwrap_or_default();
     // The ballot warns of weights, as in any election.
     warning.weights = false;
-    warnings(warning).iter().for_each(|text| out.warn(text));
+    warnings(&warning).iter().for_each(|text| out.warn(text));
     Ok(())
 }
 

@@ -31,7 +31,7 @@ pub struct UnopenedBallots {
 pub enum UnopenedEffectModel {
     /// Whatever they say, the outcome is the same.
     Harmless,
-    /// The outcome of a ranked count stands, but it is not proved that they could not have changed it.
+    /// The outcome of a ranked count, or of one under a contest's own rules, stands, but it is not proved that they could not have changed it.
     NotRuledOut,
     /// They could have changed the outcome, so the contest is withheld.
     Decisive,
@@ -73,7 +73,7 @@ impl fmt::Display for UnopenedBallots {
         match self.effect {
             None => f.write_str("The paper ballots decide, unless the online vote could have changed the outcome."),
             Some(UnopenedEffectModel::Harmless) => write!(f, "{they} could not have changed the outcome."),
-            Some(UnopenedEffectModel::NotRuledOut) => write!(f, "{they} might have changed the outcome of this ranked count."),
+            Some(UnopenedEffectModel::NotRuledOut) => write!(f, "{they} might have changed the outcome."),
             Some(UnopenedEffectModel::Decisive) => {
                 write!(f, "{they} could have changed the outcome, so nothing is decided. Hold the vote again.")
             }

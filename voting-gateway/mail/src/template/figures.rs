@@ -217,6 +217,7 @@ impl Question<'_> {
             PlainVerdict::NoMajority => Verdict::NoMajority { is_proposal },
             PlainVerdict::Tied => Verdict::Tied { is_proposal },
             PlainVerdict::NoVotes => Verdict::NoVotes,
+            PlainVerdict::Withheld if account.is_withheld_for_group() => Verdict::WithheldForGroup,
             PlainVerdict::Withheld => Verdict::Withheld { has_paper: account.paper.is_some() },
             _ => Verdict::Nobody,
         }

@@ -2,7 +2,7 @@
 
 use voting_api::{OptionAccount, PlainVerdict, QuestionKind, ResultAccount, Scale};
 use voting_core::count::CountMethodId;
-use voting_core::count::bylaws::Base;
+use voting_core::count::bylaws::{Base, Bylaws};
 use voting_core::election::Contest;
 use voting_core::entry::Determination;
 use voting_core::state::ElectionState;
@@ -30,12 +30,7 @@ impl OwnRules<'_> {
     /// Reads the rules back. They are public even while the figures are not.
     pub fn rules(&self) -> Vec<String> {
         let Some(bylaws) = self.account.bylaws() else { return Vec::new() };
-        let mut rules = in_language(&bylaws.sentences(self.contest, self.account.by_head), self.language);
-        // Elsewhere in a meeting's result, only those who take part are "entitled to vote".
-        let is_of_all =
-            bylaws.conditions.iter().any(|condition| matches!(condition.base(), Some(Base::Entitled | Base::RootOfEntitled)));
-        rules.extend((self.is_in_meeting && is_of_all).then(|| self.language.text("result-entitled-with-absent")));
-        rules
+        read_back(&bylaws, self.contest, self.account.by_head, self.is_in_meeting, self.language)
     }
 
     /// Explains the result with its figures and ties, so it is only for readers who may see those.
@@ -49,6 +44,9 @@ impl OwnRules<'_> {
 
     /// Returns the verdict, if the rules change how it is stated. Winners have the name of their seat or of their list.
     pub fn verdict(&self) -> Option<Verdict> {
+        if self.account.is_withheld_for_group() {
+            return Some(Verdict::WithheldForGroup);
+        }
         let (account, findings) = (self.account, self.account.findings()?);
         let with =
             |name: &str, detail: Option<&String>| one_line(&detail.map_or(name.to_owned(), |detail| format!("{name} ({detail})")));
@@ -74,6 +72,16 @@ impl OwnRules<'_> {
     fn name<'b>(&'b self, option: &'b OptionAccount) -> &'b str {
         self.contest.options.get(usize::from(option.option)).map_or(option.name.as_str(), |shown| shown.name.as_str())
     }
+}
+
+/// Reads the rules of a question back, before there is any result.
+pub fn read_back(bylaws: &Bylaws, contest: &Contest, is_by_head: bool, is_in_meeting: bool, language: Language) -> Vec<String> {
+    let mut rules = in_language(&bylaws.sentences(contest, is_by_head), language);
+    // Elsewhere in a meeting's result, only those who take part are "entitled to vote".
+    let is_of_all =
+        bylaws.conditions.iter().any(|condition| matches!(condition.base(), Some(Base::Entitled | Base::RootOfEntitled)));
+    rules.extend((is_in_meeting && is_of_all).then(|| language.text("result-entitled-with-absent")));
+    rules
 }
 
 /// Returns the id under which the catalogues name the method that has really counted.

@@ -6,7 +6,7 @@ use voting_core::count::findings::{Findings, Seated};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::{self, own_rules};
 use voting_minutes::{OwnRules, Standing};
-use voting_wording::Language;
+use voting_wording::{Language, Verdict};
 
 /// Describes each question that has rules of its own. `scale` is that of the roll. The minutes leave out what a held vote must not show.
 pub(super) fn of(election: &ElectionState, scale: Scale, language: Language) -> Vec<(usize, OwnRules)> {
@@ -30,7 +30,10 @@ fn described(worded: own_rules::OwnRules<'_>) -> OwnRules {
     let mut own = OwnRules::default();
     (own.rules, own.explanations) = (worded.rules(), worded.explanations());
     own.outcome = worded.verdict().map(|verdict| [vec![language.verdict(&verdict)], vacancies].concat().join("\n"));
-    own.announced = worded.announced_people().map(|verdict| language.verdict(&verdict));
+    own.announced = worded
+        .announced_people()
+        .or(account.is_withheld_for_group().then_some(Verdict::WithheldForGroup))
+        .map(|verdict| language.verdict(&verdict));
     own.has_lot = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
     own.options = account.options.iter().map(standing).collect();
     if account.kind == QuestionKind::Lists {

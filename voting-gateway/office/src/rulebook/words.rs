@@ -3,6 +3,7 @@
 use voting_api::{ContestRules, ElectionRules, Scale};
 use voting_core::count::sentences::Sentence;
 use voting_core::state::ElectionState;
+use voting_gateway_mail::template::{self, own_rules::read_back};
 use voting_wording::Language;
 
 use crate::rule_words::in_language;
@@ -11,20 +12,29 @@ use crate::rule_words::in_language;
 /// that only for a reader who may see the figures.
 pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option<&str>) -> ElectionRules {
     let (terms, mut all) = (election.terms(), ElectionRules::default());
-    for (at, contest) in election.rules().contests.iter().enumerate().filter(|(at, _)| !terms.bylaws(*at).is_empty()) {
+    let language = found(language);
+    let (texts, words) =
+        (election.charter().definition_in(language.tag()), template::Language::of(language.tag()).unwrap_or_default());
+    for (at, texts) in texts.contests.iter().enumerate().filter(|(at, _)| !terms.bylaws(*at).is_empty()) {
+        let contest = template::as_shown(texts, at as u16, election, words);
         let (bylaws, is_by_head) = (terms.bylaws(at), terms.question(at).is_by_head);
         let mut rules = ContestRules::default();
         rules.contest = at as u16;
-        rules.rules = in_words(&bylaws.sentences(contest, is_by_head), language);
+        rules.rules = read_back(bylaws, &contest, is_by_head, election.vote().is_some(), language);
         if let Some((findings, scale)) = election.findings(at).filter(|_| !election.is_withheld(at)).zip(scale) {
-            rules.explanations = in_words(&findings.sentences(bylaws, contest, scale.decimals(), is_by_head), language);
+            rules.explanations = in_language(&findings.sentences(bylaws, &contest, scale.decimals(), is_by_head), language);
         }
         all.contests.push(rules);
     }
     all
 }
 
-/// Words sentences in the language with this tag. Pages may have languages that the server lacks, so English stands in for those.
+/// Words sentences in the language with this tag.
 pub fn in_words(sentences: &[Sentence], language: Option<&str>) -> Vec<String> {
-    in_language(sentences, language.and_then(Language::find).unwrap_or(Language::ENGLISH))
+    in_language(sentences, found(language))
+}
+
+/// Pages may have languages that the server lacks, so English stands in for those.
+fn found(tag: Option<&str>) -> Language {
+    tag.and_then(Language::find).unwrap_or(Language::ENGLISH)
 }

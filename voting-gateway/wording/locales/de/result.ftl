@@ -21,6 +21,7 @@ result-failed-no-majority = Der Antrag ist abgelehnt, weil keine Antwort die nö
 result-failed-tied = Der Antrag ist wegen Stimmengleichheit abgelehnt.
 result-withheld-beside-paper = Es gibt kein Ergebnis. Die Stimmzettel auf Papier allein entscheiden nicht, und die wenigen Online-Stimmen zu öffnen, hätte das Wahlgeheimnis gefährdet.
 result-withheld = Es gibt kein Ergebnis. Bei so wenigen Stimmen hätte die Auszählung das Wahlgeheimnis gefährdet.
+result-withheld-for-group = Es gibt kein Ergebnis. Nach den Regeln werden Gruppen getrennt gezählt. Aus einer Gruppe, einer Schnittmenge von Gruppen oder von außerhalb aller Gruppen kamen so wenige Stimmen, dass die Auszählung das Wahlgeheimnis gefährdet hätte.
 result-outcome-only = Nur der Ausgang wurde verkündet. Die Zahlen wurden nicht veröffentlicht, weil sie verraten könnten, wer wie abgestimmt hat.
 
 result-rule-label = Regel
@@ -76,7 +77,7 @@ result-tie-lot = Bei Stimmengleichheit hat das Los entschieden.
 
 result-unopened = Online-Stimmzettel, die versiegelt bleiben, weil es für das Wahlgeheimnis zu wenige waren: { $ballots }.
 result-unopened-harmless = Sie hätten am Ausgang nichts ändern können.
-result-unopened-not-ruled-out = Es ist nicht ausgeschlossen, dass sie den Ausgang dieser Rangwahl geändert hätten.
+result-unopened-not-ruled-out = Es ist nicht ausgeschlossen, dass sie den Ausgang geändert hätten.
 result-unopened-decisive = Die Stimmzettel auf Papier wurden ausgezählt, aber die Online-Stimmen hätten den Ausgang ändern können.
 
 result-reason-meeting-cancelled = Die Versammlung wurde abgesagt.

@@ -25,6 +25,7 @@ result-failed-no-majority = The motion fails, because no answer reached the requ
 result-failed-tied = The motion fails, because the vote is tied.
 result-withheld-beside-paper = There is no result. The paper ballots alone do not decide it, and the online ballots were too few to be opened without revealing votes.
 result-withheld = There is no result. So few voted that counting could have revealed their votes.
+result-withheld-for-group = There is no result. The rules count groups of voters separately, and one group, an overlap of groups or those in no group cast so few ballots that counting could have revealed their votes.
 result-outcome-only = Only the outcome was announced. The figures have not been published, because they could show how members voted.
 
 ## Rules
@@ -93,7 +94,7 @@ result-tie-lot = A tie was decided by lot.
 
 result-unopened = Online ballots left sealed, because they were too few to stay secret: { $ballots }.
 result-unopened-harmless = They could not have changed the outcome.
-result-unopened-not-ruled-out = They might have changed the outcome of this ranked count.
+result-unopened-not-ruled-out = They might have changed the outcome.
 result-unopened-decisive = The paper ballots were counted, but the online ones could have changed the outcome.
 
 ## Why the server cancelled a vote

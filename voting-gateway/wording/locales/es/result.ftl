@@ -21,6 +21,7 @@ result-failed-no-majority = La moción queda rechazada porque ninguna respuesta 
 result-failed-tied = La moción queda rechazada porque hay empate.
 result-withheld-beside-paper = No hay resultado. Las papeletas en papel no bastan para decidir, y los votos en línea eran tan pocos que abrirlos habría podido revelarlos.
 result-withheld = No hay resultado. Votaron tan pocas personas que el recuento habría podido revelar sus votos.
+result-withheld-for-group = No hay resultado. Las reglas exigen contar los grupos por separado. Votaron tan pocas personas de un grupo, de varios a la vez o de ninguno que el recuento habría podido revelar sus votos.
 result-outcome-only = Solo se anunció la decisión. Las cifras no se han publicado, porque podrían revelar qué votó cada miembro.
 
 result-rule-label = Regla
@@ -76,7 +77,7 @@ result-tie-lot = Un empate se resolvió por sorteo.
 
 result-unopened = Papeletas en línea que siguen selladas por ser muy pocas para mantener el secreto: { $ballots }.
 result-unopened-harmless = No habrían podido cambiar el resultado.
-result-unopened-not-ruled-out = No se descarta que hubieran cambiado el resultado de esta votación por orden de preferencia.
+result-unopened-not-ruled-out = No se descarta que hubieran cambiado el resultado.
 result-unopened-decisive = Se contaron las papeletas en papel, pero las emitidas en línea habrían podido cambiar el resultado.
 
 result-reason-meeting-cancelled = La asamblea se canceló.

@@ -21,6 +21,7 @@ result-failed-no-majority = La motion est rejetée, aucune réponse n’ayant at
 result-failed-tied = La motion est rejetée en raison d’une égalité des voix.
 result-withheld-beside-paper = Il n’y a pas de résultat. Les bulletins papier ne suffisent pas à trancher, et les bulletins en ligne étaient trop peu nombreux pour être ouverts sans révéler les votes.
 result-withheld = Il n’y a pas de résultat. Avec si peu de votants, le dépouillement aurait pu révéler leurs votes.
+result-withheld-for-group = Il n’y a pas de résultat. Les règles prévoient un décompte séparé par groupe. Les votants d’un groupe, de plusieurs groupes à la fois ou d’aucun groupe étaient si peu nombreux que le dépouillement aurait pu révéler leurs votes.
 result-outcome-only = Seule l’issue du vote a été annoncée. Les chiffres n’ont pas été publiés, car ils pourraient révéler le vote de certains membres.
 
 result-rule-label = Règle
@@ -76,7 +77,7 @@ result-tie-lot = Une égalité a été départagée par tirage au sort.
 
 result-unopened = Bulletins en ligne restés scellés, car trop peu nombreux pour garantir le secret : { $ballots }.
 result-unopened-harmless = Ils n’auraient pas pu changer l’issue du vote.
-result-unopened-not-ruled-out = Il n’est pas exclu qu’ils aient pu changer l’issue de ce vote par classement.
+result-unopened-not-ruled-out = Il n’est pas exclu qu’ils aient pu changer l’issue de ce vote.
 result-unopened-decisive = Les bulletins papier ont été dépouillés, mais les bulletins en ligne auraient pu changer l’issue du vote.
 
 result-reason-meeting-cancelled = L’assemblée a été annulée.

@@ -130,6 +130,14 @@ impl ResultAccount {
         self.rules.as_ref()?.bylaws().ok()
     }
 
+    /// Whether it is withheld because the sums that its conditions need would have been those of too few voters: in one of their
+    /// groups, in several, or in none. Many may have voted overall.
+    #[must_use]
+    pub fn is_withheld_for_group(&self) -> bool {
+        let adds_up_groups = |bylaws: Bylaws| bylaws.views(self.by_head).iter().any(|view| view.has_sums && view.among.is_some());
+        self.verdict == PlainVerdict::Withheld && self.bylaws().is_some_and(adds_up_groups)
+    }
+
     /// Parses the findings. Returns `None` if there are none, or if this version cannot read them.
     #[must_use]
     pub fn findings(&self) -> Option<Findings> {
@@ -230,7 +238,8 @@ pub enum PlainVerdict {
     Tied,
     /// No valid vote was cast.
     NoVotes,
-    /// There is no result, because too few voted online for their ballots to be decrypted.
+    /// There is no result, because too few voted online for their ballots to be decrypted: overall, or in a part of the voters that
+    /// the contest's conditions set apart.
     Withheld,
     /// Votes were cast, but the contest's own rules give nobody a seat. The `explanations` say why.
     NobodyQualified,

@@ -4,9 +4,11 @@ import { useTranslations } from 'use-intl';
 import { Section } from '../../i18n/sections';
 import { Notice } from '../../ui/Notice';
 import type { SecrecyWarning } from './api';
+import { GroupRisks } from './GroupRisks';
 
 export const warns = (warning: SecrecyWarning | undefined): warning is SecrecyWarning =>
-  warning !== undefined && (warning.weights || warning.few !== undefined || warning.differs_by !== undefined);
+  warning !== undefined &&
+  (warning.weights || warning.few !== undefined || warning.differs_by !== undefined || (warning.groups ?? []).length > 0);
 
 interface SecrecyNoticeProps {
   warning: SecrecyWarning | undefined;
@@ -23,13 +25,14 @@ export function SecrecyNotice({ warning, children }: SecrecyNoticeProps) {
   );
 }
 
-function Reasons({ few, weights, differs_by: difference, children }: SecrecyWarning & { children: ReactNode }) {
+function Reasons({ few, weights, differs_by: difference, groups, children }: SecrecyWarning & { children: ReactNode }) {
   const t = useTranslations('result.warning');
   return (
     <Notice tone="warning" title={t('title')}>
       {few !== undefined && <p>{t('few', { count: few })}</p>}
       {weights && <p>{t('weights')}</p>}
       {difference !== undefined && <p>{t('repeat', { count: difference })}</p>}
+      <GroupRisks groups={groups} />
       {children}
     </Notice>
   );

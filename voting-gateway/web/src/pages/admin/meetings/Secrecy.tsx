@@ -7,6 +7,7 @@ import { getElectionDetails } from '../../../services/elections';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import type { Meeting, MeetingVote, SecrecyWarning } from '../../meeting/api';
+import { GroupRisks } from '../../meeting/GroupRisks';
 import { HeldResult } from '../../meeting/HeldResult';
 import { SecrecyNotice } from '../../meeting/SecrecyNotice';
 import { VoteResult } from '../../meeting/VoteResult';
@@ -30,6 +31,7 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
   const canChange = warning?.by_head_helps && !vote.ahead && !vote.voted_ahead?.voters;
   return (
     <>
+      {vote.missed_quorum && <OwnQuorum {...vote.missed_quorum} />}
       <SecrecyNotice warning={warning}>
         {canChange && (
           <div>
@@ -53,6 +55,16 @@ export function VoteWarning({ meeting: { id }, vote, warning }: VoteProps & { wa
   );
 }
 
+function OwnQuorum({ group, by_weight: isByWeight, needed, attending }: NonNullable<MeetingVote['missed_quorum']>) {
+  const t = useTranslations('chair.ownQuorum');
+  return (
+    <Notice tone="warning" title={t('title')}>
+      {group !== undefined && <p>{t('group', { group })}</p>}
+      <p>{isByWeight ? t('weight') : t('heads', { needed, attending })}</p>
+    </Notice>
+  );
+}
+
 /** The figures are folded away, because the chair's screen may face the hall. */
 export function HeldFigures({ meeting, vote }: VoteProps) {
   const { id } = meeting;
@@ -60,7 +72,8 @@ export function HeldFigures({ meeting, vote }: VoteProps) {
   const { data: election } = useQuery({ queryKey: ['election', vote.id, vote.phase], queryFn: () => getElectionDetails(vote.id) });
   const announcing = useAct(id, () => announceVerdict(id, vote.id));
   const publishing = useAct(id, () => publishVote(id, vote.id));
-  const few = election?.discloses?.few;
+  const { few, groups = [] } = election?.discloses ?? {};
+  const isAboutAll = few !== undefined || groups.length === 0;
   const name = partnerOf(election?.sealing)?.name;
   const mayBeTied = vote.verdicts?.some(({ outcome }) => outcome !== 'carried') ?? true;
   const error = announcing.error ?? publishing.error;
@@ -70,7 +83,10 @@ export function HeldFigures({ meeting, vote }: VoteProps) {
         <HeldResult vote={vote} meeting={meeting} />
       ) : (
         <Notice tone="warning" title={t('title')}>
-          {election && <p>{few === undefined ? t('weights') : t(election.paper ? 'fewBesidePaper' : 'few', { count: few })}</p>}
+          {election && isAboutAll && (
+            <p>{few === undefined ? t('weights') : t(election.paper ? 'fewBesidePaper' : 'few', { count: few })}</p>
+          )}
+          <GroupRisks groups={groups} contests={election?.contests ?? []} />
           <p>{name ? t('bodyPartner', { name }) : t('body')}</p>
         </Notice>
       )}
