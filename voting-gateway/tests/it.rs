@@ -58,6 +58,7 @@ mod openapi;
 mod organisation;
 mod organisers;
 mod own_rules;
+mod own_rules_mixed;
 mod own_secrets;
 mod paging;
 mod paper;

@@ -15,17 +15,17 @@ use voting_core::ranking::Ranking;
 
 use crate::support::{Gateway, PATIENCE, key_of};
 
-const HOUSES: [&str; 3] = ["Bishops", "Clergy", "Laity"];
+pub(crate) const HOUSES: [&str; 3] = ["Bishops", "Clergy", "Laity"];
 
 /// Members 1 to 9, three in each house. Member 9 has twenty votes, and the others have one.
-struct Synod {
-    gateway: Gateway,
-    admin: String,
-    office: Office,
+pub(crate) struct Synod {
+    pub(crate) gateway: Gateway,
+    pub(crate) admin: String,
+    pub(crate) office: Office,
 }
 
 impl Synod {
-    async fn start() -> Self {
+    pub(crate) async fn start() -> Self {
         let gateway = Gateway::start().await;
         let admin = gateway.login("admin").await;
         let office = Client::new(gateway.url("")).unwrap().with_token(admin.clone()).office();
@@ -37,11 +37,11 @@ impl Synod {
         Self { gateway, admin, office }
     }
 
-    async fn ask(&self, method: Method, path: &str, body: Value) -> (u16, Value) {
+    pub(crate) async fn ask(&self, method: Method, path: &str, body: Value) -> (u16, Value) {
         self.gateway.ask(method, path, Some(&self.admin), Some(body).filter(|body| !body.is_null())).await
     }
 
-    async fn ok(&self, method: Method, path: &str, body: Value) -> Value {
+    pub(crate) async fn ok(&self, method: Method, path: &str, body: Value) -> Value {
         let (status, answer) = self.ask(method, path, body).await;
         assert!(status < 300, "{path}: {answer}");
         answer
@@ -54,30 +54,30 @@ impl Synod {
         election
     }
 
-    async fn open(&self, new: Value) -> Election {
+    pub(crate) async fn open(&self, new: Value) -> Election {
         let election = self.draft(new).await;
         election.open().await.unwrap();
         election
     }
 
-    async fn voter(&self, roll: &Election, member: u64) -> Voter {
+    pub(crate) async fn voter(&self, roll: &Election, member: u64) -> Voter {
         let links = roll.invitations().await.unwrap();
         let link = links.iter().find(|link| link.label == member.to_string()).unwrap();
         Client::new(self.gateway.url("")).unwrap().with_link(link).await.unwrap()
     }
 
-    async fn certify(&self, roll: &Election, member: u64) {
+    pub(crate) async fn certify(&self, roll: &Election, member: u64) {
         let (voter, key) = (self.voter(roll, member).await, json!({"key": key_of(member).public()}));
         let _: Value = voter.client().post(&format!("/elections/{}/key", roll.id()), &key).await.unwrap();
     }
 
-    async fn cast(&self, id: &str, member: u64, selections: Vec<Selection>) {
+    pub(crate) async fn cast(&self, id: &str, member: u64, selections: Vec<Selection>) {
         let (status, receipt) = self.gateway.cast(id, &self.gateway.ballot(id, &key_of(member), 1, selections).await).await;
         assert!(status < 300, "{receipt}");
     }
 
     /// Casts the open ballots of members 1, 2 and so on.
-    async fn vote(&self, election: &Election, ballots: impl IntoIterator<Item = Vec<Selection>>) {
+    pub(crate) async fn vote(&self, election: &Election, ballots: impl IntoIterator<Item = Vec<Selection>>) {
         for (member, selections) in (1..).zip(ballots) {
             self.certify(election, member).await;
             self.cast(&election.id().to_string(), member, selections).await;
@@ -92,7 +92,7 @@ impl Synod {
         serde_json::from_value(self.result(id).await["accounts"].take()).unwrap()
     }
 
-    async fn close(&self, election: &Election) -> Vec<ResultAccount> {
+    pub(crate) async fn close(&self, election: &Election) -> Vec<ResultAccount> {
         let id = election.id().to_string();
         self.ok(Method::POST, &format!("/elections/{id}/close?hold_revealing=true"), json!({})).await;
         self.accounts(&id).await
@@ -112,29 +112,29 @@ fn draft_of(new: Value) -> Draft {
     serde_json::from_value::<full::NewElection>(new).unwrap().into()
 }
 
-fn open_ballots(contests: &Value) -> Value {
+pub(crate) fn open_ballots(contests: &Value) -> Value {
     json!({"title": "Synod", "timing": "officer", "secrecy": "open", "results": "public", "contests": contests})
 }
 
-fn options(names: &[&str]) -> Value {
+pub(crate) fn options(names: &[&str]) -> Value {
     names.iter().map(|name| json!({"name": name})).collect()
 }
 
-fn people() -> Value {
+pub(crate) fn people() -> Value {
     options(&["Ada", "Bob", "Cyd"])
 }
 
-fn marks(cells: &[u16]) -> Selection {
+pub(crate) fn marks(cells: &[u16]) -> Selection {
     Selection::Marks(cells.to_vec())
 }
 
-fn one_from_acme() -> Value {
+pub(crate) fn one_from_acme() -> Value {
     let candidates = ["Ada", "Bob"].map(|name| json!({"name": name, "employer": "Acme"}));
     json!({"method": "approval", "seats": 2, "limits": [{"label": "employer", "at_most": 1}], "candidates": candidates})
 }
 
 /// A motion that needs a majority in each of these houses.
-fn by_houses(houses: &[&str]) -> Value {
+pub(crate) fn by_houses(houses: &[&str]) -> Value {
     let conditions: Value =
         houses.iter().map(|house| json!({"measure": "votes", "needs": "more than 1/2", "among": house})).collect();
     let groups: Value =
