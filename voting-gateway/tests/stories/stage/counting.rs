@@ -69,7 +69,8 @@ impl Stage<'_, '_> {
         Ok(())
     }
 
-    /// Decides a tie or lets the trustees act, and presses *Close* again. Returns the phase once the vote is counted, or the organiser is told why not.
+    /// Presses *Close* again, and decides a tie or lets the trustees act. Returns the phase once the vote is counted, or the
+    /// organiser is told why not.
     async fn advance(&self, item: usize, election: &Election) -> Checked<Option<LedgerPhase>> {
         let (id, home) = (election.id(), self.year.home());
         let (phase, is_hopeless) = if self.story.is_meeting() {
