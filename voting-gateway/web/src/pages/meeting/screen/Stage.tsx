@@ -4,7 +4,8 @@ import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
-import type { Contest } from 'voting-sdk/api/types';
+import type { Contest, Election } from 'voting-sdk/api/types';
+import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { electionQuery } from '../../../services/elections';
 import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
@@ -147,21 +148,24 @@ function Progress({ meeting, vote }: VoteProps) {
   }
 }
 
+/** Whether the count may wait for a person, which only the vote itself tells. It has been fetched while it was open. */
+const mayTie = (vote: Election | undefined): boolean => vote?.contests.some((contest) => rulesOf(contest).ties?.includes('person')) ?? false;
+
 /** Says what a closed vote is waiting for. The gateway calls a partner a trustee, which the hall would not understand. */
 function Counting({ meeting, vote: { id, waiting_for: wait } }: VoteProps) {
   const t = useTranslations('proceedings.screen.counting');
   const needsKey = wait === 'trustees';
   const { data: election } = useQuery({
     ...electionQuery(id),
-    enabled: needsKey,
-    refetchInterval: ({ state }) => !state.data && RETRY_MS,
+    enabled: ({ state }) => needsKey || mayTie(state.data),
+    refetchInterval: ({ state }) => (!state.data || mayTie(state.data)) && RETRY_MS,
   });
   const name = needsKey ? partnerOf(election?.sealing)?.name : undefined;
   const { data } = useQuery({ ...partnerQuery(meeting.id), enabled: name !== undefined, refetchInterval: POLL_MS });
   const text = name
     ? t(data && refuses(data.standing, id) ? 'refused' : 'partner', { name })
     : t(needsKey && !election ? 'now' : (wait ?? 'now'));
-  return <p className="screen-news">{text}</p>;
+  return <p className="screen-news">{election?.awaits === 'tie' ? t('tie') : text}</p>;
 }
 
 function Questions({ vote, amendment }: { vote: MeetingVote; amendment: Amendment | undefined }) {
