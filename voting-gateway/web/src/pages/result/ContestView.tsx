@@ -13,7 +13,7 @@ import { DecisionFigures, DecisionNotice } from './Decision';
 import { lengthsOf } from './lengths';
 import { ListsView } from './ListsView';
 import { Wide } from './More';
-import { hasNoVotes, isByShare, isChangedByLimits } from './ownRules';
+import { hasNoVotes, isByShare, isChangedByLimits, isWithheldForGroup } from './ownRules';
 import { PairsView } from './PairsView';
 import { RoundsView } from './RoundsView';
 import { TiesView } from './TiesView';
@@ -52,7 +52,7 @@ export function ContestView({ account, working }: ContestViewProps) {
       <Unopened account={account} />
       {verdict === 'withheld' && !unopened && (
         <Notice title={t('result.withheldTitle')}>
-          <p>{t('result.withheldBody', { count: ballots })}</p>
+          <p>{isWithheldForGroup(account) ? t('result.withheldForGroup') : t('result.withheldBody', { count: ballots })}</p>
         </Notice>
       )}
       {verdict !== 'withheld' && (

@@ -5,7 +5,7 @@ import type { Decision } from '../meeting/business';
 import { Declared } from '../meeting/Declared';
 import { type Account, scaleOf } from './account';
 import { Explanations } from './Explanations';
-import { findingsOf, missesOtherQuorum, seatedName } from './ownRules';
+import { findingsOf, isWithheldForGroup, missesOtherQuorum, seatedName } from './ownRules';
 
 /** Returns a function that puts a verdict into words. A motion's has its figures, unless it `isBrief`. */
 export function useSentence(isBrief = false): (account: Account) => string {
@@ -19,7 +19,7 @@ export function useSentence(isBrief = false): (account: Account) => string {
       case 'pending':
         return '';
       case 'withheld':
-        return t('withheld');
+        return t(isWithheldForGroup(account) ? 'withheldForGroup' : 'withheld');
       case 'answered':
         return t('answered', { name: names });
       case 'carried':
