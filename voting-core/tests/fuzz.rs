@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
 use serde_json::Value;
 use voting_core::ballot::{Ballot, Selection};
@@ -17,7 +18,7 @@ use voting_core::sealed::{
     BallotOpening, Branch, Ciphertext, OpenedOption, Point, RangeProof, Scalar, SealedOption, SealedSelection,
 };
 use voting_core::testing::chain::authority_key;
-use voting_core::testing::fuzz::{CANONICAL_TYPES, Seed, TARGETS, canonical_input, fixture};
+use voting_core::testing::fuzz::{CANONICAL_TYPES, MORE_TARGETS, Seed, TARGETS, Target, canonical_input, fixture};
 use voting_core::testing::mixed::{answers, charter};
 use voting_core::testing::sealed::{dealers, trustee_key};
 use voting_core::testing::workbooks::{Value as Cell, ods, xlsx};
@@ -266,8 +267,23 @@ fn files() -> Vec<Seed> {
     ];
     let tables = tables.into_iter().map(|(name, bytes)| Seed::new("core_table", name, bytes));
     let ballots = BALLOTS.into_iter().map(|(name, text)| Seed::new("core_ballots", name, text));
-    blt.chain(csv).chain(texts).chain(tables).chain(ballots).collect()
+    let rules = RULES.into_iter().map(|(name, text)| Seed::new("core_rules", name, text));
+    blt.chain(csv).chain(texts).chain(tables).chain(ballots).chain(rules).collect()
 }
+
+/// Files of rules, and the tables that go with them.
+const RULES: [(&str, &str); 4] = [
+    (
+        "toml",
+        "method = 'meek-stv'\nseats = 2\nstv_limits = 'recount'\nties = [{ lowest = 'born' }, 'lot']\nconditions = [{ measure = 'votes', needs = '1/9' }]\ncandidates = [{ name = 'Ada', e = 'A', born = 1961-04-23 }, { name = 'bob', e = 'a' }]\n[[limits]]\nlabel = 'e'\nat_most = 1\n",
+    ),
+    (
+        "json",
+        "{\"ballot\":\"people\",\"method\":\"dhondt\",\"seats\":2,\"lists\":{\"order\":\"promote\",\"bar\":\"11/10\"},\"candidates\":[{\"name\":\"Ada\",\"list\":\"A\"},{\"name\":\"Bob\",\"list\":\"A\"},{\"name\":\"Cyd\",\"list\":\"B\"}]}",
+    ),
+    ("totals", "Council\n\nlist;candidate;votes;born\nRed;Ada;30;23.4.1961\nRed;Bob;36;4/23/1970\nBlue;Cyd;34;\nInvalid;;2\n"),
+    ("answers", "Ada,Bob\nSupport,Oppose\nNeutral,Support\n"),
+];
 
 /// Sample ballots in every text format.
 const BALLOTS: [(&str, &str); 14] = [
@@ -297,6 +313,9 @@ fn every_canonical_type_has_a_seed() {
     assert_eq!(types.len(), CANONICAL_TYPES);
 }
 
-voting_core::corpus_tests!("core_", TARGETS, seeds();
+static ALL: LazyLock<[Target; TARGETS.len() + MORE_TARGETS.len()]> =
+    LazyLock::new(|| [&TARGETS[..], MORE_TARGETS].concat().try_into().unwrap());
+
+voting_core::corpus_tests!("core_", *ALL, seeds();
     core_canonical core_entry core_bundle core_receipt core_proof core_handover
-    core_blt core_csv core_text core_table core_ballots core_archive);
+    core_blt core_csv core_text core_table core_ballots core_archive core_rules);

@@ -5,6 +5,7 @@
 mod archive;
 pub mod corpus;
 mod fixture;
+mod rules;
 
 use std::fmt::{Debug, Display};
 use std::io::Cursor;
@@ -13,6 +14,7 @@ use std::str::FromStr;
 pub use archive::archive;
 pub use corpus::{Seed, Target};
 pub use fixture::{Fixture, KNOWN_TRUSTEES, KNOWN_VOTERS, fixture};
+pub use rules::rules;
 
 use crate::ballot::{Ballot, SignedBallot};
 use crate::block::{Block, BlockHeader, EntryBytes, FinalizedBlock};
@@ -47,7 +49,7 @@ use crate::verify::{Options, verify};
 #[allow(deprecated, reason = "released path")]
 pub use crate::deprecated::testing::{Known, known, one_spelling};
 
-/// Every target of this crate.
+/// The first targets of this crate. Their number is part of a released type, so later ones are in [`MORE_TARGETS`].
 pub const TARGETS: [Target; 12] = [
     Target { name: "core_canonical", run: canonical, variants: 2_000 },
     Target { name: "core_entry", run: entry, variants: 200 },
@@ -62,6 +64,9 @@ pub const TARGETS: [Target; 12] = [
     Target { name: "core_ballots", run: ballots, variants: 200 },
     Target { name: "core_archive", run: archive, variants: 1_000 },
 ];
+
+/// The targets that were added later.
+pub const MORE_TARGETS: &[Target] = &[Target { name: "core_rules", run: rules, variants: 400 }];
 
 /// Decodes `bytes`, and asserts that they are the value's canonical encoding if they are accepted.
 ///
