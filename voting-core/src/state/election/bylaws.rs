@@ -91,6 +91,7 @@ impl ElectionState {
 
     /// Whether a contest's sums, or differences between them, would be those of fewer than `least` ballots. So its voters are sorted by
     /// which of the audiences with a sum they are in, and every such class must be large enough, even that of those who are in none.
+    /// It does not cover what weights reveal, alone or beside a sum by heads.
     pub(super) fn has_small_class(&self, contest: usize, least: u64) -> bool {
         let sums = self.terms.further_sums().filter(|sum| sum.contest == contest && sum.has_votes);
         let audiences = sums.filter_map(|sum| sum.audience).fold(0u32, |all, audience| all | 1 << audience);
