@@ -328,6 +328,7 @@ bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-membe
 	for chains in 1 2; do for cores in 0 0,1; do taskset -c $$cores target/release/voting bench --runs 3 --deployed --chains $$chains --votes 8000; done; done
 	target/release/voting bench --live 2000 --pace 500
 	$(BENCHES)/count_speed
+	$(BENCHES)/rules_speed
 	$(BENCHES)/reading_speed
 	$(BENCHES)/signature_speed
 	$(BENCHES)/consensus_speed
