@@ -63,8 +63,9 @@ class Watch:
             self.extended_by += value["weight"]
         if kind == "withdraw" and is_answer(contests[value["contest"]], questions[value["contest"]], value["option"]):
             return "answer_withdrawn"
-        if kind == "paper" and value[0] == "count" and are_impossible(value[1]["figures"], contests[value[1]["contest"]]):
-            return "impossible_figures"
+        if kind == "paper" and value[0] == "count":
+            cells = self.election.statutes.bylaws[value[1]["contest"]].cells()
+            return "impossible_figures" if are_impossible(value[1]["figures"], cells) else None
         if kind == "count audiences" or (kind, value) == ("advance", ("open", None)):
             return "audience_weight" if (kind == "count audiences" and self.gains_too_much()) or self.outweighs_roll() else None
         return None

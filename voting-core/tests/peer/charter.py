@@ -4,20 +4,23 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
+import bylaws_check
 import ed25519
 import rankings
+from bylaws import VERSION as BYLAWS_VERSION
 from ceremony import Ceremony
 from encoding import DEFINITION, TERMS, parts
 from languages import languages_are_acceptable
 from meeting_terms import MEETING_TERMS, meeting_terms_are_acceptable
 from notation import Fields
 from rules import Refused, are_distinct, definition_is_acceptable, form_of, is_line
-from shapes import Mixed, Shape, ballot_bytes, shape_of
+from shapes import Mixed, Shape, Summed, ballot_bytes, shape_under
 from statutes import Statutes
 
 BYTES_MAX = 61_440
 BALLOT_BYTES_MAX = 55_296
 LIMIT_VALUES_MAX = 1_001
+SUMS_MAX = 450
 TRUSTEES_MAX = 50
 SERVER_TRUSTEE = "The voting server"
 
@@ -42,7 +45,11 @@ class Charter:
 
     @cached_property
     def shapes(self) -> list[Shape]:
-        return list(map(shape_of, self.definition["contests"])) if self.is_sealed else []
+        return list(map(shape_under, self.statutes.bylaws)) if self.is_sealed else []
+
+    @property
+    def shapes_of_sums(self) -> list[Shape | None]:
+        return [self.shapes[part["contest"]] if part["has_votes"] else None for part in self.statutes.sums]
 
     @property
     def is_mixed(self) -> bool:
@@ -50,7 +57,7 @@ class Charter:
 
     @cached_property
     def statutes(self) -> Statutes:
-        return Statutes.of(self.terms, len(self.definition["contests"]))
+        return Statutes.of(self.terms, self.definition["contests"])
 
     @property
     def needs_equal_weights(self) -> bool:
@@ -70,6 +77,8 @@ class Charter:
 
     @property
     def version(self) -> int:
+        if self.statutes.has_bylaws or self.statutes.allow_striking:
+            return BYLAWS_VERSION
         if self.nominations:
             return 7
         if self.languages:
@@ -113,7 +122,8 @@ class Charter:
         return "secret" if has_server and self.board["threshold"] == 1 else "guarded by trustees"
 
     def is_acceptable(self) -> bool:
-        if not definition_is_acceptable(self.definition) or len(self.encode()) > BYTES_MAX:
+        with_vacancies = [at for at, bylaws in enumerate(self.statutes.bylaws) if bylaws["allows_vacancies"]]
+        if not definition_is_acceptable(self.definition, with_vacancies) or len(self.encode()) > BYTES_MAX:
             return False
         variants = [TERMS.item.write(term)[0] for term in self.terms]
         if variants != sorted(set(variants)) or not self.statutes.are_acceptable(self.definition["contests"]):
@@ -121,6 +131,8 @@ class Charter:
         if not meeting_terms_are_acceptable(self.definition, dict(self.terms), self.statutes):
             return False
         if self.languages and not languages_are_acceptable(self.languages, self.definition["contests"]):
+            return False
+        if not self.bylaws_are_acceptable() or (self.statutes.allow_striking and self.needs_one_partition):
             return False
         key_terms = dict(self.terms).keys() & {"short ceremony", "shared key"}
         if not self.is_sealed:
@@ -130,8 +142,23 @@ class Charter:
             and all(map(can_be_sealed, self.definition["contests"]))
             and all(len(shape.limit_values() or ()) <= LIMIT_VALUES_MAX for shape in self.shapes)
             and ballot_bytes(self.shapes) <= BALLOT_BYTES_MAX
+            and sum(len(shape.highest_values()) for shape in self.shapes_of_sums if isinstance(shape, Summed)) <= SUMS_MAX
             and len(key_terms) <= 1
             and (not key_terms or self.has_short_ceremony or self.shared_key is not None)
+        )
+
+    def bylaws_are_acceptable(self) -> bool:
+        terms, statutes = dict(self.terms), self.statutes
+        return "bylaws" not in terms or (
+            len(terms["bylaws"]) == len(self.definition["contests"])
+            and statutes.has_bylaws
+            and "meeting" not in terms
+            and all(
+                bylaws_check.are_acceptable(bylaws)
+                and bylaws_check.fit_the_election(bylaws, statutes.audiences, set(terms), self.is_sealed)
+                for bylaws in statutes.bylaws
+                if not bylaws.are_empty
+            )
         )
 
 

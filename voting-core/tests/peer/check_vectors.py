@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 import ed25519
+import bylaws_vectors
 import encoding as e
 import rules
 import sealed_vectors
@@ -381,6 +382,7 @@ def main():
     for vector in load("ceremonies.json"):
         sealed_vectors.check_unfinished_ceremony(vector)
     statutes_vectors.check_all(load("statutes.json"), directory / "bundles")
+    bylaws_vectors.check_all(load("bylaws.json"))
     print("every vector is as specified")
 
 

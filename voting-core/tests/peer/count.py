@@ -20,6 +20,8 @@ class Lot:
     def __init__(self, seed, contest, thresholds):
         self.as_listed, self.stages_ignored = thresholds["ties_as_listed"], thresholds["stages_ignored"]
         self.seed, self.contest, self.ties, self.first = seed, contest, [], None
+        # For section 30.6: each stage's votes and continuing options, the Condorcet groups, and the victories that a draw ordered.
+        self.stages, self.groups, self.equal_victories = [], [], []
 
     def decides(self, tied, elected, totals=None):
         """Records that further seats depend on the lot, with the winners and totals so far."""
@@ -34,6 +36,18 @@ class Lot:
 
     def excluded(self, options):
         return self.order(options)[0 if self.as_listed else -1]
+
+    def choose(self, tied, stages, lowest, elected, matters):
+        chosen, by_lot = tie_break(tied, stages, lowest, self)
+        if by_lot and matters:
+            self.decides(tied, elected, stages[-1])
+        return chosen
+
+    def choose_last(self, tied, elected):
+        """Whom Meek's method excludes."""
+        if len(tied) > 1:
+            self.decides(tied, elected, self.stages[-1][0])
+        return self.excluded(tied)
 
 
 def tiers_of(ranking):
@@ -152,6 +166,7 @@ def levels(contest, table, beats, any_paper, lot):
         if len(level) > 1 and 0 < seats - len(order) < len(level):
             lot.decides(level, undisputed(contest, table))
         order += lot.order(level)
+        lot.groups.append(level)
         left = [option for option in left if option not in level]
     won = {option: 1 for option in order[:seats]} if any_paper else {}
     beaten = [sum(beats(a, b) for b in standing_of(contest) if b != a) if a in order else 0 for a in range(len(contest["options"]))]
@@ -161,7 +176,7 @@ def levels(contest, table, beats, any_paper, lot):
 def schulze(contest, sums, lot):
     table, any_paper = preferences(contest, sums)
     standing = standing_of(contest)
-    paths = {pair: won if won > table[pair[::-1]] else 0 for pair, won in table.items()}
+    paths = {(a, b): (won, -table[b, a] if contest.get("debian") else 0) if won > table[b, a] else (0, 0) for (a, b), won in table.items()}
     for via in standing:
         for a in standing:
             for b in standing:
@@ -191,6 +206,7 @@ def ranked_pairs(contest, sums, lot):
                 locked.add((a, b))
         if refused and len(equal) > 1:
             lot.decides([option for pair in equal for option in pair], undisputed(contest, table))
+            lot.equal_victories.append(equal)
         at += len(equal)
     return levels(contest, table, reaches, any_paper, lot)
 
@@ -210,10 +226,7 @@ def pick(options, stages, lowest, lot, elected, matters=True):
     now = stages[-1]
     best = (min if lowest else max)(now[option] for option in options)
     tied = [option for option in options if now[option] == best]
-    chosen, by_lot = tie_break(tied, stages, lowest, lot)
-    if by_lot and matters:
-        lot.decides(tied, elected, now)
-    return chosen
+    return lot.choose(tied, stages, lowest, elected, matters)
 
 
 def instant_runoff(contest, sums, lot):
@@ -226,6 +239,7 @@ def instant_runoff(contest, sums, lot):
             if first is not None:
                 votes[first] += weight
         stages.append(votes)
+        lot.stages.append((votes, list(left)))
         won = [option for option in left if 2 * votes[option] > sum(votes)]
         if won or len(left) <= 1:
             break
@@ -248,6 +262,7 @@ def gregory(contest, sums, lot, decimals, whole_quota, gaps_end):
         votes = [kept.get(option, 0) or sum(w * v for _, w, holder, v in papers if holder == option)
                  for option in range(len(contest["options"]))]
         stages.append(votes)
+        lot.stages.append((votes, list(left)))
         reached = [option for option in left if votes[option] >= quota]
         while reached and len(elected) < seats:
             best = pick(reached, stages, False, lot, elected, matters=False)
@@ -312,15 +327,15 @@ def meek(contest, sums, lot):
             quota = distribute()
             reached = [option for option in hopeful if votes[option] >= quota]
             if reached:
+                lot.stages.append((list(votes), list(hopeful)))
                 elect(reached)
                 break
             surplus = sum(max(votes[option] - quota, 0) for option in elected)
             if surplus < 1_000 or (before is not None and surplus >= before):
                 least = min(votes[option] for option in copies.excludable(hopeful))
                 tied = [option for option in copies.excludable(hopeful) if votes[option] <= least + surplus]
-                if len(tied) > 1:
-                    lot.decides(tied, elected, votes)
-                for last in copies.excluded_with(lot.excluded(tied), hopeful):
+                lot.stages.append((list(votes), list(hopeful)))
+                for last in copies.excluded_with(lot.choose_last(tied, elected), hopeful):
                     hopeful.remove(last)
                     out.append(last)
                     keep[last] = 0
@@ -331,6 +346,7 @@ def meek(contest, sums, lot):
                 keep[option] = min(-(-wanted * one // max(votes[option], 1)), one)
     if len(elected) < seats and hopeful:
         distribute()
+        lot.stages.append((list(votes), list(hopeful)))
         elect(copies.filling(hopeful, seats - len(elected)))
     others = sorted(hopeful, key=lambda option: (-votes[option], option))
     return elected + others + out[::-1], {option: 1 for option in elected}, [(number, 9) for number in votes]
@@ -447,7 +463,8 @@ def trials(contest, sums, order, won):
     valid = {**sums, "overvotes": sums["overvotes"] - weight}
     if contest["method"][0] in ("plurality", "approval", "score", "dhondt", "sainte-lague"):
         most = weight * max(contest["max_score"], 1)
-        return [{**valid, "options": [votes + most * (option == one) for option, votes in enumerate(sums["options"])]} for one in [None, *order]]
+        cells = [None, *order, *range(len(contest["options"]), len(sums["options"]))]
+        return [{**valid, "options": [votes + most * (option == one) for option, votes in enumerate(sums["options"])]} for one in cells]
     challengers = [option for option in order if not won.get(option)][:10]
     rankings = [(first, *(other for other in reversed(order) if other != first))[:contest["max"]] for first in challengers]
     return [{**valid, "options": [votes + weight * (option == ranking[0]) for option, votes in enumerate(sums["options"])],
@@ -469,10 +486,15 @@ def contest_report(at, contest, sums, seed, roll, former):
         contest = {**contest, "withheld": could_change(at, contest, sums, seed, roll)}
     lot = Lot(seed, at, contest["thresholds"])
     order, won, totals, judged = decide(contest, without_withdrawn(contest, sums), lot, roll, former)
+    return written_up(contest, sums, (order, won, totals), [] if lot.as_listed else sorted(set().union(*lot.ties)), judged)
+
+
+def written_up(contest, sums, outcome, decided_by_lot, judged):
+    order, won, totals = outcome
     counted = ("ballots", "weight", "blank", "undervotes", "overvotes")
     line = [{"option": option, "name": contest["options"][option]["name"], "votes": sums["options"][option],
              "total": {"units": totals[option][0], "decimals": totals[option][1]}, "seats": won.get(option, 0)}
             for option in order + contest["withdrawn"]]
     return {"title": contest["title"], "method": contest["method"], "seats": contest["seats"], "options": line,
             "counts": {**{name: sums[name] for name in counted}, "rankings": len(sums["rankings"])},
-            "decided_by_lot": [] if lot.as_listed else sorted(set().union(*lot.ties)), "verdict": judged}
+            "decided_by_lot": decided_by_lot, "verdict": judged}

@@ -152,6 +152,32 @@ def names(*variants):
     return Enum([(name, None) for name in variants])
 
 
+class Word:
+    """An enumeration without fields, whose values are plain names."""
+
+    def __init__(self, *words):
+        self.names = names(*words)
+
+    def read(self, reader):
+        return self.names.read(reader)[0]
+
+    def write(self, value):
+        return self.names.write((value, None))
+
+
+class Map:
+    """A dict from texts. Only strictly ascending keys re-encode to the same bytes."""
+
+    def __init__(self, value):
+        self.pairs = Vec(Struct([("key", Text()), ("value", value)]))
+
+    def read(self, reader):
+        return {pair["key"]: pair["value"] for pair in self.pairs.read(reader)}
+
+    def write(self, value):
+        return self.pairs.write([{"key": key, "value": value[key]} for key in sorted(value)])
+
+
 def decode(kind, data):
     """Strict decoding (section 1)."""
     if kind.limit is not None and len(data) > kind.limit:
@@ -285,7 +311,33 @@ PLACE = Enum([("title", None), ("description", None), ("question", OF_CONTEST), 
               ("option", OF_OPTION), ("option description", OF_OPTION)])
 CORRECTION = Struct([("place", PLACE), ("corrected", TEXT), ("note", TEXT)])
 
-# Section 28, and the steps of section 22.4, two of which carry a proceeding and a correction
+# Section 30
+BAR = Struct([("comparison", Word("more than", "at least")), ("numerator", U32), ("denominator", Opt(U32))])
+CONDITION = Struct([("measure", Word("turnout", "valid-ballots", "attendance", "votes", "above-default")), ("needs", BAR),
+                    ("of", Opt(Word("cast", "with-abstentions", "entitled", "present", "for-and-against", "root-of-entitled"))),
+                    ("among", Opt(TEXT)), ("by", Opt(Word("heads", "weight"))), ("only", Vec(TEXT)), ("except", Vec(TEXT))])
+LISTS = Struct([("label", TEXT), ("average", BOOL), ("order", Word("listed", "votes", "promote", "demote")), ("bar", Opt(BAR)),
+                ("if_exhausted", Word("pass-on", "vacant"))])
+LIMIT = Struct([("label", TEXT), ("value", Opt(TEXT)), ("at_least", U16), ("at_most", Opt(U16)), ("held", Map(U16)),
+                ("if_too_few", Word("lapse", "vacant"))])
+TIE_STEP = Enum([("earlier-stages", None), ("first-stages", None), ("more-votes", None), ("beats-more", None), ("lowest", TEXT),
+                 ("listed", None), ("lot", None), ("fail", None), ("person", None), ("drawn-order", None)])
+BYLAWS = Struct([
+    ("ballot", Word("usual", "yes-no", "yes-no-by-share", "people", "strike-outs")), ("total_points", Opt(U16)),
+    ("conditions", Vec(CONDITION)), ("default_option", Opt(TEXT)),
+    ("method", Opt(Word("ers97", "debian", "largest-remainder", "dhondt", "sainte-lague"))),
+    ("quota", Word("hare", "droop", "hagenbach-bischoff")), ("lists", Opt(LISTS)), ("limits", Vec(LIMIT)),
+    ("stv_limits", Opt(Word("move-up", "recount"))), ("one_office", BOOL), ("named_seats", Vec(Struct([("name", TEXT), ("seats", U16)]))),
+    ("substitutes", U16), ("allows_vacancies", BOOL), ("ties", Vec(TIE_STEP)),
+    ("candidates", Vec(Struct([("name", TEXT), ("labels", Map(TEXT))])))])
+
+# Section 31
+ENTITLED = Vec(Struct([("pseudonym", HASH), ("entitlement", U64)]))
+TIE_DECISION = Struct([("purpose", Word("election", "exclusion", "surplus", "order")), ("among", Vec(U16)), ("picked", Vec(U16)), ("by", TEXT)])
+DETERMINATION = Enum([("strike", Struct([("voters", ENTITLED), ("reason", TEXT)])), ("final roll", None),
+                      ("tie", Struct([("contest", U16), ("decision", TIE_DECISION)]))])
+
+# Section 28, and the steps of section 22.4, three of which carry a proceeding, a correction and a determination
 DECISION = Struct([("subject", ID), ("contest", U16), ("title", TEXT), ("wording", TEXT), ("manner", names("hands", "unopposed", "casting vote")),
                    ("hands", Opt(Struct([("for", U32), ("against", U32), ("abstaining", Opt(U32))]))),
                    ("ruling", Enum([("carried", None), ("rejected", None), ("elected", Vec(TEXT))]))])
@@ -298,9 +350,9 @@ PROCEEDING = Enum([
     ("decision", DECISION), ("retraction", Struct([("decision", U32), ("reason", TEXT)])),
     ("adjournment", Struct([("time", TIME), ("place", TEXT)])), ("resumption", None),
     ("representative", Struct([("pseudonym", HASH), ("key", KEY)]))])
-PAPER_STEP = Enum([("mark", Vec(Struct([("pseudonym", HASH), ("entitlement", U64)]))), ("unmark", HASH), ("settle", None),
+PAPER_STEP = Enum([("mark", ENTITLED), ("unmark", HASH), ("settle", None),
                    ("count", Struct([("contest", U16), ("teller", TEXT), ("figures", FIGURES)])), ("settle alone", None),
-                   ("proceeding", PROCEEDING), ("correction", CORRECTION)])
+                   ("proceeding", PROCEEDING), ("correction", CORRECTION), ("determination", DETERMINATION)])
 
 # Section 24
 CONTEST_TEXTS = Struct([("title", TEXT), ("text", TEXT), ("options", Vec(Struct([("name", TEXT), ("description", TEXT)])))])
@@ -312,7 +364,8 @@ TERMS = Vec(Enum([
     ("questions", Struct([("audiences", Vec(TEXT)), ("questions", Vec(QUESTION))])),
     ("paper", names("paper wins", "online wins", "first wins")),
     ("proxies", PROXY_RULES), ("meeting", QUORUM), ("vote", Struct([("meeting", ID), ("follows", Opt(ID))])),
-    ("languages", Struct([("original", TEXT), ("translations", Vec(TRANSLATION))])), ("nominations", HASH)]))
+    ("languages", Struct([("original", TEXT), ("translations", Vec(TRANSLATION))])), ("nominations", HASH),
+    ("bylaws", Vec(BYLAWS)), ("striking", None)]))
 CIPHERTEXT = Struct([("alpha", POINT), ("beta", POINT)])
 LINKS = Struct([("shuffled", SEALED_HASH), ("committed", SEALED_HASH), ("answered", SEALED_HASH)])
 MIX_BEGIN = Struct([("contest", U16), ("list", SEALED_HASH), ("links", LINKS), ("t1", POINT), ("t2", POINT), ("t3", POINT),

@@ -3,6 +3,7 @@
 from typing import Any
 
 from attendance import IN_PERSON, Attendance, Proxy
+from bylaws_election import BylawsElection
 from corrections import VERSION as CORRECTIONS_VERSION
 from corrections import Corrections
 from count import majority_of
@@ -12,7 +13,6 @@ from notation import Fields, refuse_unless
 from proceedings import VERSION, Proceedings
 from rules import Refused, election_of, may_hold
 from statutes import is_in, weight_of
-from statutory_election import StatutoryElection
 
 MEMBERS_MAX = 100_000
 VOTES_MAX = 1_000
@@ -27,7 +27,7 @@ def proxy_of(ballot: Fields) -> int:
     return int(ballot["sequence"] // SEQUENCES_PER_PROXY)
 
 
-class ProxyElection(StatutoryElection):
+class ProxyElection(BylawsElection):
     """What a meeting and its votes have in common."""
 
     def __init__(self, genesis: Fields, epochs: Epochs, partition: int, election_id: bytes) -> None:
@@ -260,9 +260,9 @@ class Vote(ProxyElection):
     def shown_phase(self) -> str:
         return str(self.meeting.phase if self.phase == "draft" else self.phase)
 
-    def wording(self) -> tuple[str, list[Fields], list[Fields], Fields | None]:
+    def wording(self) -> tuple[str, list[Fields], list[Fields], Fields | None, Any]:
         definition = self.charter.definition
-        return definition["title"], definition["contests"], self.statutes.questions, self.charter.languages
+        return definition["title"], definition["contests"], self.statutes.questions, self.charter.languages, self.term("bylaws")
 
     def define(self, definition: Fields, terms: list[tuple[str, Any]] | None) -> None:
         meeting, before = self.meeting, self.wording() if self.definition else None
@@ -316,7 +316,7 @@ class Vote(ProxyElection):
         self.roll_size, self.roll_weight = roll
 
     def sizes_that_matter(self) -> list[Headcount]:
-        return [self.sizes[self.statutes.questions[at]["audience"]] for at in self.statutes.restricted]
+        return [self.sizes[part["audience"]] for part in self.statutes.sums if part["audience"] is not None]
 
     def advance(self, to: str) -> None:
         refuse_unless((self.phase, to) != ("open", "closed") or self.is_called, "not_called")
@@ -365,8 +365,11 @@ class Vote(ProxyElection):
 
     def roll_of(self, contest: Fields) -> tuple[int, int | None]:
         majority = majority_of(contest)
-        if self.whole is None or majority is None or majority["base"][0] != "entitled":
-            return super().roll_of(contest)
+        return self.members_in(contest) if majority and majority["base"][0] == "entitled" else self.entitled_in(contest)
+
+    def members_in(self, part: Fields) -> tuple[int, int | None]:
+        if self.whole is None:
+            return self.entitled_in(part)
         roll, sizes = self.whole
-        voters, weight = roll if contest["audience"] is None else sizes[contest["audience"]]
-        return voters, voters if contest["by_head"] else weight
+        voters, weight = roll if part["audience"] is None else sizes[part["audience"]]
+        return voters, voters if part["by_head"] else weight

@@ -2,6 +2,7 @@
 
 from itertools import pairwise
 
+from bylaws import Bylaws
 from headcount import Headcount
 from notation import Fields, refuse_unless
 from rules import Refused, are_distinct, change_sums, check_selection, empty_tally, form_of, is_line
@@ -10,9 +11,9 @@ TELLERS_MAX = 10
 
 
 class PaperContest:
-    def __init__(self, contest: Fields, turnout: Headcount, is_withheld: bool) -> None:
-        """`contest` is the definition's, without later withdrawals."""
-        self.contest, self.turnout, self.is_withheld = contest, turnout, is_withheld
+    def __init__(self, bylaws: Bylaws, turnout: Headcount, is_withheld: bool) -> None:
+        """The contest of the `bylaws` is the definition's, without later withdrawals."""
+        self.bylaws, self.contest, self.turnout, self.is_withheld = bylaws, bylaws.cells(), turnout, is_withheld
         self.entered: dict[str, Fields] = {}
         # The two who agree.
         self.tellers: list[str] = []
@@ -25,7 +26,9 @@ class PaperContest:
         others = {name: said for name, said in self.entered.items() if are_distinct([name, teller])}
         refuse_unless(is_line(teller, 300) and len(others) < TELLERS_MAX, "paper_teller")
         refuse_unless(figures["valid"] + figures["blank"] + figures["invalid"] <= self.turnout.weight, "paper_exceeds")
-        refuse_unless(are_possible(figures, self.contest), "paper_figures")
+        refuse_unless(
+            are_possible(figures, self.contest) and self.bylaws.allow(figures["votes"], figures["valid"]), "paper_figures"
+        )
         self.entered = {**others, teller: figures}
         self.tellers = next(([name, teller] for name, said in others.items() if said == figures), [])
 

@@ -99,7 +99,7 @@ def form_of(contest):
     return "ranking" if method in RANKED else "scores" if method == "score" else "marks"
 
 
-def contest_is_acceptable(contest):
+def contest_is_acceptable(contest, allows_vacancies):
     options, form, method = contest["options"], form_of(contest), contest["method"][0]
     withdrawn, thresholds = contest["withdrawn"], contest["thresholds"]
     demands = thresholds["majority"] != "most-votes" or thresholds["quorum_percent"] > 0
@@ -109,7 +109,7 @@ def contest_is_acceptable(contest):
         and all(is_line(option["name"], 300) and is_paragraph(option["description"], 4000) for option in options)
         and are_distinct([option["name"] for option in options])
         and 1 <= contest["min"] <= contest["max"] <= len(options)
-        and 1 <= contest["seats"] <= (1000 if method in OF_LISTS else len(options))
+        and 1 <= contest["seats"] <= (1000 if method in OF_LISTS or allows_vacancies else len(options))
         and (method != "instant-runoff" or contest["seats"] == 1)
         and (method not in OF_LISTS or contest["max"] == 1)
         and (1 <= contest["max_score"] <= 100 if form == "scores" else contest["max_score"] == 0)
@@ -133,13 +133,13 @@ def contest_is_winnable(contest):
     return {"most-votes": True, "two-thirds": 2 * seats <= 3 * votes}.get(majority, seats < 2 * votes)
 
 
-def definition_is_acceptable(definition):
+def definition_is_acceptable(definition, with_vacancies=()):
     return (
         is_line(definition["title"], 300)
         and is_paragraph(definition["description"], 4000)
         and is_line(definition["created_by"], 300)
         and 1 <= len(definition["contests"]) <= 50
-        and all(map(contest_is_acceptable, definition["contests"]))
+        and all(contest_is_acceptable(contest, at in with_vacancies) for at, contest in enumerate(definition["contests"]))
         and definition["opens_at"] < definition["closes_at"] <= 253_402_300_799_999
         and ed25519.usable_key(definition["registrar"]) is not None
         and len(DEFINITION.write(definition)) <= DEFINITION.limit
@@ -285,8 +285,8 @@ def election_of(entry):
 class Election:
     """One election of a chain; before its definition, `definition` is None.
 
-    Whatever depends on secrecy is in sealed_election.py, section 22 in statutory_election.py, and section 23 in meeting.py.
-    They also have the methods that are only called here.
+    Whatever depends on secrecy is in sealed_election.py, section 22 in statutory_election.py, section 23 in meeting.py, and
+    sections 30 and 31 in bylaws_election.py. They also have the methods that are only called here.
     """
 
     def __init__(self, genesis, chain, partition, election_id):
@@ -298,6 +298,8 @@ class Election:
         self.roll_weight, self.is_former = None, False
         self.voters, self.pseudonyms, self.replaced, self.ballots = {}, set(), set(), set()
         self.tally, self.log, self.rules = [], bytes(32), None
+        # The entitlements of those who are struck from the roll, by pseudonym.
+        self.struck = {}
 
     def begin(self, height, time, parent_hash):
         self.height, self.time = height, time
@@ -371,7 +373,7 @@ class Election:
             raise Refused("wrong_phase")
         self.definition, self.phase, self.closes_at = definition, "draft", definition["closes_at"]
         self.rules = definition
-        self.tally = empty_tally(definition)
+        self.tally = empty_tally(self.statutes.tallied)
 
     def certified_weight(self):
         return sum(voter["weight"] for voter in self.voters.values())
@@ -508,13 +510,15 @@ class Election:
             raise Refused("roll_frozen")
         if not 1 <= len(voters) <= 800:
             raise Refused("certification_size")
-        if len(self.voters) + len(voters) > self.roll_size:
+        without_key = [entitlement % 2**32 for voter, entitlement in self.struck.items() if voter not in self.pseudonyms]
+        if len(self.voters) + len(without_key) + len(voters) > self.roll_size:
             raise Refused("roll_full")
         for voter in voters:
             if not self.statutes.is_entitlement(voter["weight"]):
                 raise Refused("invalid_weight")
             if ed25519.usable_key(voter["key"]) is None:
                 raise Refused("invalid_key")
+            self.check_not_struck(voter["pseudonym"])
             if voter["pseudonym"] in self.pseudonyms:
                 raise Refused("already_certified")
             if self.is_in_use(voter["key"]):
@@ -522,8 +526,13 @@ class Election:
             self.pseudonyms.add(voter["pseudonym"])
             self.voters[voter["key"]] = {"pseudonym": voter["pseudonym"], "entitlement": voter["weight"], "weight": voter["weight"] % 2**32,
                                          "counted": None, "replaceable": self.replacements_now()}
-        if self.roll_weight is not None and self.certified_weight() + self.roll_size - len(self.voters) > self.roll_weight:
+        unknown = self.roll_size - len(self.voters) - len(without_key)
+        if self.roll_weight is not None and self.certified_weight() + sum(without_key) + unknown > self.roll_weight:
             raise Refused("roll_outweighed")
+
+    def check_not_struck(self, pseudonym):
+        if pseudonym in self.struck:
+            raise Refused("voter_struck")
 
     def is_in_use(self, key):
         return key in self.voters or key in self.replaced
@@ -550,6 +559,7 @@ class Election:
         if replacement["registrar"] != self.definition["registrar"]:
             raise Refused("not_the_registrar")
         voter = self.voter_of(replacement["from"])
+        self.check_not_struck(voter["pseudonym"])
         if self.has_voted_in_person(voter) and self.definition["revote"][0] == "first":
             raise Refused("already_voted")
         if voter["replaceable"] == 0:
@@ -581,6 +591,7 @@ class Election:
     def admit(self, ballot):
         """Checks a ballot's key and sequence, and returns the voter for whom it counts."""
         voter = self.voter_of(ballot["voter"])
+        self.check_not_struck(voter["pseudonym"])
         if ballot["sequence"] == 0:
             raise Refused("stale_sequence")
         self.check_later(ballot, voter)
@@ -598,16 +609,16 @@ class Election:
         if len(ballot["selections"]) != len(self.definition["contests"]):
             raise Refused("wrong_contests")
         weights = self.statutes.weights(voter["entitlement"])
-        for selection, contest, weight in zip(ballot["selections"], self.rules["contests"], weights):
+        for selection, contest, bylaws, weight in zip(ballot["selections"], self.rules["contests"], self.statutes.bylaws, weights):
             if weight > 0:
-                check_selection(selection, contest)
+                bylaws.check_selection(selection, contest["withdrawn"])
         self.take_back(voter)
-        change_tally(self.tally, self.definition, ballot["selections"], weights, 1)
+        self.statutes.change_tally(self.tally, ballot, voter["entitlement"], 1)
 
     def take_back(self, voter):
         """Subtracts the voter's counted ballot, if there is one."""
         if voter["counted"] is not None:
-            change_tally(self.tally, self.definition, voter["counted"]["selections"], self.statutes.weights(voter["entitlement"]), -1)
+            self.statutes.change_tally(self.tally, voter["counted"], voter["entitlement"], -1)
 
     def digest(self):
         return digest(SUMMARY, {

@@ -1,13 +1,14 @@
-"""Verifies sealed ballots and their openings: docs/SPEC.md, sections 20.2 and 21.4."""
+"""Verifies sealed ballots and their openings: docs/SPEC.md, sections 20.2, 21.4 and 30.3."""
 
 from collections.abc import Collection, Iterator
+from itertools import islice
 from typing import NamedTuple
 
 from encoding import U16, U32
 from notation import Ciphertext, Fields, Seal, challenge, joined, key, number, point, refuse_unless
 from rankings import decode_row
 from ristretto import NEUTRAL, ORDER, G, Point, combine
-from shapes import Mixed, Shape, Summed
+from shapes import Mixed, Shape, Summed, limit_branches
 from statutes import ABSENT
 
 
@@ -48,8 +49,8 @@ def check_form(selection: Fields, shape: Shape) -> None:
     branches = [highest + 1 for highest in shape.highest_values()]
     refuse_unless(len(selection["options"]) == len(branches), "sealed_options")
     refuse_unless([len(option["range"]) for option in selection["options"]] == branches, "sealed_form")
-    limit, values = selection["limit"], shape.limit_values()
-    refuse_unless(limit is None if values is None else len(limit or ()) == len(values), "sealed_form")
+    limit, expected = selection["limit"], limit_branches(shape)
+    refuse_unless(len(limit or ()) == expected and (limit is None) == (expected == 0), "sealed_form")
 
 
 def summed_equations(selection: Fields, shape: Summed, place: list[bytes], election_key: Point) -> Iterator[Equation]:
@@ -61,13 +62,29 @@ def summed_equations(selection: Fields, shape: Summed, place: list[bytes], elect
         statement = [*place, U16.write(at), *bounds, election_key.encoding, option["alpha"], option["beta"]]
         check_challenges(option["range"], "voting/sealed-option/v1", statement, "sealed_range")
         yield from range_equations(option["range"], 0, ciphertexts[-1], election_key, "sealed_range")
-    if shape.limit_values():
+    branches = iter(selection["limit"] or ())
+    if proof := list(islice(branches, len(shape.limit_values() or ()))):
         points = [option[half] for option in selection["options"] for half in ("alpha", "beta")]
         statement = [*place, U32.write(shape.low), U32.write(shape.high), election_key.encoding, *points]
-        check_challenges(selection["limit"], "voting/sealed-limit/v1", statement, "sealed_limit")
+        check_challenges(proof, "voting/sealed-limit/v1", statement, "sealed_limit")
         alphas, betas = zip(*ciphertexts, strict=True)
         weighted = Ciphertext(*(combine(zip(shape.limit_weights(), half, strict=True)) for half in (alphas, betas)))
-        yield from range_equations(selection["limit"], shape.low, weighted, election_key, "sealed_limit")
+        yield from range_equations(proof, shape.low, weighted, election_key, "sealed_limit")
+    for at, bound in enumerate(shape.bounds):
+        proof, statement = (
+            list(islice(branches, bound.most + 1)),
+            [*place, U16.write(at), U32.write(bound.most), election_key.encoding],
+        )
+        for cells in (bound.plus, bound.minus):
+            statement.append(U16.write(len(cells)))
+            for cell in cells:
+                statement += [U16.write(cell), selection["options"][cell]["alpha"], selection["options"][cell]["beta"]]
+        check_challenges(proof, "voting/sealed-bound/v8", statement, "sealed_limit")
+        halves = (
+            sum((half[cell] for cell in bound.plus), NEUTRAL) - sum((half[cell] for cell in bound.minus), NEUTRAL)
+            for half in zip(*ciphertexts, strict=True)
+        )
+        yield from range_equations(proof, 0, Ciphertext(*halves), election_key, "sealed_limit")
 
 
 def check_challenges(branches: list[Fields], tag: str, statement: list[bytes], code: str) -> None:

@@ -1,4 +1,4 @@
-"""The ballots of a sealed election, from the seal to the tally: docs/SPEC.md, sections 13, 21.5, 21.6 and 22.2."""
+"""The ballots of a sealed election, from the seal to the tally: docs/SPEC.md, sections 13, 21.5, 21.6, 22.2 and 30.4."""
 
 from collections import Counter
 
@@ -12,7 +12,7 @@ from notation import Fields, Seal, refuse_unless
 from rules import empty_tally
 from shapes import Mixed
 from shuffle import CiphertextList
-from statutes import weight_of
+from statutes import is_in, weight_of
 from sums import Shares, Sums
 
 CHALLENGES_PER_KEY = 20
@@ -24,7 +24,7 @@ class SealedBox:
     def __init__(self, charter: Charter, seal: Seal) -> None:
         self.charter, self.seal, self.shapes = charter, seal, charter.shapes
         self.threshold: int = charter.board["threshold"]
-        self.sums = Sums.empty(self.shapes)
+        self.sums = Sums.empty(charter.shapes_of_sums)
         self.seen: set[bytes] = set()
         self.opened: set[bytes] = set()
         self.opened_by = Counter[bytes]()
@@ -42,7 +42,8 @@ class SealedBox:
         self.change(self.sums, ballot, entitlement, 1)
 
     def change(self, sums: Sums, ballot: Fields, entitlement: int, sign: int) -> None:
-        sums.change(ballot, weight_of(entitlement), self.charter.statutes.weights(entitlement), sign)
+        selections, weights = self.charter.statutes.spread(ballot, entitlement)
+        sums.change({"selections": selections}, weight_of(entitlement), weights, sign)
 
     def challenge(self, ballot: Fields, opening: Fields) -> None:
         self.check_fresh(ballot)
@@ -61,9 +62,17 @@ class SealedBox:
     def fix(self, counted: list[tuple[Fields, int]]) -> None:
         """Skips contests and makes the first lists. The counted ballots, with their entitlements, ascend by pseudonym."""
         statutes = self.charter.statutes
-        weights = [statutes.weights(entitlement) for _, entitlement in counted]
-        self.turnouts = [Headcount.of(own[at] for own in weights) for at in range(len(self.shapes))]
-        self.skipped = {at for at in statutes.restricted if self.turnouts[at].voters < self.charter.board["min_ballots"]}
+        weights = [statutes.all_weights(entitlement) for _, entitlement in counted]
+        self.turnouts = [Headcount.of(own[at] for own in weights) for at in range(len(statutes.sums))]
+        least, further = self.charter.board["min_ballots"], list(enumerate(statutes.sums))[len(self.shapes) :]
+        self.skipped = {at for at in statutes.restricted if self.turnouts[at].voters < least}
+        for at in set(range(len(self.shapes))) - statutes.restricted:
+            groups = [part["audience"] for _, part in further if part["contest"] == at and part["has_votes"]]
+            groups = [audience for audience in groups if audience is not None]
+            classes = Counter(tuple(is_in(entitlement, audience) for audience in groups) for _, entitlement in counted)
+            if groups and any(size < least for size in classes.values()):
+                self.skipped.add(at)
+        self.skipped |= {index for index, part in further if part["contest"] in self.skipped or self.turnouts[index].voters == 0}
         self.sums.skip(self.skipped)
         for at, shape in enumerate(self.shapes):
             if isinstance(shape, Mixed) and at not in self.skipped:
@@ -73,10 +82,10 @@ class SealedBox:
 
     def skip_all(self) -> None:
         """The tally then needs no decryption."""
-        self.skipped, self.mixes = set(range(len(self.shapes))), {}
+        self.skipped, self.mixes = set(range(len(self.turnouts))), {}
         self.sums.skip(self.skipped)
-        self.undecrypted = empty_tally(self.charter.definition)
-        for sums, (ballots, weight) in zip(self.undecrypted, self.turnouts, strict=True):
+        self.undecrypted = empty_tally(self.charter.statutes.tallied)
+        for sums, (ballots, weight) in zip(self.undecrypted[: len(self.shapes)], self.turnouts, strict=False):
             sums.update(ballots=ballots, weight=weight, overvotes=weight)
 
     def mix(self, kind: str, step: Fields, trustee: int, time: int) -> None:
@@ -102,9 +111,11 @@ class SealedBox:
         refuse_unless(trustee in self.seal.trustee_keys, "sealed_decryption_trustee")
 
     def decrypted_tally(self) -> list[Fields]:
-        tally: list[Fields] = empty_tally(self.charter.definition)
-        for at, (shape, totals) in enumerate(zip(self.shapes, self.sums.totals(self.decryptions), strict=True)):
+        tally: list[Fields] = empty_tally(self.charter.statutes.tallied)
+        for at, (shape, totals) in enumerate(zip(self.charter.shapes_of_sums, self.sums.totals(self.decryptions), strict=True)):
             ballots, weight = self.turnouts[at]
+            if shape is None:
+                continue
             if at in self.skipped:
                 tally[at].update(ballots=ballots, weight=weight, overvotes=weight)
             elif isinstance(shape, Mixed):

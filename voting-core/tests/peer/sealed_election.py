@@ -85,7 +85,7 @@ class SealableElection(Election):
             self.ceremony = self.charter.shared_key or Ceremony(self.setup())
         elif self.ceremony and to == "scheduled":
             self.fix_seal(self.ceremony)
-        elif to == "closed" and self.statutes.precedence is None:
+        elif to == "closed" and self.statutes.precedence is None and not self.statutes.allow_striking:
             self.fix_ballots()
 
     def fix_ballots(self) -> None:

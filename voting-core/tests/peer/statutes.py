@@ -1,13 +1,15 @@
-"""The terms for questions and paper, and entitlements: docs/SPEC.md, sections 22.1 and 22.2."""
+"""The terms for questions and paper, and entitlements: docs/SPEC.md, sections 22.1, 22.2 and 30.4."""
 
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import pairwise
 from math import gcd
 from typing import Any
 
+from bylaws import NO_BYLAWS, Bylaws
 from count import IN_THRESHOLDS
 from notation import Fields
-from rules import OF_LISTS, WEIGHT_MAX, form_of, is_line, is_paragraph
+from rules import OF_LISTS, WEIGHT_MAX, change_tally, form_of, is_line, is_paragraph
 
 AUDIENCES_MAX = 32
 ATTACHMENTS_MAX = 10
@@ -37,7 +39,7 @@ def is_in(entitlement: int, audience: int) -> bool:
 
 @dataclass(frozen=True)
 class Statutes:
-    """What the terms `02` and `03` say. Without the first, every contest has an empty question."""
+    """What the terms `02`, `03`, `09` and `0a` say. Without them, every contest has an empty question and empty bylaws."""
 
     audiences: list[str]
     questions: list[Fields]
@@ -45,17 +47,49 @@ class Statutes:
     has_questions: bool
     # A meeting and its votes may have audiences that no question names.
     is_of_meeting: bool
+    bylaws: list[Bylaws]
+    allow_striking: bool
 
     @staticmethod
-    def of(terms: list[tuple[str, Any]], contests: int) -> "Statutes":
+    def of(terms: list[tuple[str, Any]], contests: list[Fields]) -> "Statutes":
         asked, paper = dict(terms).get("questions"), dict(terms).get("paper")
-        audiences, questions = (asked["audiences"], asked["questions"]) if asked else ([], [EMPTY_QUESTION] * contests)
+        audiences, questions = (asked["audiences"], asked["questions"]) if asked else ([], [EMPTY_QUESTION] * len(contests))
         is_of_meeting = any(name in ("meeting", "vote") for name, _ in terms)
-        return Statutes(audiences, questions, paper[0] if paper else None, asked is not None, is_of_meeting)
+        parts = zip(contests, questions, dict(terms).get("bylaws", [NO_BYLAWS] * len(contests)), strict=False)
+        bylaws = [Bylaws({**contest, **question}, fields) for contest, question, fields in parts]
+        precedence = paper[0] if paper else None
+        return Statutes(audiences, questions, precedence, asked is not None, is_of_meeting, bylaws, "striking" in dict(terms))
+
+    @property
+    def has_bylaws(self) -> bool:
+        return not all(bylaws.are_empty for bylaws in self.bylaws)
+
+    @cached_property
+    def sums(self) -> list[Fields]:
+        """The contests' own sums, and then the further ones."""
+        sums = [{**question, "contest": at, "has_votes": True} for at, question in enumerate(self.questions)]
+        for at, bylaws in enumerate(self.bylaws):
+            for (group, by_head), has_votes in bylaws.views().items():
+                audience = bylaws.contest["audience"] if group is None else self.audiences.index(group)
+                sums.append({"contest": at, "audience": audience, "by_head": by_head, "has_votes": has_votes})
+        return sums
+
+    @cached_property
+    def tallied(self) -> Fields:
+        """Like a definition, with the cells of each sum as a contest."""
+        return {"contests": [self.bylaws[part["contest"]].cells() for part in self.sums]}
+
+    def spread(self, ballot: Fields, entitlement: int) -> tuple[list[Any], list[int]]:
+        """What a ballot adds to each sum: a selection, and its weight there."""
+        weights = [weight * part["has_votes"] for weight, part in zip(self.all_weights(entitlement), self.sums, strict=True)]
+        return [ballot["selections"][part["contest"]] for part in self.sums], weights
+
+    def change_tally(self, tally: list[Fields], ballot: Fields, entitlement: int, sign: int) -> None:
+        change_tally(tally, self.tallied, *self.spread(ballot, entitlement), sign)
 
     @property
     def has_any(self) -> bool:
-        return self.has_questions or self.precedence is not None
+        return self.has_questions or self.precedence is not None or self.has_bylaws or self.allow_striking
 
     @property
     def restricted(self) -> frozenset[int]:
@@ -67,16 +101,22 @@ class Statutes:
 
     def weights(self, entitlement: int) -> list[int]:
         """A voter's weight in each contest, which is 0 where they may not answer."""
+        return self.all_weights(entitlement)[: len(self.questions)]
+
+    def all_weights(self, entitlement: int) -> list[int]:
+        """The same for every sum."""
 
         def weight(question: Fields) -> int:
             if question["audience"] is not None and not is_in(entitlement, question["audience"]):
                 return 0
             return 1 if question["by_head"] else weight_of(entitlement)
 
-        return list(map(weight, self.questions))
+        return list(map(weight, self.sums))
 
     def are_acceptable(self, contests: list[Fields]) -> bool:
         named, listed = {self.questions[at]["audience"] for at in self.restricted}, set(range(len(self.audiences)))
+        groups = {condition["among"] for bylaws in self.bylaws for condition in bylaws["conditions"]}
+        named |= {at for at in listed if self.audiences[at] in groups}
         return not self.has_questions or (
             len(self.questions) == len(contests)
             and (bool(listed) or any(question != EMPTY_QUESTION for question in self.questions))

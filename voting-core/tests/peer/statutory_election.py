@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from count import contest_report
 from epochs import Epochs
 from headcount import Headcount
 from notation import Fields, refuse_unless
@@ -41,14 +40,14 @@ class StatutoryElection(SealableElection):
         return {voter["pseudonym"]: voter["entitlement"] for voter in self.voters.values()}
 
     def known(self) -> list[int]:
-        return list({**self.marks, **self.certified()}.values())
+        return list({**self.struck, **self.marks, **self.certified()}.values())
 
     def known_by_audience(self) -> list[Headcount]:
         known = self.known()
         return [Headcount.of(weight_of(one) for one in known if is_in(one, audience)) for audience in range(len(self.sizes))]
 
     def check_room(self) -> None:
-        if self.marks:
+        if self.marks or self.struck:
             known = Headcount.of(map(weight_of, self.known()))
             refuse_unless(known.voters <= self.roll_size, "roll_full")
             refuse_unless(self.roll_weight is None or known.is_within(Headcount(self.roll_size, self.roll_weight)), "roll_full")
@@ -124,6 +123,7 @@ class StatutoryElection(SealableElection):
         for voter in voters:
             pseudonym, entitlement = voter["pseudonym"], voter["entitlement"]
             refuse_unless(self.statutes.is_entitlement(entitlement), "invalid_weight")
+            self.check_not_struck(pseudonym)
             refuse_unless(pseudonym not in self.marks, "paper_marked")
             refuse_unless(certified.get(pseudonym, entitlement) == entitlement, "paper_mismatch")
             self.marks[pseudonym] = entitlement
@@ -142,8 +142,8 @@ class StatutoryElection(SealableElection):
         self.fix_ballots()
         counted = [self.statutes.weights(entitlement) for voter, entitlement in self.marks.items() if voter not in self.set_aside]
         self.paper = [
-            PaperContest(contest, Headcount.of(weights[at] for weights in counted), self.is_withheld(at))
-            for at, contest in enumerate(self.charter.definition["contests"])
+            PaperContest(bylaws, Headcount.of(weights[at] for weights in counted), self.is_withheld(at))
+            for at, bylaws in enumerate(self.statutes.bylaws)
         ]
 
     def settle_alone(self) -> None:
@@ -186,21 +186,16 @@ class StatutoryElection(SealableElection):
 
     def roll_of(self, contest: Fields) -> tuple[int, int | None]:
         """`contest` has the fields of its question too."""
-        voters, weight = self.roll() if contest["audience"] is None else self.sizes[contest["audience"]]
-        return voters, voters if contest["by_head"] else weight
+        return self.entitled_in(contest)
+
+    def entitled_in(self, part: Fields) -> tuple[int, int | None]:
+        """Those who may answer a question, or who have a part in a further sum."""
+        voters, weight = self.roll() if part["audience"] is None else self.sizes[part["audience"]]
+        return voters, voters if part["by_head"] else weight
 
     def with_paper(self, online: list[Fields]) -> list[Fields]:
-        return list(map(PaperContest.added_to, self.paper, online)) if self.paper else online
+        return [*map(PaperContest.added_to, self.paper, online), *online[len(self.paper) :]] if self.paper else online
 
     def final_tally(self) -> list[Fields]:
         self.check_paper_complete()
         return self.with_paper(super().final_tally())
-
-    def report_of(self, tally: list[Fields], former: bool) -> Fields:
-        assert self.rules, "only a defined election is counted"
-        contests = []
-        for at, question in enumerate(self.statutes.questions):
-            contest = {**self.rules["contests"][at], **question, "withheld": self.is_withheld(at), "unopened": self.unopened_in(at)}
-            roll, is_former = self.roll_of(contest), former and not self.statutes.has_any
-            contests.append(contest_report(at, contest, tally[at], self.seed, roll, is_former))
-        return {"election": self.id, "seed": self.seed, "contests": contests}

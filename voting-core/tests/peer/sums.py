@@ -1,6 +1,6 @@
 """The encrypted sums and their decryption: docs/SPEC.md, section 20.4."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from math import isqrt, prod
 
@@ -18,7 +18,7 @@ Shares = list[list[Point]]
 
 @dataclass
 class Sums:
-    """A and B, by contest and ciphertext. A mixed contest has none."""
+    """A and B, by contest and ciphertext. Further sums follow. A mixed contest has none, nor has a sum without votes."""
 
     highest_values: list[list[int]]
     contests: list[list[Ciphertext]]
@@ -26,7 +26,7 @@ class Sums:
     weight: int = 0
 
     @staticmethod
-    def empty(shapes: list[Shape]) -> "Sums":
+    def empty(shapes: Sequence[Shape | None]) -> "Sums":
         highest_values = [shape.highest_values() if isinstance(shape, Summed) else [] for shape in shapes]
         return Sums(highest_values, [[Ciphertext(NEUTRAL, NEUTRAL) for _ in contest] for contest in highest_values])
 

@@ -20,7 +20,7 @@ from encoding import (
 )
 from epochs import Epochs, NoHandover, certificate_fault, finalizes, follows
 from meeting import Meeting
-from rules import SUM_MAX, Refused, change_tally, empty_tally, genesis_is_usable, may_hold
+from rules import SUM_MAX, Refused, empty_tally, genesis_is_usable, may_hold
 from sums import Sums
 
 CHECKS = [
@@ -63,7 +63,7 @@ class Frames:
         self.file = file
         start = self.take(16)
         require(start[:14] == b"voting/bundle/", "format", "this is not a bundle")
-        require(start[14:] in (b"v1", b"v2", b"v3", b"v4", b"v6", b"v7"), "format", "a bundle of another version")
+        require(start[14:] in (b"v1", b"v2", b"v3", b"v4", b"v6", b"v7", b"v8"), "format", "a bundle of another version")
         self.version = int(start[15:])
 
     def take(self, length):
@@ -258,23 +258,24 @@ class Verifier:
                 require(of_code[ballot[:CODE_BYTES]] == ballot, "codes", "a code leads to another ballot than the one that counts")
 
     def last_ballots(self, state):
-        """Each voter's last ballot and entitlement, unless paper has replaced that ballot."""
+        """Each voter's last ballot and entitlement, unless paper has replaced that ballot or the voter is struck."""
         replaced = state.marks if state.paper and state.statutes.precedence == "paper wins" else {}
         entitlements = state.certified()
-        return [(ballot, entitlements[voter]) for voter, ballot in self.one_per_voter.get(state.id, {}).items() if voter not in replaced]
+        return [(ballot, entitlements[voter]) for voter, ballot in self.one_per_voter.get(state.id, {}).items()
+                if voter not in replaced and voter not in state.struck]
 
     def recount(self, state):
         if state.box:
             return self.add_up_again(state, state.box)
-        tally = empty_tally(state.definition)
+        tally = empty_tally(state.statutes.tallied)
         for ballot, entitlement in self.last_ballots(state):
-            change_tally(tally, state.definition, ballot["selections"], state.statutes.weights(entitlement), 1)
+            state.statutes.change_tally(tally, ballot, entitlement, 1)
         require(tally == state.tally, "last_vote", "counting again differs from the running count")
         return tally
 
     def add_up_again(self, state, box):
         """The sealed election's recount. The replay made seal and totals from the entries alone, so checks 2 to 4 and 13 hold."""
-        sums = Sums.empty(box.shapes)
+        sums = Sums.empty(box.charter.shapes_of_sums)
         sums.skip(box.skipped)
         for ballot, entitlement in self.last_ballots(state):
             box.change(sums, ballot, entitlement, 1)
@@ -359,6 +360,17 @@ def print_wording(state):
         print(f"Hash of the nominations: {state.charter.nominations.hex()}")
 
 
+def print_findings(state):
+    """Lists the strikes and the decisions on ties, which are the officer's word, and who has a seat under bylaws."""
+    for voters, ballots, reason in state.strikes:
+        print(f"Struck from the roll: {voters}, with {ballots} ballots, because {reason!r}")
+    for tie in state.decisions:
+        print(f"A tie in contest {tie['contest']} was decided for {tie['decision']['picked']} by {tie['decision']['by']!r}")
+    for contest, findings in zip(state.definition["contests"], state.findings if state.report else []):
+        if findings and findings["seated"]:
+            print(f"Seated in {contest['title']}: {', '.join(one['who']['name'] for one in findings['seated'])}.")
+
+
 def print_votes(meeting):
     """Says what rests on the officer's word, and lists a meeting's votes."""
     if meeting.has_attendance:
@@ -368,6 +380,7 @@ def print_votes(meeting):
         print(f"{vote.definition['title']} ({origin}): {vote.voted} of {vote.roll_size} voted, the vote is {vote.phase}.")
         print_paper(vote)
         print_wording(vote)
+        print_findings(vote)
 
 
 def print_proceedings(proceedings):
@@ -413,6 +426,7 @@ def main():
         print(f"The bundle holds: {verifier.state.voted} voted, the election is {verifier.state.phase}.")
         print_paper(verifier.state)
         print_wording(verifier.state)
+        print_findings(verifier.state)
         print_votes(verifier.state)
         print_proceedings(verifier.state.proceedings)
         for rule, height in verifier.breaches:
